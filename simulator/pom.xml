@@ -74,6 +74,7 @@
                             <includes>
                                 <include>io/synod/simulator/mutant/**</include>
                                 <include>io/synod/simulator/DiskTorture*</include>
+                                <include>io/synod/simulation/PartialLog*</include>
                             </includes>
                         </configuration>
                     </execution>

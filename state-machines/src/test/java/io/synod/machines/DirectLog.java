@@ -6,16 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.Appender;
-import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
-import io.synod.Subscription;
+import io.synod.simulation.PartialLog;
 
 /** A state machine in this thread, which answers at once. Nobody holds back queries here, and no timer goes off. */
-public final class DirectLog implements OrderedLog
+public final class DirectLog extends PartialLog
 {
     private final ReplicatedStateMachine machine;
     private long sequence;
@@ -77,24 +74,6 @@ public final class DirectLog implements OrderedLog
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         return answer.complete(bytes);
-    }
-
-    @Override
-    public Appender newAppender()
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<Long> append(final byte[] command)
-    {
-        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -12,11 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.Appender;
-import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.OrderedLog;
-import io.synod.Subscription;
+import io.synod.simulation.PartialLog;
 import io.synod.tree.TreeHost.Client;
 import io.synod.tree.TreeOp.Lifetime;
 
@@ -43,7 +40,7 @@ class TreeCopyTest implements TreeFollower
     private int replaced;
 
     /** Answers at once, on the loop. */
-    private final class OneMember implements OrderedLog
+    private final class OneMember extends PartialLog
     {
         @Override
         public CompletableFuture<byte[]> submitAsync(final byte[] command)
@@ -61,36 +58,6 @@ class TreeCopyTest implements TreeFollower
         {
             return !isReached ? new CompletableFuture<>() :
                 CompletableFuture.completedFuture(member == null ? new byte[9] : member.ask(query));
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void close()
-        {
-            throw new UnsupportedOperationException();
         }
     }
 

@@ -10,19 +10,16 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.Appender;
-import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
-import io.synod.Subscription;
+import io.synod.simulation.PartialLog;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeCopy;
 import io.synod.tree.TreeFollower;
 import io.synod.tree.TreeMachine;
 
 /** Copies the tree for a gateway. Its questions go to one member after the other, which may die meanwhile. */
-final class SimCopy implements OrderedLog
+final class SimCopy extends PartialLog
 {
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -151,35 +148,5 @@ final class SimCopy implements OrderedLog
     public CompletableFuture<Void> submitWithoutAnswer(final byte[] command)
     {
         return log.submitWithoutAnswer(command);
-    }
-
-    @Override
-    public CompletableFuture<Long> append(final byte[] command)
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Appender newAppender()
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void close()
-    {
-        throw new UnsupportedOperationException();
     }
 }

@@ -6,17 +6,14 @@ import java.util.Deque;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-import io.synod.Appender;
-import io.synod.CommandHandler;
-import io.synod.OrderedLog;
-import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
+import io.synod.simulation.PartialLog;
 
 /**
  * Sends the commands of a gateway, in one session of the log after the other. When a session ends, what it has sent and
  * what is not in the log yet is lost, and nobody is told which; what it has not sent goes into the next one.
  */
-final class SimLog implements OrderedLog
+final class SimLog extends PartialLog
 {
     /** A command on its way. */
     private static final class Sent
@@ -95,29 +92,5 @@ final class SimLog implements OrderedLog
         sent.clear();
         session = tree.newLogSession();
         lost.forEach(each -> each.future.completeExceptionally(new UnknownOutcomeException("the session has ended")));
-    }
-
-    @Override
-    public CompletableFuture<Long> append(final byte[] command)
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Appender newAppender()
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void close()
-    {
-        throw new UnsupportedOperationException();
     }
 }

@@ -9,10 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.Appender;
-import io.synod.CommandHandler;
-import io.synod.OrderedLog;
-import io.synod.Subscription;
+import io.synod.simulation.PartialLog;
 import io.synod.tree.Applied;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeMachine;
@@ -28,43 +25,13 @@ class TreeLineTest
     private final TreeLine line = new TreeLine(new SilentLog(), Runnable::run, new NoListener());
 
     /** Takes commands, and lets the test say what becomes of them. */
-    private final class SilentLog implements OrderedLog
+    private final class SilentLog extends PartialLog
     {
         @Override
         public CompletableFuture<Void> submitWithoutAnswer(final byte[] command)
         {
             sent.add(new CompletableFuture<>());
             return sent.get(sent.size() - 1);
-        }
-
-        @Override
-        public CompletableFuture<Long> append(final byte[] command)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Appender newAppender()
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
-        {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void close()
-        {
-            throw new UnsupportedOperationException();
         }
     }
 
