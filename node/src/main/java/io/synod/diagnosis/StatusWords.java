@@ -15,6 +15,7 @@ import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.keys.KeyFile;
 
 /** Formats the numbers of a status. */
 public final class StatusWords
@@ -38,6 +39,11 @@ public final class StatusWords
         {
             out.println("open: it has no keys, and whoever reaches a member can change everything; " +
                 "'synod keys --help' says how to make some");
+        }
+        else if (isReached && KeyFile.readIfNamed(keys).isOpen())
+        {
+            out.println("open: " + keys + " has the line 'open'; while members have it too, whoever reaches one can " +
+                "change everything");
         }
     }
 

@@ -126,8 +126,8 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     RequestInbox checked(
         final RequestInbox inbox, final LongUnaryOperator owners, final RightsCheck.Confinement confinement)
     {
-        return config.keys().isEmpty() ? inbox : new RightsCheck(
-            inbox, ingress::sender, owners, confinement, line -> audit.write(line, clock.nanoTime()));
+        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, ingress::sender, owners, confinement,
+            line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
 
     /** Whose a session is that is asked for just now. Members of releases without keys do not know owners. */

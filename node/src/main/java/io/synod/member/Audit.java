@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Who has administered a member, and who was refused. Written by the thread that serves clients, which may not wait for
@@ -13,36 +14,51 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Audit
 {
-    private static final int MAX_LINES = 64;
+    static final int MAX_LINES = 64;
     /** Requests are repeated until they are answered. */
     private static final long SAME_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(MAX_LINES);
-    private final Map<String, Long> written = new LinkedHashMap<>()
-    {
-        private static final long serialVersionUID = 1L;
+    /** Apart from refusals, so that no client can crowd them out. */
+    final Lines orders = new Lines();
+    final Lines refusals = new Lines();
+    private final AtomicLong dropped = new AtomicLong();
 
-        @Override
-        protected boolean removeEldestEntry(final Map.Entry<String, Long> eldest)
-        {
-            return size() > MAX_LINES;
-        }
-    };
-
-    /** Adds a line, unless the same one was added in the last minute. */
-    void write(final String line, final long nowNs)
+    final class Lines
     {
-        final Long lastNs = written.get(line);
-        if (lastNs == null || nowNs - lastNs >= SAME_NS)
+        private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(MAX_LINES);
+        private final Map<String, Long> written = new LinkedHashMap<>()
         {
-            written.put(line, nowNs);
-            lines.offer(line);
+            @Override
+            protected boolean removeEldestEntry(final Map.Entry<String, Long> eldest)
+            {
+                return size() > MAX_LINES;
+            }
+        };
+
+        /** Adds a line, unless the same one was added in the last minute. */
+        void write(final String line, final long nowNs)
+        {
+            final Long lastNs = written.get(line);
+            if (lastNs != null && nowNs - lastNs < SAME_NS)
+            {
+                return;
+            }
+            if (waiting.offer(line))
+            {
+                written.put(line, nowNs);
+            }
+            else
+            {
+                dropped.incrementAndGet();
+            }
         }
     }
 
     /** Null if there is none. */
     public String next()
     {
-        return lines.poll();
+        final String line = orders.waiting.isEmpty() ? refusals.waiting.poll() : orders.waiting.poll();
+        return line != null || dropped.get() == 0 ? line :
+            dropped.getAndSet(0) + " lines are left out: they came faster than they were logged";
     }
 }

@@ -355,7 +355,7 @@ final class ReplicaState
         @Override
         public void onHeldBack(final String line)
         {
-            links.audit.write(line, SystemNanoClock.INSTANCE.nanoTime());
+            links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
         }
 
         @Override

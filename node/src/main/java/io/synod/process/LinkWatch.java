@@ -3,6 +3,7 @@ package io.synod.process;
 
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.synod.member.MemberMetrics;
 import io.synod.member.Metric;
@@ -28,7 +29,7 @@ final class LinkWatch
     private final int memberId;
     private final MemberAddresses members;
     private final MemberMetrics metrics;
-    private final Keys keys;
+    private final Supplier<Keys> keys;
     private final ProbeResponder probes;
     private final CallQueue calls;
     private long lookedNs;
@@ -39,13 +40,13 @@ final class LinkWatch
      * Sends nothing yet.
      *
      * @param members all, with their addresses.
-     * @param keys    of the cluster; null if it has none.
+     * @param keys    of the cluster as they are now; null if it has none.
      * @param probes  knows who has asked this member.
      */
     LinkWatch(
         final int memberId,
         final MemberAddresses members,
-        final Keys keys,
+        final Supplier<Keys> keys,
         final MemberMetrics metrics,
         final ProbeResponder probes,
         final CallQueue calls)
@@ -82,7 +83,7 @@ final class LinkWatch
         for (int peer = MemberSet.first(silent); peer != MemberSet.NOBODY; peer = MemberSet.next(silent, peer))
         {
             final boolean isSilent =
-                Probe.ask(members.address(peer), keys, memberId, TIMEOUT_MS).reach() == Probe.Reach.SILENT;
+                Probe.ask(members.address(peer), keys.get(), memberId, TIMEOUT_MS).reach() == Probe.Reach.SILENT;
             if (isSilent && probes.wasAskedBy(peer, RECENT_NS))
             {
                 lost.add(Integer.toString(peer));

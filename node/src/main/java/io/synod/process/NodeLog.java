@@ -104,10 +104,11 @@ final class NodeLog
     }
 
     /** Everybody who reaches the member can do everything. */
-    void onOpen(final String endpoint)
+    void onOpen(final String endpoint, final boolean hasKeys)
     {
         write(Level.WARNING, "is open to everybody who reaches " + endpoint + ": they can read the log, " +
-            "append, and remove members. --keys changes that, see SECURITY.md");
+            "append, and remove members. " + (hasKeys ? "Take the line 'open' out of its keys when all have some" :
+            "--keys changes that, see SECURITY.md"));
     }
 
     /** The last changes of the leader, the newest first. For any thread. */

@@ -164,12 +164,12 @@ public final class NodeProcess implements AutoCloseable
             "commands are " + config.member().journal().durability().name().toLowerCase(Locale.ROOT) +
             " before they are vouched for", System.nanoTime());
         final ListenAddress own = config.member().listen();
-        if (config.member().transport().keys().isEmpty() && !own.isLoopback())
+        if ((driver.keys() == null || driver.keys().isOpen()) && !own.isLoopback())
         {
-            log.onOpen(own.told().isLoopback() ? own.endpoint() : own.told().endpoint());
+            log.onOpen(own.told().isLoopback() ? own.endpoint() : own.told().endpoint(), driver.keys() != null);
         }
         return new NodeObserver(memberId, member.metrics(), this::endingFault, errors, log, stalls,
-            new LinkWatch(memberId, config.member().members(), driver.keys(), member.metrics(), driver.probes(),
+            new LinkWatch(memberId, config.member().members(), driver::keys, member.metrics(), driver.probes(),
                 new CallQueue("synod-probe-" + memberId, errors)));
     }
 
@@ -409,7 +409,7 @@ public final class NodeProcess implements AutoCloseable
         {
             log.onStopping();
         }
-        if (!hasLeft())
+        if (!awaitLeft())
         {
             errorLog.record(new IllegalStateException("the replica's thread did not leave in time"));
         }
@@ -447,7 +447,7 @@ public final class NodeProcess implements AutoCloseable
      * Waits until leadership is handed over, but no longer than twice the limit for that: a thread that stops because
      * of a fault may never answer.
      */
-    private boolean hasLeft()
+    private boolean awaitLeft()
     {
         try
         {

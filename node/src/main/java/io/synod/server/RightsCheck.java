@@ -40,7 +40,8 @@ public final class RightsCheck implements RequestInbox
     private final Supplier<Party> sender;
     private final LongUnaryOperator owners;
     private final Confinement confinement;
-    private final Consumer<String> audit;
+    private final Consumer<String> orders;
+    private final Consumer<String> refusals;
 
     /**
      * Checks for a member.
@@ -48,20 +49,23 @@ public final class RightsCheck implements RequestInbox
      * @param sender      who has sent the request that comes just now.
      * @param owners      whose a session is, as {@link #ownerOf} says it; 0 if it is anybody's, or {@link #UNDECIDED}.
      * @param confinement for clients whose keys have a prefix.
-     * @param audit       gets a line for each order of an administrator, and for what was refused.
+     * @param orders      gets a line for each order of an administrator.
+     * @param refusals    gets a line for what was refused.
      */
     public RightsCheck(
         final RequestInbox next,
         final Supplier<Party> sender,
         final LongUnaryOperator owners,
         final Confinement confinement,
-        final Consumer<String> audit)
+        final Consumer<String> orders,
+        final Consumer<String> refusals)
     {
         this.owners = owners;
         this.confinement = confinement;
         this.next = next;
         this.sender = sender;
-        this.audit = audit;
+        this.orders = orders;
+        this.refusals = refusals;
     }
 
     private boolean may(final Right right)
@@ -69,7 +73,7 @@ public final class RightsCheck implements RequestInbox
         final Party party = sender.get();
         if (!party.may(right))
         {
-            audit.accept("refused to " + party + ": it has no right to " + right.word());
+            refusals.accept("refused to " + party + ": it has no right to " + right.word());
         }
         return party.may(right);
     }
@@ -96,7 +100,7 @@ public final class RightsCheck implements RequestInbox
         final boolean isOwn = owner == 0 || owner == ownerOf(sender.get());
         if (!isOwn && owner != UNDECIDED)
         {
-            audit.accept("refused to " + sender.get() + ": session " + sessionId + " is not its own");
+            refusals.accept("refused to " + sender.get() + ": session " + sessionId + " is not its own");
         }
         return isOwn;
     }
@@ -107,7 +111,7 @@ public final class RightsCheck implements RequestInbox
         final Party party = sender.get();
         if (!party.prefix().isEmpty())
         {
-            audit.accept("refused to " + party + ": it may use keys with its prefix, and not read the log");
+            refusals.accept("refused to " + party + ": it may use keys with its prefix, and not read the log");
         }
         return party.prefix().isEmpty() && may(Right.READ);
     }
@@ -117,7 +121,7 @@ public final class RightsCheck implements RequestInbox
     {
         final Party party = sender.get();
         return party.prefix().isEmpty() ? request : confinement.confined(
-            party.prefix(), request, offset, length, why -> audit.accept("refused to " + party + ": " + why));
+            party.prefix(), request, offset, length, why -> refusals.accept("refused to " + party + ": " + why));
     }
 
     private boolean mayAdminister(final String what)
@@ -125,7 +129,7 @@ public final class RightsCheck implements RequestInbox
         final boolean may = may(Right.ADMINISTER);
         if (may)
         {
-            audit.accept(what + ", asked for by " + sender.get());
+            orders.accept(what + ", asked for by " + sender.get());
         }
         return may;
     }

@@ -28,8 +28,10 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.MemberChange;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.Party;
 
 import static io.synod.testkit.JavaProcess.isDone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -146,6 +148,30 @@ final class NodeLogTest
         }
         lines.await("INFO member 0: ended");
         assertEquals(List.of(), lines.all);
+    }
+
+    @Test
+    void tellsWhoHasGivenOrders() throws Exception
+    {
+        final Keys keys = Keys.create();
+        final Path ofCluster = directory.resolve("cluster.keys");
+        final Path ofAdmin = directory.resolve("admin.keys");
+        KeyFile.write(ofCluster, keys);
+        KeyFile.write(ofAdmin, keys.forClient(Party.client("ann", Party.Right.parse("administer"))));
+        final String members = TestCluster.membersOn(TestCluster.freePorts(1));
+        final ClientConfig client = ClientConfig.defaults(members);
+        try (SynodNode node = SynodNode.builder(0, members, directory.resolve("member0"))
+            .option("keys", ofCluster.toString()).option("segmentLength", "4m").start();
+            ClusterAdmin admin =
+                ClusterAdmin.connect(client.withTransport(client.transport().withKeys(ofAdmin.toString()))))
+        {
+            assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
+
+            admin.change(MemberChange.REMOVE, 0, Duration.ofSeconds(30));
+            lines.await("INFO member 0: audit: change of members: ");
+            admin.takeSnapshot(0, Duration.ofSeconds(30));
+            lines.await("INFO member 0: audit: snapshot, asked for by ann administer");
+        }
     }
 
     @Test

@@ -65,7 +65,7 @@ final class SubscribersTest
             ProcessCluster.await("the session is answered", load::isEachAckedSinceMark);
             final double rateAlone = load.rate(TURN_NS);
             final ClientConfig config = ClientConfig.defaults(cluster.member(cluster.follower()))
-                .withTransport(transport.withExternalDriver(driver.directory()));
+                .withTransport(transport.withSharedDriver(driver.directory()));
             try (Readers readers = new Readers(config))
             {
                 readers.awaitAllServed();

@@ -64,7 +64,7 @@ final class RightsCheckTest
             refusals.accept("not below " + prefix);
             return instead;
         },
-        audit::add);
+        audit::add, audit::add);
 
     private void call(final Method method) throws ReflectiveOperationException
     {

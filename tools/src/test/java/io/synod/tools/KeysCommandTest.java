@@ -53,6 +53,7 @@ final class KeysCommandTest
         Files.writeString(cluster, "# who may speak\n" + Files.readString(cluster));
         assertEquals(0, keys("renew", cluster).exitCode());
         assertEquals(2, Files.readString(cluster).lines().filter(line -> line.startsWith("secret ")).count());
+        assertTrue(keys("restrict", "billing", "--may", "read", cluster).out().contains(", billing at most read"));
         assertTrue(keys("withdraw", "billing", cluster).out().contains("billing is withdrawn for good"));
         assertEquals(0, keys("retire", cluster).exitCode());
         assertTrue(keys("show", cluster).out().strip().endsWith(", withdrawn billing"));

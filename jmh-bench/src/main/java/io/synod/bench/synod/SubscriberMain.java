@@ -74,7 +74,7 @@ public final class SubscriberMain
         try (TransportDriver driver = TransportDriver.launch(
             transport.withDriverMode(DriverMode.SHARED), SubscriberMain::report);
             SynodClient client =
-                SynodClient.connect(config.withTransport(transport.withExternalDriver(driver.directory()))))
+                SynodClient.connect(config.withTransport(transport.withSharedDriver(driver.directory()))))
         {
             new SubscriberMain(client, Integer.parseInt(args[2]), Long.parseLong(args[3])).run();
         }

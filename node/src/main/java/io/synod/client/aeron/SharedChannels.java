@@ -104,7 +104,7 @@ public final class SharedChannels
         final ClientIdentity identity,
         final LineThreads threads)
     {
-        final TransportConfig config = transport.withExternalDriver(driver.directory());
+        final TransportConfig config = transport.withSharedDriver(driver.directory());
         return new SharedChannels(config, members, identity, error ->
         {
             // The node handles the errors of its driver.

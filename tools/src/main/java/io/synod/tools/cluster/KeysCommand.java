@@ -74,7 +74,7 @@ public final class KeysCommand extends CommandGroup
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
         description = "Shows whose keys a file has, the ids of its secrets, by which you can compare two files, and " +
-            "the clients that were withdrawn. The secrets themselves are not shown.")
+            "the clients that were withdrawn or restricted. The secrets themselves are not shown.")
     int show(@Parameters(paramLabel = "FILE", description = "The keys of a cluster or client.") final Path file)
     {
         out().println(file + ": " + KeyFile.read(file));
@@ -120,6 +120,26 @@ public final class KeysCommand extends CommandGroup
     {
         return tell(file, name + " is withdrawn for good: new keys need another name. Copy the file to all members: " +
             "then clients of this name get no answer", KeyFile.withdraw(file, name));
+    }
+
+    /** Takes rights from a client. */
+    @Command(
+        name = "restrict",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = "Says what a client may do at most. Keys of this name that allow more do not count while " +
+            "that holds: give it others first. Copy the file to all members.")
+    int restrict(
+        @Parameters(index = "0", paramLabel = "NAME", description = "The client.") final String name,
+        @Option(
+            names = "--may",
+            required = true,
+            paramLabel = "RIGHTS",
+            description = "Of append, read, administer, with commas between.") final String rights,
+        @Parameters(index = "1", paramLabel = "FILE", description = "The keys of the cluster.") final Path file)
+    {
+        return tell(file, "copy the file to all members: then keys of " + name + " that allow more get no answer",
+            KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
     }
 
     private int write(final Path file, final String next, final Keys keys)

@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,10 +38,14 @@ final class OpenClusterTest
     }
 
     @Test
-    void whoeverLooksIsToldThatAClusterIsOpen()
+    void whoeverLooksIsToldThatAClusterIsOpen(@TempDir final Path directory) throws IOException
     {
+        final Path keys = directory.resolve("cluster.keys");
+        KeyFile.write(keys, Keys.create());
         assertTrue(told("192.0.2.1", Reach.ANSWERED, "").startsWith("open: it has no keys"));
-        assertEquals("", told("192.0.2.1", Reach.ANSWERED, "billing.keys"));
+        assertEquals("", told("192.0.2.1", Reach.ANSWERED, keys.toString()));
+        Files.writeString(keys, "open\n", StandardOpenOption.APPEND);
+        assertTrue(told("192.0.2.1", Reach.ANSWERED, keys.toString()).contains("has the line 'open'"));
         assertEquals("", told("127.0.0.1", Reach.ANSWERED, ""));
     }
 

@@ -68,8 +68,7 @@ final class Channels
     /** The same stream whole from the beginning: for short ones, which find room where it is about to run out. */
     static StreamTarget whole(final StreamTarget target)
     {
-        return new StreamTarget(
-            target.host(), target.port(), target.termLength(), target.mtuLength(), false, target.session());
+        return new StreamTarget(target.host(), target.port(), target.termLength(), target.mtuLength(), false);
     }
 
     private static StreamTarget udp(
@@ -81,12 +80,12 @@ final class Channels
     {
         final int mtuLength =
             config.plainLength(Endpoint.isLoopback(host) ? config.loopbackMtuLength() : config.mtuLength());
-        return new StreamTarget(host, port, termLength, mtuLength(termLength, mtuLength), isSparse, 0);
+        return new StreamTarget(host, port, termLength, mtuLength(termLength, mtuLength), isSparse);
     }
 
     private static StreamTarget ipc(final int termLength, final TransportConfig config, final boolean isSparse)
     {
-        return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), isSparse, 0);
+        return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), isSparse);
     }
 
     /** Aeron does not allow datagrams that are longer than the longest message. */

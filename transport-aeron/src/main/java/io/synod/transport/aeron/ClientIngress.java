@@ -150,11 +150,10 @@ public final class ClientIngress implements AutoCloseable
             return null;
         }
         final Session client = requests.sender(driver.sealed);
-        // All streams to an endpoint share a socket. One that is for a certain session would bind the frames for a peer
-        // to it, and the peer could not be reached after its next start.
-        final boolean isForSession = client != null && !toPeer.test(target);
-        final ResponseLink link = new ResponseLink(
-            this, aeron, names, isForSession ? target.withSession(client.firstId()) : target, streamId);
+        // Those without keys have no session. A client inside a peer is answered in that peer's.
+        final boolean isForSession = client != null && client.id() != 0 && !toPeer.test(target);
+        final ResponseLink link = new ResponseLink(this, aeron, names, target, streamId,
+            isForSession ? driver.sealed.answerIn(client, streamId, target.port()) : null);
         opening.add(link);
         return link;
     }

@@ -23,6 +23,8 @@ final class KeyWatch implements AutoCloseable
     private final ErrorHandler errorHandler;
     private final Thread thread = new Daemon("synod-keys").newThread(this::run);
     private String seen;
+    /** Why the file was refused last; null if it was read. Other rights mend it without changing it. */
+    private String refusal;
     private volatile boolean isClosed;
 
     KeyWatch(final Path file, final SealedSockets sockets, final ErrorHandler errorHandler)
@@ -40,7 +42,7 @@ final class KeyWatch implements AutoCloseable
         {
             LockSupport.parkNanos(INTERVAL_NS);
             final String now = state();
-            if (!now.equals(seen))
+            if (!now.equals(seen) || refusal != null)
             {
                 seen = now;
                 read();
@@ -53,10 +55,15 @@ final class KeyWatch implements AutoCloseable
         try
         {
             sockets.replace(KeyFile.read(file));
+            refusal = null;
         }
         catch (final ConfigException ex)
         {
-            errorHandler.onError(new IllegalStateException(ex.getMessage() + "; what it held before still counts"));
+            if (!ex.getMessage().equals(refusal))
+            {
+                refusal = ex.getMessage();
+                errorHandler.onError(new IllegalStateException(refusal + "; what it held before still counts"));
+            }
         }
     }
 

@@ -30,6 +30,8 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     private final int termLength;
     private final int maxFrameLength;
     private final boolean isLocal;
+    /** May be null. */
+    private final Runnable onClose;
 
     /** Written by the thread of the ingress until the link is open, and then by the thread that offers. */
     private volatile boolean isFailed;
@@ -39,8 +41,10 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         final Aeron aeron,
         final HostNames names,
         final StreamTarget target,
-        final int streamId)
+        final int streamId,
+        final Runnable onClose)
     {
+        this.onClose = onClose;
         this.ingress = ingress;
         isLocal = target.host() == null;
         termLength = target.termLength();
@@ -131,5 +135,9 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     {
         ingress.forget(this);
         publications.close();
+        if (onClose != null)
+        {
+            onClose.run();
+        }
     }
 }

@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -21,7 +24,6 @@ final class SealedSockets
     /** A sealed datagram is longer by less than this, so the one inside is shorter. A multiple of Aeron's alignment. */
     static final int ROOM = 64;
 
-    private static final String ALIAS = "synod-session-";
     private static final int MAX_LENGTH = 1 << 16;
     private static final int FEW_STREAMS = 64;
 
@@ -32,6 +34,8 @@ final class SealedSockets
     private final ByteBuffer replied = ByteBuffer.allocateDirect(MAX_LENGTH);
     /** By the ids of stream and publication. */
     private final Long2ObjectHashMap<Session> owners = new Long2ObjectHashMap<>();
+    /** By the id of the stream and the port. Each claim is an object of its own: a later one outlasts an earlier. */
+    private final Map<Long, Supplier<Session>> answered = new ConcurrentHashMap<>();
     private int forgetAt = FEW_STREAMS;
 
     SealedSockets(final Keys keys, final ProbeResponder probes)
@@ -41,17 +45,25 @@ final class SealedSockets
         probes.openWith(this);
     }
 
-    /** Says in a channel for whom it is: an address that a client names may be anybody's. */
-    static String alias(final long firstId)
+    /**
+     * Has a stream sealed for a client, because the address that it names may be anybody's. This goes by the stream,
+     * whose id is random and travels sealed, and not by the socket, which all streams to one address share.
+     *
+     * @return ends this.
+     */
+    Runnable answerIn(final Session session, final int streamId, final int port)
     {
-        return ALIAS + Long.toHexString(firstId);
+        final Long key = key(streamId, port);
+        final Supplier<Session> claim = () -> session;
+        answered.put(key, claim);
+        return () -> answered.remove(key, claim);
     }
 
-    /** The session that a channel is for; null if it is for whoever has the address. */
-    Session sessionOf(final String alias)
+    /** The session that a stream is for; null if it is for the member that has the address. */
+    Session sessionOf(final int streamId, final int port)
     {
-        return alias == null || !alias.startsWith(ALIAS) ? null :
-            sessions.since(Long.parseUnsignedLong(alias.substring(ALIAS.length()), 16));
+        final Supplier<Session> claim = answered.get(key(streamId, port));
+        return claim == null ? null : claim.get();
     }
 
     /** What to send in the place of a datagram; null if the address has to be greeted first. */
@@ -145,9 +157,9 @@ final class SealedSockets
         }
     }
 
-    private static long key(final int streamId, final int sessionId)
+    static long key(final int streamId, final int within)
     {
-        return (long)streamId << Integer.SIZE | sessionId & 0xFFFF_FFFFL;
+        return (long)streamId << Integer.SIZE | within & 0xFFFF_FFFFL;
     }
 
     Keys keys()

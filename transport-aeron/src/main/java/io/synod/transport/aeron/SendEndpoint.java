@@ -3,12 +3,15 @@ package io.synod.transport.aeron;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 
-import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -27,14 +30,14 @@ public class SendEndpoint extends SendChannelEndpoint
     private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final CachedNanoClock clock;
+    /** Of streams to clients, by the ids of stream and publication. */
+    private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
     /** Null if its datagrams wake nobody. */
     private SocketSleeper sleeper;
     /** Null if nobody tells whether there are datagrams. */
     private SocketSleeper.Ear ear;
     /** Null if there are no keys. */
     private SealedSockets sealed;
-    /** Null if the channel is not for a certain one. */
-    private Session session;
     private long nextReceiveNs;
 
     /**
@@ -55,8 +58,39 @@ public class SendEndpoint extends SendChannelEndpoint
     {
         sleeper = newSleeper;
         sealed = newSealed;
-        session = sealed == null ? null :
-            sealed.sessionOf(udpChannel().channelUri().get(CommonContext.ALIAS_PARAM_NAME));
+    }
+
+    @Override
+    public void registerForSend(final NetworkPublication publication)
+    {
+        final Session session =
+            sealed == null ? null : sealed.sessionOf(publication.streamId(), udpChannel().remoteData().getPort());
+        if (session != null)
+        {
+            sessions.put(SealedSockets.key(publication.streamId(), publication.sessionId()), session);
+        }
+        super.registerForSend(publication);
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication)
+    {
+        super.unregisterForSend(publication);
+        sessions.remove(SealedSockets.key(publication.streamId(), publication.sessionId()));
+    }
+
+    /** Data and setups have the ids in the same place. */
+    private Session sessionOf(final ByteBuffer frame)
+    {
+        return sessions.get(SealedSockets.key(
+            intAt(frame, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
+            intAt(frame, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
+    }
+
+    private static int intAt(final ByteBuffer frame, final int offset)
+    {
+        final int value = frame.getInt(frame.position() + offset);
+        return frame.order() == ByteOrder.LITTLE_ENDIAN ? value : Integer.reverseBytes(value);
     }
 
     @Override
@@ -87,7 +121,7 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return super.send(buffer);
         }
-        final ByteBuffer datagram = sealed.seal(buffer, session, connectAddress, sendDatagramChannel);
+        final ByteBuffer datagram = sealed.seal(buffer, sessionOf(buffer), connectAddress, sendDatagramChannel);
         return datagram != null && super.send(datagram) > 0 ? length : 0;
     }
 
@@ -99,7 +133,7 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return super.send(buffer, address);
         }
-        final ByteBuffer datagram = sealed.seal(buffer, session, address, sendDatagramChannel);
+        final ByteBuffer datagram = sealed.seal(buffer, sessionOf(buffer), address, sendDatagramChannel);
         return datagram != null && super.send(datagram, address) > 0 ? length : 0;
     }
 

@@ -11,19 +11,12 @@ import io.aeron.CommonContext;
  * @param termLength bytes of a term.
  * @param mtuLength  bytes of a datagram.
  * @param isSparse   whether memory is allocated page by page at the first write, and not all at once.
- * @param session    first id of the session with keys whose other side gets the stream; 0 for whoever has the address.
  */
-record StreamTarget(String host, int port, int termLength, int mtuLength, boolean isSparse, long session)
+record StreamTarget(String host, int port, int termLength, int mtuLength, boolean isSparse)
 {
-    StreamTarget withSession(final long newSession)
-    {
-        return new StreamTarget(host, port, termLength, mtuLength, isSparse, newSession);
-    }
-
     StreamTarget withTermLength(final int newTermLength)
     {
-        return new StreamTarget(
-            host, port, newTermLength, Channels.mtuLength(newTermLength, mtuLength), isSparse, session);
+        return new StreamTarget(host, port, newTermLength, Channels.mtuLength(newTermLength, mtuLength), isSparse);
     }
 
     /** Whether the host is a name, which must be looked up first. */
@@ -41,8 +34,7 @@ record StreamTarget(String host, int port, int termLength, int mtuLength, boolea
     String channelAt(final String address)
     {
         final ChannelUriStringBuilder channel =
-            new ChannelUriStringBuilder().termLength(termLength).mtu(mtuLength).sparse(isSparse)
-            .alias(session == 0 ? null : SealedSockets.alias(session));
+            new ChannelUriStringBuilder().termLength(termLength).mtu(mtuLength).sparse(isSparse);
         return (address == null ?
             channel.media(CommonContext.IPC_MEDIA) :
             channel.media(CommonContext.UDP_MEDIA).endpoint(Endpoint.text(address, port))).build();

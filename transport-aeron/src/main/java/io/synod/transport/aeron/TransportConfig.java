@@ -209,10 +209,16 @@ public record TransportConfig(
      *
      * @param directory of its files.
      * @return a configuration.
+     * @throws ConfigException if there are keys, which that driver would not use.
      */
     public TransportConfig withExternalDriver(final String directory)
     {
-        // A driver with keys seals by itself.
+        return withDriverDirectory(directory).withDriverMode(DriverMode.EXTERNAL);
+    }
+
+    /** For more clients of a media driver that was launched with this configuration, and so has its keys. */
+    public TransportConfig withSharedDriver(final String directory)
+    {
         return new TransportConfig(DriverMode.EXTERNAL, directory, peerTermLength, requestTermLength,
             answersTermLength, commandsTermLength, plainLength(mtuLength), plainLength(loopbackMtuLength),
             socketBufferLength, receiverWindowLength, "");

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +33,11 @@ import io.synod.protocol.ConfigException;
  *   secret BASE64                     client billing append,read billing/
  *   secret BASE64                     key 1f8a03c2 BASE64
  *   withdrawn billing
+ *   restricted reports read
  *   open
  * </pre>
- * All secrets count, and the first is preferred. {@code withdrawn} ends the service for a client, and {@code open}
- * serves those without keys too.
+ * All secrets count, and the first is preferred. {@code withdrawn} ends the service for a client,
+ * {@code restricted} for those of its keys that allow more, and {@code open} serves those without keys too.
  */
 public final class KeyFile
 {
@@ -107,8 +108,7 @@ public final class KeyFile
 
     private static Keys parse(final Path file, final String text)
     {
-        final List<String> lines = text.lines().map(line -> line.replaceFirst("#.*", "").strip())
-            .filter(line -> !line.isEmpty()).toList();
+        final List<String> lines = text.lines().map(KeyFile::content).filter(line -> !line.isEmpty()).toList();
         final String kind = lines.isEmpty() ? "" : lines.get(0);
         final boolean isClient = CLIENT.equals(kind);
         if (!isClient && !CLUSTER.equals(kind))
@@ -116,7 +116,7 @@ public final class KeyFile
             throw wrong(file, "must begin with '" + CLUSTER + "' or '" + CLIENT + "', as synod keys writes it");
         }
         Party party = Party.MEMBER;
-        final Set<String> withdrawn = new HashSet<>();
+        final Map<String, Set<Party.Right>> limits = new HashMap<>();
         boolean isOpen = false;
         final Map<Integer, byte[]> secrets = new LinkedHashMap<>();
         for (final String line : lines.subList(1, lines.size()))
@@ -137,7 +137,11 @@ public final class KeyFile
             }
             else if (!isClient && words.length == 2 && "withdrawn".equals(words[0]))
             {
-                withdrawn.add(words[1]);
+                limits.put(words[1], Set.of());
+            }
+            else if (!isClient && words.length == 3 && "restricted".equals(words[0]))
+            {
+                limits.merge(words[1], Party.Right.parse(words[2]), (before, now) -> before.isEmpty() ? before : now);
             }
             else if (!isClient && "open".equals(line))
             {
@@ -145,14 +149,21 @@ public final class KeyFile
             }
             else
             {
-                throw wrong(file, "has a line that begins with '" + words[0] + "' and is not understood");
+                // Without its text, which may be a secret.
+                throw wrong(file, "has a line that is not understood: line " +
+                    (1 + text.lines().takeWhile(each -> !content(each).equals(line)).count()));
             }
         }
         if (secrets.isEmpty() || isClient && party.isMember())
         {
             throw wrong(file, "is not whole: copy it again");
         }
-        return new Keys(party, secrets, withdrawn, isOpen);
+        return new Keys(party, secrets, limits, isOpen);
+    }
+
+    private static String content(final String line)
+    {
+        return line.replaceFirst("#.*", "").strip();
     }
 
     private static int id(final Path file, final String hex)
@@ -163,7 +174,7 @@ public final class KeyFile
         }
         catch (final NumberFormatException ex)
         {
-            throw wrong(file, "names the secret '" + hex + "', must be 8 hexadecimal digits");
+            throw wrong(file, "has a key whose id is not 8 hexadecimal digits: copy the file again");
         }
     }
 
@@ -253,6 +264,17 @@ public final class KeyFile
         return change(file, lines -> lines.add("withdrawn " + client));
     }
 
+    /** Ends the service for those keys of a client that allow more than it may do now. */
+    public static Keys restrict(final Path file, final Party client)
+    {
+        final String beginning = "restricted " + client.name() + " ";
+        return change(file, lines ->
+        {
+            lines.removeIf(line -> line.startsWith(beginning));
+            lines.add(beginning + Party.Right.list(client.rights()));
+        });
+    }
+
     private static int firstLine(final List<String> lines)
     {
         int index = 0;
@@ -270,17 +292,19 @@ public final class KeyFile
         {
             throw wrong(file, "is a client's: name the file of the cluster");
         }
-        final Path next = file.resolveSibling(file.getFileName() + ".new");
         try
         {
+            // A link stays one.
+            final Path real = file.toRealPath();
+            final Path next = real.resolveSibling(real.getFileName() + ".new");
             final List<String> lines = new ArrayList<>(Files.readAllLines(file));
             edit.accept(lines);
             Files.deleteIfExists(next);
             create(next);
-            Files.write(next, lines);
+            Files.write(next, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             keepReaders(file, next);
             final Keys changed = read(next);
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(next, real, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             return changed;
         }
         catch (final IOException ex)
@@ -289,13 +313,14 @@ public final class KeyFile
         }
     }
 
-    /** A member may read its keys as one of a group. */
+    /** A member reads its keys as their owner or as one of a group, also when root has changed them. */
     private static void keepReaders(final Path from, final Path to) throws IOException
     {
         final PosixFileAttributeView readers = Files.getFileAttributeView(to, PosixFileAttributeView.class);
         if (readers != null)
         {
             final PosixFileAttributes before = Files.readAttributes(from, PosixFileAttributes.class);
+            readers.setOwner(before.owner());
             readers.setGroup(before.group());
             readers.setPermissions(before.permissions());
         }

@@ -7,9 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 import io.synod.protocol.ConfigException;
+import io.synod.transport.keys.Party.Right;
 
 /**
  * What a process can seal and open with: the secrets of a cluster, from which each party's keys are derived; or only
@@ -23,21 +24,24 @@ public final class Keys
     /** By the id of the secret, the preferred one first. A client has its keys here, no secrets. */
     final Map<Integer, byte[]> secrets;
     private final List<Integer> secretIds;
-    /** Clients that are no longer served. */
-    private final Set<String> withdrawn;
+    /** By the name of a client, the most that its keys may allow; nothing if it was withdrawn. */
+    private final Map<String, Set<Right>> limits;
     private final boolean isOpen;
 
     Keys(final Party party, final Map<Integer, byte[]> secrets)
     {
-        this(party, secrets, Set.of(), false);
+        this(party, secrets, Map.of(), false);
     }
 
     Keys(
-        final Party party, final Map<Integer, byte[]> secrets, final Set<String> withdrawn, final boolean isOpen)
+        final Party party,
+        final Map<Integer, byte[]> secrets,
+        final Map<String, Set<Right>> limits,
+        final boolean isOpen)
     {
         this.party = party;
         this.secrets = new LinkedHashMap<>(secrets);
-        this.withdrawn = Set.copyOf(withdrawn);
+        this.limits = new TreeMap<>(limits);
         this.isOpen = isOpen;
         secretIds = List.copyOf(secrets.keySet());
     }
@@ -58,7 +62,7 @@ public final class Keys
     /**
      * What a client gets: keys of its own, from which nobody learns the secrets.
      *
-     * @throws ConfigException if these are a client's themselves, or the client was withdrawn.
+     * @throws ConfigException if these are a client's themselves, or would not be served.
      */
     public Keys forClient(final Party client)
     {
@@ -66,9 +70,12 @@ public final class Keys
         {
             throw new ConfigException("the keys of '" + party + "' make no others: name the file of the cluster");
         }
-        if (withdrawn.contains(client.name()))
+        if (!isServed(client))
         {
-            throw new ConfigException("the name '" + client.name() + "' was withdrawn: choose another one");
+            final Set<Right> limit = limits.get(client.name());
+            throw new ConfigException("the name '" + client.name() + "' was " + (limit.isEmpty() ?
+                "withdrawn: choose another one" :
+                "restricted to " + Right.list(limit) + ": give it no more, or change that with synod keys restrict"));
         }
         final Map<Integer, byte[]> keys = new LinkedHashMap<>();
         secrets.forEach((id, secret) -> keys.put(id, derived(secret, client)));
@@ -93,7 +100,7 @@ public final class Keys
         return secretIds.get(attempt % secretIds.size());
     }
 
-    /** The key that a party has from a secret; null if this process cannot know it, or the party was withdrawn. */
+    /** The key that a party has from a secret; null if this process cannot know it, or does not serve the party. */
     byte[] keyOf(final int secretId, final Party other)
     {
         final byte[] secret = secrets.get(secretId);
@@ -101,7 +108,12 @@ public final class Keys
         {
             return other.equals(party) ? secret : null;
         }
-        return withdrawn.contains(other.name()) ? null : derived(secret, other);
+        return isServed(other) ? derived(secret, other) : null;
+    }
+
+    private boolean isServed(final Party other)
+    {
+        return limits.getOrDefault(other.name(), other.rights()).containsAll(other.rights());
     }
 
     private static byte[] derived(final byte[] secret, final Party party)
@@ -109,13 +121,14 @@ public final class Keys
         return Hkdf.derive(secret, "party", party.encode());
     }
 
-    /** The ids of the secrets, by which people can compare two files without showing them; and who is withdrawn. */
+    /** The ids of the secrets, by which people can compare two files without showing them; and limits of clients. */
     @Override
     public String toString()
     {
         final StringBuilder text = new StringBuilder("keys of ").append(party).append(", secret");
         secretIds.forEach(id -> text.append(' ').append(String.format("%08x", id)));
-        return text.append(withdrawn.isEmpty() ? "" : ", withdrawn " + String.join(" ", new TreeSet<>(withdrawn)))
-            .append(isOpen ? ", open to those without keys" : "").toString();
+        limits.forEach((name, rights) ->
+            text.append(rights.isEmpty() ? ", withdrawn " + name : ", " + name + " at most " + Right.list(rights)));
+        return text.append(isOpen ? ", open to those without keys" : "").toString();
     }
 }

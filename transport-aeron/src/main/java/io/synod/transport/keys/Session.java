@@ -37,7 +37,6 @@ public final class Session
     private final ReplayWindow window = new ReplayWindow();
     private long lastNumber;
     private long heardNs;
-    private long firstId;
     /** The one whose place it is to take; null if there is none, or it has done so. */
     private Session previous;
     /** The one that has taken its place, or a later one; null if there is none. */
@@ -80,7 +79,6 @@ public final class Session
         this.party = party;
         this.id = id;
         this.remoteId = remoteId;
-        firstId = id;
         final byte[] ofGreeter = Hkdf.derive(secret, "greeter");
         final byte[] ofGreeted = Hkdf.derive(secret, "greeted");
         sent = new Line(hasGreeted ? ofGreeter : ofGreeted);
@@ -100,17 +98,10 @@ public final class Session
         return id;
     }
 
-    /** Of all that took each other's place, the id of the first. Streams name them by it. */
-    public long firstId()
-    {
-        return firstId;
-    }
-
     /** Is to take the place of another one. */
     void follow(final Session session)
     {
         previous = session;
-        firstId = session.firstId;
     }
 
     /** From now on this one is used in the place of that before. What is on its way there still comes. */

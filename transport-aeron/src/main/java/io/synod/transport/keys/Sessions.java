@@ -324,6 +324,8 @@ public final class Sessions
         }
         contact.session = session;
         contact.last = session;
+        // Nobody greets a client, so this is where it forgets.
+        sessions.values().removeIf(old -> old.newest() != old && nowNs - old.heardNs() > FORGET_NS);
         sessions.put(session.id(), session);
         if (contact.waiting != null)
         {
@@ -378,12 +380,6 @@ public final class Sessions
     {
         final Session session = sessions.get(id);
         return session == null ? unconfirmed.get(id) : session;
-    }
-
-    /** One with this {@link Session#firstId}, for streams that answer it; null if all have ended. */
-    public synchronized Session since(final long firstId)
-    {
-        return sessions.values().stream().filter(session -> session.firstId() == firstId).findFirst().orElse(null);
     }
 
     /** Whether nothing more can come in a session. */

@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -96,6 +98,57 @@ final class SealedSocketsTest
                 Await.until("the answer is there", all, () -> client.answersInbox.holds(frame(3)));
             }
             assertEquals(0, left.driver.sealed.refused() + right.driver.sealed.refused());
+        }
+    }
+
+    /** All streams to an address share a socket. */
+    @Test
+    void aClientThatNamesTheAddressOfAnotherDoesNotGetItsAnswers()
+    {
+        final MemberAddresses members = Sockets.members("127.0.0.1", 1);
+        final Keys ofOther = KeyFile.read(Path.of(ofMembers.keys()))
+            .forClient(Party.client("other", EnumSet.of(Right.READ)));
+        try (Member member = new Member(ofMembers, members, 0);
+            Client other = new Client(with("other.keys", ofOther), members, "127.0.0.1");
+            Client client = new Client(ofClient, members, "127.0.0.1"))
+        {
+            final Runnable all = () ->
+            {
+                member.doWork();
+                other.doWork();
+                client.doWork();
+            };
+            Await.until("requested", all, () -> other.send(0, frame(1)));
+            Await.until("the request is there", all, () -> member.requestsInbox.holds(frame(1)));
+            final String address = client.channels.responseChannel(0);
+            try (ResponseLink wrong = member.ingress.openResponse(address, other.channels.answersStreamId(), 1 << 16))
+            {
+                Await.until("opened", all, () -> !wrong.isOpening());
+                Await.until("requested", all, () -> client.send(0, frame(2)));
+                Await.until("the request is there", all, () -> member.requestsInbox.holds(frame(2)));
+                try (ResponseLink answers =
+                    member.ingress.openResponse(address, client.channels.answersStreamId(), 1 << 16))
+                {
+                    Await.until("answered", all, () -> Client.offer(answers, frame(3)));
+                    Await.until("the answer is there", all, () -> client.answersInbox.holds(frame(3)));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aChangedFileThatWasRefusedCountsWhenItIsMended() throws Exception
+    {
+        final Path file = Path.of(ofMembers.keys());
+        try (Member member = new Member(ofMembers, Sockets.members("127.0.0.1", 1), 0))
+        {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.writeString(file, "withdrawn billing\n", StandardOpenOption.APPEND);
+            Await.until("refused", member::doWork, () -> !member.errors.isEmpty());
+
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            Await.until("read", member::doWork, () -> member.driver.keys().toString().endsWith("withdrawn billing"));
+            assertEquals(1, member.errors.size());
         }
     }
 

@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 final class KeyFileTest
 {
@@ -134,6 +135,28 @@ final class KeyFileTest
 
         assertEquals("rw-r-----",
             PosixFilePermissions.toString(Files.getPosixFilePermissions(file("cluster.keys"))));
+    }
+
+    @Test
+    void aFileThatRootChangesStaysItsOwners() throws Exception
+    {
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        KeyFile.write(file("cluster.keys"), cluster);
+        Files.setAttribute(file("cluster.keys"), "unix:uid", 800);
+
+        KeyFile.withdraw(Files.createSymbolicLink(file("link"), file("cluster.keys")), "billing");
+        assertEquals(800, Files.getAttribute(file("link"), "unix:uid"));
+        assertTrue(KeyFile.read(file("cluster.keys")).toString().endsWith("withdrawn billing"));
+    }
+
+    @Test
+    void aLineThatIsNotUnderstoodIsNamedByItsNumber() throws Exception
+    {
+        KeyFile.write(file("cluster.keys"), cluster);
+        Files.writeString(file("cluster.keys"),
+            "# ours\n" + Files.readString(file("cluster.keys")).replace("secret ", "secret="));
+
+        assertTrue(refusal(file("cluster.keys")).endsWith("cluster.keys has a line that is not understood: line 3"));
     }
 
     @Test

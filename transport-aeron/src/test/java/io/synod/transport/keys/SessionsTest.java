@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +21,6 @@ import io.synod.transport.keys.Party.Right;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -190,6 +192,74 @@ final class SessionsTest
     }
 
     @Test
+    void aClientForgetsSessionsThatOthersHaveReplaced()
+    {
+        greet(client, member);
+        final Session first = receive(copy(reply(member, client, "reply")), member, client);
+        for (final boolean isLongAgo : new boolean[]{false, true})
+        {
+            nowNs += isLongAgo ? 60_000 * MS : 401 * MS;
+            seal(client, member, "again");
+            open(client.take(), client, member);
+            open(member.take(), member, client);
+            assertEquals(isLongAgo, client.sessions.isOver(first));
+        }
+    }
+
+    /** Each has the same file, address and time, and says the same. One other side even hears the same greeting. */
+    @Test
+    void copiesOfAMachineAndClocksThatWereSetBackNeverSealAlike()
+    {
+        final Set<String> sealed = new HashSet<>();
+        final Side recorded = new Side(3, cluster.forClient(BILLING));
+        seal(recorded, member, "first");
+        final ByteBuffer greeting = recorded.take();
+        final Set<ByteBuffer> replies = new HashSet<>();
+        for (int copy = 0; copy < 50; copy++)
+        {
+            nowNs = 1;
+            final Side from = new Side(3, cluster.forClient(BILLING));
+            final Side to = new Side(1, cluster);
+            greet(from, to);
+            for (int i = 0; i < 3; i++)
+            {
+                // Equal keys and nonces would give equal bytes between head and tag.
+                sealed.add(body(seal(from, to, "sixteen letters.")));
+                sealed.add(body(reply(to, from, "sixteen letters.")));
+            }
+            open(greeting, recorded, to);
+            replies.add(Letter.open(cluster, to.take()).content());
+        }
+        assertEquals(50 * 6, sealed.size());
+        assertEquals(50, replies.size());
+    }
+
+    private static String body(final ByteBuffer sealed)
+    {
+        return HexFormat.of().formatHex(sealed.array(), Session.HEAD_LENGTH, sealed.limit() - Aead.TAG_LENGTH);
+    }
+
+    @Test
+    void keysThatAllowMoreThanANameMayDoNoLongerCount() throws Exception
+    {
+        final Path file = directory.resolve("cluster.keys");
+        KeyFile.write(file, cluster);
+        final Party wide = Party.client("billing", EnumSet.of(Right.APPEND, Right.ADMINISTER));
+        final Side old = new Side(4, cluster.forClient(wide));
+        greet(old, member);
+        greet(client, member);
+
+        member.sessions.replace(KeyFile.restrict(file, BILLING));
+        assertNull(open(seal(old, member, "gone"), old, member));
+        assertEquals("still", open(seal(client, member, "still"), client, member));
+        assertThrows(ConfigException.class, () -> KeyFile.read(file).forClient(wide));
+
+        KeyFile.withdraw(file, "billing");
+        member.sessions.replace(KeyFile.restrict(file, wide));
+        assertNull(open(seal(client, member, "gone"), client, member), "withdrawn for good");
+    }
+
+    @Test
     void whatAMemberSaidItselfIsRefused()
     {
         assertNull(seal(member, other, "first"));
@@ -254,7 +324,6 @@ final class SessionsTest
         member.sessions.replace(KeyFile.retire(file));
         assertEquals("still", open(seal(client, member, "still"), client, member));
         assertEquals("answer", answer(session));
-        assertEquals("answer", answer(member.sessions.since(session.firstId())));
         assertEquals("reply", open(reply(member, client, "reply"), member, client));
         assertEquals(0, member.sessions.refused() + client.sessions.refused());
     }
@@ -387,6 +456,13 @@ final class SessionsTest
                 assertEquals(Aead.NOT_AUTHENTIC, right.open(sealed.get(i), sealed.get(i).length, opened, 0));
             }
         }
-        assertNotNull(left.party());
+        final Set<String> bodies = new HashSet<>();
+        for (final long number : new long[]{0, 1L << 24, 1L << 32, 1L << 62})
+        {
+            final byte[] sealed = new byte[plain.length + Session.OVERHEAD];
+            left.startAt(number);
+            left.seal(plain, plain.length, sealed);
+            assertTrue(bodies.add(body(ByteBuffer.wrap(sealed))), "numbers that end alike are sealed alike");
+        }
     }
 }
