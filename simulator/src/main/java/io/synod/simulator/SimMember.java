@@ -110,6 +110,7 @@ final class SimMember extends SimPart
             return;
         }
         isAlive = false;
+        wire.network().onLife(memberId, false);
         crashes++;
         crashPoint.disarm();
         waiting.clear();
@@ -155,6 +156,7 @@ final class SimMember extends SimPart
             crashPoint.arm(random.between(1, 30));
         }
         isAlive = true;
+        wire.network().onLife(memberId, true);
         pausedUntilNs = 0;
         try
         {

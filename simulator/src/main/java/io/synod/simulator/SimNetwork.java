@@ -26,6 +26,8 @@ public final class SimNetwork extends SimPart
 
     private final Receiver receiver;
     private final boolean[][] isUp;
+    /** Null if frames travel as they are. */
+    private SimKeys keys;
     private boolean isCalm;
     private long calmBits;
     private long sent;
@@ -48,22 +50,55 @@ public final class SimNetwork extends SimPart
      */
     boolean send(final int from, final int to, final byte[] frame)
     {
-        final boolean isCalmLink = isCalm && (calmBits >>> from & 1) != 0 && (calmBits >>> to & 1) != 0;
-        if (!isCalmLink && random.chance(options.backPressure()))
+        if (!isCalm(from, to) && random.chance(options.backPressure()))
         {
             return false;
         }
         sent++;
-        if (!isUp[from][to] || !isCalmLink && random.chance(options.loss()))
+        if (keys == null)
         {
-            return true;
+            carry(from, to, frame);
         }
-        deliver(from, to, frame, isCalmLink, options.heavyTail());
-        if (!isCalmLink && random.chance(options.copies()))
+        else
         {
-            deliver(from, to, frame, false, LATE_COPIES);
+            keys.send(from, to, frame);
         }
         return true;
+    }
+
+    /** Delivers bytes once, twice, or never. */
+    void carry(final int from, final int to, final byte[] datagram)
+    {
+        final boolean isCalmLink = isCalm(from, to);
+        if (!isUp[from][to] || !isCalmLink && random.chance(options.loss()))
+        {
+            return;
+        }
+        deliver(from, to, datagram, isCalmLink, options.heavyTail());
+        if (!isCalmLink && random.chance(options.copies()))
+        {
+            deliver(from, to, datagram, false, LATE_COPIES);
+        }
+    }
+
+    private boolean isCalm(final int from, final int to)
+    {
+        return isCalm && (calmBits >>> from & 1) != 0 && (calmBits >>> to & 1) != 0;
+    }
+
+    /** Seals all frames. To be called before the first one is sent. */
+    void useKeys()
+    {
+        keys = new SimKeys(options, events, this);
+    }
+
+    /** A member has started or died: either way its process knows no session. */
+    void onLife(final int memberId, final boolean isAlive)
+    {
+        if (keys != null)
+        {
+            keys.onLife(memberId, isAlive);
+        }
     }
 
     void set(final int from, final int to, final boolean up)
@@ -133,7 +168,7 @@ public final class SimNetwork extends SimPart
     }
 
     private void deliver(
-        final int from, final int to, final byte[] frame, final boolean isCalmLink, final double heavyTail)
+        final int from, final int to, final byte[] datagram, final boolean isCalmLink, final double heavyTail)
     {
         long delayNs = options.delayNs() / 4 + random.exponential(options.delayNs());
         if (isCalmLink)
@@ -155,7 +190,12 @@ public final class SimNetwork extends SimPart
         events.after(delayNs, () ->
         {
             inFlight--;
-            if (isUp[from][to] || outlivesLink)
+            if (!isUp[from][to] && !outlivesLink)
+            {
+                return;
+            }
+            final byte[] frame = keys == null ? datagram : keys.open(from, to, datagram);
+            if (frame != null)
             {
                 receiver.onFrame(to, new UnsafeBuffer(frame), frame.length);
             }

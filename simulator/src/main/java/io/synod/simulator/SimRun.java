@@ -57,11 +57,27 @@ public final class SimRun
      */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
+        return run(options, isKept, lines, false);
+    }
+
+    /** Runs a seed with members that seal what they send. */
+    static SimReport runWithKeys(final long seed)
+    {
+        return run(SimOptions.draw(seed), number -> true, null, true);
+    }
+
+    private static SimReport run(
+        final SimOptions options, final IntPredicate isKept, final Consumer<String> lines, final boolean hasKeys)
+    {
         SimRun simulation = null;
         String failure = null;
         try
         {
             simulation = new SimRun(options, isKept, lines);
+            if (hasKeys)
+            {
+                simulation.cluster.network.useKeys();
+            }
             simulation.run();
         }
         catch (final Violation found)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 
 import com.sun.management.OperatingSystemMXBean;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +89,21 @@ final class SimulatorTest
     void seedsThatOnceFailedDoNotFailAgain(final long seed)
     {
         assertNull(SimRun.run(seed).failure());
+    }
+
+    @Test
+    void nothingIsFoundWhenMembersHaveKeys()
+    {
+        final long fromSeed = Long.getLong("synod.seed", 1);
+        final boolean isLong = Boolean.getBoolean("synod.long");
+        // Sealing takes far longer than all else, and large clusters send most.
+        final long[] seeds = LongStream.iterate(fromSeed, seed -> seed + 1)
+            .filter(seed -> isLong || SimOptions.draw(seed).memberCount() == 3).limit(isLong ? 500 : 4).toArray();
+        for (final long seed : seeds)
+        {
+            assertNull(SimRun.runWithKeys(seed).failure(), "-Dsynod.seed=" + seed);
+        }
+        assertEquals(SimRun.runWithKeys(seeds[0]).digest(), SimRun.runWithKeys(seeds[0]).digest());
     }
 
     @Test

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+import io.synod.simulator.check.Violation;
+import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.Sessions;
+
+/**
+ * Seals what members send with the production {@link Sessions}, which each of them forgets when it dies. Greetings and
+ * replies suffer all that the network does to frames, and somebody on the way changes copies.
+ */
+final class SimKeys extends SimPart
+{
+    /** Stands for Aeron's status messages, by which a sender knows that its session lives. No frame is so short. */
+    private static final byte[] STATUS = {0};
+    private static final double REPLIED = 0.5;
+    private static final double CHANGED = 0.05;
+
+    private final Keys keys = Keys.create();
+    private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
+    private final SimNetwork network;
+    /** Null for a member that is dead. */
+    private final Sessions[] sessions;
+
+    SimKeys(final SimOptions options, final EventQueue events, final SimNetwork network)
+    {
+        super(options, events, new SimRandom(options.seed(), "keys"));
+        this.network = network;
+        sessions = new Sessions[options.memberCount()];
+        Arrays.setAll(sessions, memberId -> new Sessions(keys));
+    }
+
+    void onLife(final int memberId, final boolean isAlive)
+    {
+        sessions[memberId] = isAlive ? new Sessions(keys) : null;
+    }
+
+    /** A frame for a member that has to be greeted first is lost. */
+    void send(final int from, final int to, final byte[] frame)
+    {
+        if (sessions[from].seal(ByteBuffer.wrap(frame), address(to), socket(from), buffer, events.nowNs()))
+        {
+            socket(from).send(buffer, address(to));
+        }
+    }
+
+    /** The frame in a datagram; null if there is none. */
+    byte[] open(final int from, final int to, final byte[] datagram)
+    {
+        if (sessions[to] == null)
+        {
+            return null;
+        }
+        if (random.chance(CHANGED))
+        {
+            final byte[] changed = datagram.clone();
+            changed[random.between(0, changed.length - 1)] ^= (byte)random.between(1, 255);
+            final long refused = sessions[to].refused();
+            unseal(from, to, changed);
+            Violation.check(sessions[to].refused() > refused, "K1", "a changed datagram counts", from, to);
+        }
+        final byte[] frame = unseal(from, to, datagram);
+        if (frame == null || Arrays.equals(frame, STATUS))
+        {
+            return null;
+        }
+        Violation.check(unseal(from, to, datagram) == null, "K2", "a datagram counts twice", from, to);
+        if (random.chance(REPLIED) && sessions[to].sealReply(ByteBuffer.wrap(STATUS), address(from), buffer))
+        {
+            socket(to).send(buffer, address(from));
+        }
+        return frame;
+    }
+
+    private byte[] unseal(final int from, final int to, final byte[] datagram)
+    {
+        buffer.clear().put(datagram);
+        return sessions[to].open(buffer, address(from), socket(to), probe -> null, events.nowNs()) == null ? null :
+            Arrays.copyOf(buffer.array(), buffer.position());
+    }
+
+    private Sessions.Socket socket(final int memberId)
+    {
+        return (datagram, to) ->
+        {
+            final byte[] bytes = new byte[datagram.remaining()];
+            datagram.get(bytes);
+            network.carry(memberId, to.getPort(), bytes);
+        };
+    }
+
+    private static InetSocketAddress address(final int memberId)
+    {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), memberId);
+    }
+}
