@@ -71,7 +71,7 @@ public class ApplierBenchmark
     private static final class Replies implements ReplySink
     {
         @Override
-        public boolean hasRoom()
+        public boolean makeRoom()
         {
             return true;
         }

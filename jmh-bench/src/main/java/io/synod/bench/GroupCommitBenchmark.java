@@ -205,7 +205,10 @@ public class GroupCommitBenchmark
         final long fromNs = System.nanoTime();
         for (int i = 0; i < FORCES_OF_A_ROUND; i++)
         {
-            plainPosition = plainPosition + length > PLAIN_LENGTH ? 0 : plainPosition;
+            if (plainPosition + length > PLAIN_LENGTH)
+            {
+                plainPosition = 0;
+            }
             plainPosition += plain.write(record.clear().limit(length), plainPosition);
             plain.force(false);
         }

@@ -75,7 +75,7 @@ final class BackupFile implements BackupOutput
     }
 
     @Override
-    public boolean hasRoom()
+    public boolean pollRoom()
     {
         return true;
     }

@@ -13,7 +13,7 @@ public interface BackupOutput extends AutoCloseable
      *
      * @throws IOException if it takes no more at all.
      */
-    boolean hasRoom() throws IOException;
+    boolean pollRoom() throws IOException;
 
     /** Takes the next bytes: all, whether there is room or not. */
     void write(DirectBuffer buffer, int index, int length) throws IOException;

@@ -83,9 +83,9 @@ public final class BackupWriter implements AutoCloseable
      *
      * @throws IOException if it takes no more at all.
      */
-    public boolean hasRoom() throws IOException
+    public boolean pollRoom() throws IOException
     {
-        return output.hasRoom();
+        return output.pollRoom();
     }
 
     /**

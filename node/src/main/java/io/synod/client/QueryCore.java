@@ -24,7 +24,7 @@ public final class QueryCore
     private static final long ALL = -1;
 
     /** So many retry intervals after it was sent, a query is asked again though the member sends long answers. */
-    private static final int MOST_INTERVALS = 20;
+    private static final int MAX_INTERVALS = 20;
 
     private final Members members;
     private final MemberLinks links;
@@ -188,7 +188,7 @@ public final class QueryCore
         // While a member sends parts of long answers, the other answers wait behind them.
         final long waitedNs = nowNs - query.sentNs;
         return waitedNs >= retryIntervalNs &&
-            (!members.hasSentPart(query.sentTo, retryIntervalNs) || waitedNs >= MOST_INTERVALS * retryIntervalNs);
+            (!members.hasSentPart(query.sentTo, retryIntervalNs) || waitedNs >= MAX_INTERVALS * retryIntervalNs);
     }
 
     /** Whether it is for a command that does not exist yet, so that nobody can answer now. */

@@ -22,8 +22,8 @@ final class RequestWindow
     /** Bytes before each request: its length. */
     static final int HEAD_LENGTH = Integer.BYTES;
 
-    private static final int LEAST_REQUESTS = 16;
-    private static final int LEAST_BYTES = 1 << 10;
+    private static final int MIN_REQUESTS = 16;
+    private static final int MIN_BYTES = 1 << 10;
 
     private final int maxRequests;
     private final int maxBytes;
@@ -46,10 +46,10 @@ final class RequestWindow
     {
         this.maxRequests = maxRequests;
         this.maxBytes = maxBytes;
-        positions = new long[Math.min(maxRequests, LEAST_REQUESTS)];
+        positions = new long[Math.min(maxRequests, MIN_REQUESTS)];
         lengths = new int[positions.length];
         requestMask = positions.length - 1;
-        bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.min(maxBytes, LEAST_BYTES)));
+        bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.min(maxBytes, MIN_BYTES)));
         byteMask = bytes.capacity() - 1;
     }
 

@@ -33,17 +33,29 @@ final class Roster
             if (answer.status() != null)
             {
                 answering |= bit;
-                voters = answer.status().epoch > epoch ? answer.status().voters : voters;
+                if (answer.status().epoch > epoch)
+                {
+                    voters = answer.status().voters;
+                }
                 epoch = Math.max(epoch, answer.status().epoch);
                 for (final MemberStatus.Peer peer : answer.status().peers)
                 {
                     members = MemberSet.with(members, peer.memberId());
-                    heard = peer.isHeard() ? MemberSet.with(heard, peer.memberId()) : heard;
+                    if (peer.isHeard())
+                    {
+                        heard = MemberSet.with(heard, peer.memberId());
+                    }
                 }
             }
         }
-        members = members == 0 ? asked : members;
-        voters = voters == 0 ? members : voters;
+        if (members == 0)
+        {
+            members = asked;
+        }
+        if (voters == 0)
+        {
+            voters = members;
+        }
     }
 
     private static long bitOf(final MemberAnswer answer)

@@ -76,7 +76,10 @@ public final class FeedTable
         Feed feed = null;
         for (final Feed known : client.feeds)
         {
-            feed = known.subscriptionId == subscriptionId ? known : feed;
+            if (known.subscriptionId == subscriptionId)
+            {
+                feed = known;
+            }
         }
         if (feed == null && client.feeds.size() == FEEDS_PER_CLIENT)
         {

@@ -27,7 +27,10 @@ public final class Closing
             }
             catch (final Throwable ex)
             {
-                first = first == null ? ex : first;
+                if (first == null)
+                {
+                    first = ex;
+                }
             }
         }
         if (first != null)

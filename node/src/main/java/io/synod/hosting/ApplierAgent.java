@@ -31,7 +31,7 @@ public final class ApplierAgent implements Agent
 {
     private static final int ENTRY_LIMIT = 64;
     /** Entries that the replica's thread applies at once. */
-    private static final int MOST_SHORT = 4;
+    private static final int MAX_SHORT = 4;
     private static final int WINDOW = StateDigests.MAX_DIGESTS;
     private static final long QUIET_NS = 200_000_000L;
 
@@ -226,7 +226,7 @@ public final class ApplierAgent implements Agent
             }
             isReady = false;
             final long before = history.lastSequence();
-            for (int i = 0; i < MOST_SHORT && applier.isShort(decided); i++)
+            for (int i = 0; i < MAX_SHORT && applier.isShort(decided); i++)
             {
                 applier.work(decided, 1);
             }

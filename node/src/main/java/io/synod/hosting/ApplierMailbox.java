@@ -168,7 +168,7 @@ public final class ApplierMailbox implements ReplySink
     // Called by the applier's thread, or by whoever applies commands in its place.
 
     @Override
-    public boolean hasRoom()
+    public boolean makeRoom()
     {
         return waitingLength == 0 || pass();
     }
@@ -429,7 +429,7 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /** False if there is no room now. */
-    boolean putQuestion(final DirectBuffer query)
+    boolean putQuery(final DirectBuffer query)
     {
         return queries.write(1, query, 0, query.capacity());
     }

@@ -28,7 +28,7 @@ public final class MachineHost
 
     private final ApplierMailbox mailbox;
     private final Replica replica;
-    private final ClientService desk;
+    private final ClientService service;
     private final DigestEncoder encoder;
     private final DigestAdapter adapter;
     private final Group group;
@@ -55,7 +55,7 @@ public final class MachineHost
     public MachineHost(
         final ApplierMailbox mailbox,
         final Replica replica,
-        final ClientService desk,
+        final ClientService service,
         final PeerIdentity identity,
         final FrameSink sink,
         final Group group,
@@ -63,11 +63,11 @@ public final class MachineHost
     {
         this.mailbox = mailbox;
         this.replica = replica;
-        this.desk = desk;
+        this.service = service;
         firstAnswered = replica.decidedSequence() + 1;
         this.group = group;
         memberId = identity.memberId();
-        queries = new PendingQueries(replica, mailbox, client -> desk.isConnected(client), this::onAnswer, clock);
+        queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), this::onAnswer, clock);
         tellMembers();
         encoder = new DigestEncoder(identity, sink);
         adapter = new DigestAdapter(identity, mailbox::putPeersDigests);
@@ -194,7 +194,7 @@ public final class MachineHost
         final int offset,
         final int length)
     {
-        desk.onMachineAnswer(connectionId, nonce, result, answer, offset, length);
+        service.onMachineAnswer(connectionId, nonce, result, answer, offset, length);
     }
 
     /** False if the client has no room for it: then it comes again. */
@@ -211,7 +211,7 @@ public final class MachineHost
         final long third = header.getLong(index + 16);
         if (type == ApplierMailbox.RESULT)
         {
-            return desk.onResult(first, second, third, answer, offset, length);
+            return service.onResult(first, second, third, answer, offset, length);
         }
         queries.onAnswer(first, second, third, answer, offset, length);
         return true;

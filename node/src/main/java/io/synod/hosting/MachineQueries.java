@@ -26,7 +26,7 @@ final class MachineQueries
     private static final long INTERVAL_NS = 500_000L;
 
     /** Of all queries that wait. With more, queries are answered as things are. */
-    private static final long MOST_BYTES = 4 << 20;
+    private static final long MAX_BYTES = 4 << 20;
 
     /** A query that waits for a change of the state. */
     private record Waiting(long connectionId, long nonce, DirectBuffer text, long sinceNs)
@@ -71,13 +71,13 @@ final class MachineQueries
     private ControlledMessageHandler.Action onQuestion(
         final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.hasRoom())
+        if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.makeRoom())
         {
             return ControlledMessageHandler.Action.ABORT;
         }
         final int offset = index + PendingQuery.HEADER_LENGTH;
         final int textLength = length - PendingQuery.HEADER_LENGTH;
-        final boolean mayWait = waitingBytes < MOST_BYTES;
+        final boolean mayWait = waitingBytes < MAX_BYTES;
         if (!ask(buffer.getLong(index + 8), buffer.getLong(index + 16), buffer, offset, textLength, mayWait))
         {
             waitingBytes += textLength;
@@ -113,7 +113,7 @@ final class MachineQueries
         {
             return false;
         }
-        if (!mailbox.hasRoom())
+        if (!mailbox.makeRoom())
         {
             // For this one it is still to come.
             askedThrough = Long.MIN_VALUE;

@@ -22,12 +22,12 @@ import io.synod.transport.client.MachineAnswers;
 final class PendingQueries
 {
     /** Of all queries that wait. */
-    private static final int MOST_BYTES = 16 << 20;
+    private static final int MAX_BYTES = 16 << 20;
     /** Of all answers that are held back. */
-    private static final int MOST_HELD_BYTES = 4 << 20;
+    private static final int MAX_HELD_BYTES = 4 << 20;
 
     /** How many queries are kept to be used again, unless they were long. */
-    private static final int MOST_SPARE = 1 << 12;
+    private static final int MAX_SPARE = 1 << 12;
 
     private static final long SWEEP_INTERVAL_NS = 1_000_000_000L;
 
@@ -81,7 +81,7 @@ final class PendingQueries
         final int length)
     {
         // Those for commands that do not exist yet may wait for long, and must leave room for the others.
-        final int most = leastSequence > replica.decidedSequence() ? MOST_BYTES / 2 : MOST_BYTES;
+        final int most = leastSequence > replica.decidedSequence() ? MAX_BYTES / 2 : MAX_BYTES;
         // A client asks again while the machine still thinks.
         if (waitingBytes + PendingQuery.HEADER_LENGTH + length > most || !known.add(PendingQuery.key(connectionId,
             nonce)))
@@ -141,7 +141,7 @@ final class PendingQueries
     private void keep(
         final PendingQuery query, final long result, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (heldBytes + length > MOST_HELD_BYTES)
+        if (heldBytes + length > MAX_HELD_BYTES)
         {
             // The machine is asked again when it is sure.
             early.remove(query.key());
@@ -191,7 +191,7 @@ final class PendingQueries
 
     private void askEarly(final PendingQuery query)
     {
-        query.isEarly = ready.isEmpty() && mailbox.putQuestion(query.bytes);
+        query.isEarly = ready.isEmpty() && mailbox.putQuery(query.bytes);
         if (query.isEarly)
         {
             early.put(query.key(), query);
@@ -291,7 +291,7 @@ final class PendingQueries
 
     private boolean tryPass(final PendingQuery query)
     {
-        final boolean isPut = mailbox.putQuestion(query.bytes);
+        final boolean isPut = mailbox.putQuery(query.bytes);
         if (isPut)
         {
             passed++;
@@ -312,7 +312,7 @@ final class PendingQueries
     {
         waitingBytes -= query.bytes.capacity();
         heldBytes -= query.forgetAnswer();
-        if (query.isSpare() && spare.size() < MOST_SPARE)
+        if (query.isSpare() && spare.size() < MAX_SPARE)
         {
             spare.add(query);
         }

@@ -30,7 +30,10 @@ final class PendingQuery
 
     void take(final long connectionId, final long nonce, final DirectBuffer text, final int offset, final int length)
     {
-        array = array.length < HEADER_LENGTH + length ? new byte[HEADER_LENGTH + length] : array;
+        if (array.length < HEADER_LENGTH + length)
+        {
+            array = new byte[HEADER_LENGTH + length];
+        }
         bytes.wrap(array, 0, HEADER_LENGTH + length);
         bytes.putLong(8, connectionId);
         bytes.putLong(16, nonce);
@@ -70,7 +73,10 @@ final class PendingQuery
             answer = buffer;
             return;
         }
-        answerArray = answerArray.length < length ? new byte[Math.max(length, SPARE_ANSWER_LENGTH)] : answerArray;
+        if (answerArray.length < length)
+        {
+            answerArray = new byte[Math.max(length, SPARE_ANSWER_LENGTH)];
+        }
         shortAnswer.wrap(answerArray, 0, length);
         shortAnswer.putBytes(0, buffer, offset, length);
         answer = shortAnswer;

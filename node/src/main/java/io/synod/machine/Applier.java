@@ -97,7 +97,7 @@ public final class Applier
         }
         final long lastSlot = Math.min(decidedThrough, stopSlot);
         int applied = 0;
-        while (applied < entryLimit && results.hasRoom() && nextSlot <= lastSlot &&
+        while (applied < entryLimit && results.makeRoom() && nextSlot <= lastSlot &&
             reader.read(nextSlot, entry) && apply())
         {
             nextSlot++;
@@ -143,7 +143,7 @@ public final class Applier
         }
         batch.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
             .skipTo(digests.lastSequence() + 1);
-        while (results.hasRoom())
+        while (results.makeRoom())
         {
             if (!batch.next())
             {

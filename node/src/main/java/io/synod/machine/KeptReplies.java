@@ -34,7 +34,7 @@ public final class KeptReplies
     static final int SHORT_LENGTH = 16 << 10;
 
     /** The least limit of bytes for a session. */
-    private static final int LEAST_LIMIT = 1 << 24;
+    private static final int MIN_LIMIT = 1 << 24;
 
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
@@ -78,7 +78,7 @@ public final class KeptReplies
      */
     public KeptReplies(final int window)
     {
-        this(window, Math.max(LEAST_LIMIT, (long)window * SHORT_LENGTH));
+        this(window, Math.max(MIN_LIMIT, (long)window * SHORT_LENGTH));
     }
 
     /** With another limit of bytes for each session, not less than that of an answer. */
@@ -196,7 +196,7 @@ public final class KeptReplies
             {
                 repeated.answers.forEach(repeater, Integer.MAX_VALUE);
             }
-            if (isCut || !results.hasRoom())
+            if (isCut || !results.makeRoom())
             {
                 return false;
             }
@@ -213,7 +213,7 @@ public final class KeptReplies
         {
             return true;
         }
-        if (!sink.hasRoom())
+        if (!sink.makeRoom())
         {
             isCut = true;
             return false;

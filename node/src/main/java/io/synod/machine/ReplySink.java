@@ -10,11 +10,11 @@ public interface ReplySink
     long LOST = 0;
 
     /**
-     * Whether there is room for the next reply. Asked before each command: without room none is applied.
+     * Passes on a reply that has had to wait. Called before each command: without room none is applied.
      *
      * @return false if the last reply still waits.
      */
-    boolean hasRoom();
+    boolean makeRoom();
 
     /**
      * Takes a reply. Called only if there was room.

@@ -10,8 +10,8 @@ import io.synod.protocol.EntryKind;
 /** Tells whether a decided entry keeps the machine for some microseconds only. */
 final class ShortWork
 {
-    private static final int MOST_COMMANDS = 16;
-    private static final int MOST_BYTES = 4 << 10;
+    private static final int MAX_COMMANDS = 16;
+    private static final int MAX_BYTES = 4 << 10;
 
     private final EntryReader reader;
     private final ReplicatedStateMachine machine;
@@ -29,7 +29,7 @@ final class ShortWork
     boolean isAll(final long slot, final long deadlineNs)
     {
         return reader.read(slot, entry) && entry.timeNs() < deadlineNs && entry.kind() != EntryKind.RESTORED &&
-            (entry.kind() != EntryKind.BATCH || entry.length() <= MOST_BYTES && areShort());
+            (entry.kind() != EntryKind.BATCH || entry.length() <= MAX_BYTES && areShort());
     }
 
     private boolean areShort()
@@ -40,7 +40,7 @@ final class ShortWork
         while (isShort && batch.next())
         {
             commands++;
-            isShort = commands <= MOST_COMMANDS && isShort();
+            isShort = commands <= MAX_COMMANDS && isShort();
         }
         return isShort;
     }

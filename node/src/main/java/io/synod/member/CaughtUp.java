@@ -43,7 +43,7 @@ final class CaughtUp
     /** To be called often, with the ballot of a leader that lives, or none. */
     void look(final long ballot)
     {
-        if (isDone || ballot == Ballot.NONE || !hasLog(ballot))
+        if (isDone || ballot == Ballot.NONE || !compareWithLeader(ballot))
         {
             return;
         }
@@ -58,7 +58,8 @@ final class CaughtUp
         }
     }
 
-    private boolean hasLog(final long ballot)
+    /** Returns whether this member has what the leader had when it was first heard. */
+    private boolean compareWithLeader(final long ballot)
     {
         final int leader = Ballot.memberId(ballot);
         final boolean isLeading = leader == memberId;

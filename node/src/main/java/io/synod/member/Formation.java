@@ -123,7 +123,10 @@ final class Formation implements Beginning
         long missing = MemberSet.EMPTY;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            missing = digests[peer] == 0 ? MemberSet.with(missing, peer) : missing;
+            if (digests[peer] == 0)
+            {
+                missing = MemberSet.with(missing, peer);
+            }
         }
         return missing;
     }
@@ -264,7 +267,10 @@ final class Formation implements Beginning
         long absent = missing();
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            absent = nowNs - heardNs[peer] >= PATIENCE_NS ? MemberSet.with(absent, peer) : absent;
+            if (nowNs - heardNs[peer] >= PATIENCE_NS)
+            {
+                absent = MemberSet.with(absent, peer);
+            }
         }
         return absent;
     }

@@ -20,7 +20,7 @@ final class IdleForces
     /** The pause after a force that took so long. After one that took n times as long, it is n * n times as long. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
-    private static final long MOST_TIMES = 1000;
+    private static final long MAX_TIMES = 1000;
 
     private final BooleanSupplier tryForce;
     private final Runnable wakeSyncer;
@@ -81,7 +81,7 @@ final class IdleForces
 
     private void onForced(final long startNs, final long endNs)
     {
-        final long times = Math.min(MOST_TIMES, (endNs - startNs) / SLOW_NS);
+        final long times = Math.min(MAX_TIMES, (endNs - startNs) / SLOW_NS);
         isPaused = times > 0;
         pauseNs = Math.min(MAX_PAUSE_NS, times * times * PAUSE_NS);
         pauseStartNs = endNs;

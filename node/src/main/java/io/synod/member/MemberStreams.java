@@ -130,7 +130,10 @@ final class MemberStreams
             {
                 peers.close(id);
             }
-            strangers = isKnown || isSilent.test(id) ? MemberSet.without(strangers, id) : strangers;
+            if (isKnown || isSilent.test(id))
+            {
+                strangers = MemberSet.without(strangers, id);
+            }
         }
     }
 

@@ -133,7 +133,10 @@ final class MemberTable
     {
         remove(id);
         learners = MemberSet.with(learners, id);
-        nextVoters = isNextVoter ? MemberSet.with(nextVoters, id) : nextVoters;
+        if (isNextVoter)
+        {
+            nextVoters = MemberSet.with(nextVoters, id);
+        }
     }
 
     void remove(final int id)

@@ -52,7 +52,7 @@ final class ReplicaState
     private final ReplicaView view;
     private final PeerAdapter peerAdapter;
     private final RequestAdapter requestAdapter;
-    private final ClientService desk;
+    private final ClientService service;
     private final MachineHost host;
     private final ApplierMailbox mailbox;
     private final Sleeper feeder;
@@ -102,20 +102,20 @@ final class ReplicaState
         membership = new MembershipManager(config, replica, peers, voices, begun, answers::hasOlderMember,
             peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
-        desk = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, answers);
-        desk.formation(begun.formation());
+        service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, answers);
+        service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
-            desk, this::ownerOf, mailbox == null ? RightsCheck.WITHOUT_MACHINE : mailbox::confined));
+            service, this::ownerOf, mailbox == null ? RightsCheck.WITHOUT_MACHINE : mailbox::confined));
         changedOptions = member::takeChanged;
         final LiveOptions options = member.options();
-        desk.limits(options.clients());
+        service.limits(options.clients());
         keeper = snapshots.newKeeper(
             options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
         released = snapshots.released;
         logReport = new LogReport(replica, journal, keeper, snapshots.store, metrics);
         snapshotAdapter = new SnapshotAdapter(identity, keeper.inbox());
         host = mailbox == null ? null :
-            new MachineHost(mailbox, replica, desk, identity, peers, group, SystemNanoClock.INSTANCE);
+            new MachineHost(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
     }
 
     private long ownerOf(final long sessionId)
@@ -180,7 +180,7 @@ final class ReplicaState
         if (options != null)
         {
             keeper.retain(options.retention());
-            desk.limits(options.clients());
+            service.limits(options.clients());
         }
         keeper.release(released.get());
         membership.work(nowNs);
@@ -191,10 +191,10 @@ final class ReplicaState
         final boolean isNews = replica.decidedThrough() != publishedThrough;
         publishRole();
         final boolean isLeft = isNews && host != null && !host.applyShort();
-        final int workCount = done + passed + kept + desk.work(nowNs);
+        final int workCount = done + passed + kept + service.work(nowNs);
         if (role == Role.LEADER)
         {
-            times.onProposed(view.proposedThrough(), desk.commands(), nowNs);
+            times.onProposed(view.proposedThrough(), service.commands(), nowNs);
             times.onProgress(replica.decidedThrough(), MemberSet.without(group.voters(), config.memberId()),
                 ackedThrough);
         }
@@ -236,7 +236,10 @@ final class ReplicaState
         {
             final boolean isBetter = best == MemberSet.NOBODY ||
                 view.acceptedThroughOf(peer) > view.acceptedThroughOf(best);
-            best = view.isHeard(peer) && isBetter ? peer : best;
+            if (view.isHeard(peer) && isBetter)
+            {
+                best = peer;
+            }
         }
         return best != MemberSet.NOBODY && replica.transferLeadership(best) >= 0;
     }
@@ -247,7 +250,7 @@ final class ReplicaState
         {
             metrics.elections().onRole(role, replica);
             role = replica.role();
-            times.restart(view.proposedThrough(), desk.commands());
+            times.restart(view.proposedThrough(), service.commands());
             if (host != null)
             {
                 host.onRole(role);
@@ -276,12 +279,12 @@ final class ReplicaState
         metrics.set(Metric.ACCEPTED_THROUGH, view.acceptedThrough());
         metrics.set(Metric.DECIDED_SEQUENCE, replica.decidedSequence());
         metrics.set(Metric.TAIL_POSITION, journal.tailPosition());
-        metrics.set(Metric.COMMANDS, desk.commands());
-        metrics.set(Metric.CONNECTIONS, desk.connectionCount());
+        metrics.set(Metric.COMMANDS, service.commands());
+        metrics.set(Metric.CONNECTIONS, service.connectionCount());
         metrics.set(Metric.SESSIONS, replica.sessions().openSessions());
-        metrics.set(Metric.JOURNAL_FULL, desk.isJournalFull() ? 1 : 0);
-        metrics.set(Metric.REFUSED_CLIENTS, desk.refusedClients());
-        metrics.set(Metric.HELD_CLIENTS, desk.heldClients());
+        metrics.set(Metric.JOURNAL_FULL, service.isJournalFull() ? 1 : 0);
+        metrics.set(Metric.REFUSED_CLIENTS, service.refusedClients());
+        metrics.set(Metric.HELD_CLIENTS, service.heldClients());
         metrics.set(Metric.REFUSED_FRAMES, peerAdapter.refused() + requestAdapter.refused());
         metrics.set(Metric.REFUSED_DATAGRAMS, links.refusedDatagrams());
         logReport.publish();
@@ -325,7 +328,7 @@ final class ReplicaState
         }
     }
 
-    /** What the desk asks the member. */
+    /** What the service asks the member. */
     private final class StatusOfMember implements MemberServices
     {
         @Override
@@ -394,7 +397,7 @@ final class ReplicaState
         {
             if (mailbox == null)
             {
-                desk.onMachineAnswer(connectionId, sessionId, MachineAnswers.NO_MACHINE, NOTHING, 0, 0);
+                service.onMachineAnswer(connectionId, sessionId, MachineAnswers.NO_MACHINE, NOTHING, 0, 0);
             }
             else
             {
@@ -421,7 +424,7 @@ final class ReplicaState
         {
             if (host == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
             {
-                desk.onMachineAnswer(connectionId, nonce,
+                service.onMachineAnswer(connectionId, nonce,
                     host == null ? MachineAnswers.NO_MACHINE : MachineAnswers.FAILED, NOTHING, 0, 0);
             }
             else
@@ -460,7 +463,10 @@ final class ReplicaState
         final long peers = group.membership().members() & ~heard;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            heard = view.isHeard(peer) ? MemberSet.with(heard, peer) : heard;
+            if (view.isHeard(peer))
+            {
+                heard = MemberSet.with(heard, peer);
+            }
         }
         return heard;
     }

@@ -74,7 +74,10 @@ final class RoundTimes
         while (decidedNotes < notes && slots[(int)decidedNotes & mask] <= decidedThrough)
         {
             final int index = (int)decidedNotes++ & mask;
-            nowNs = nowNs == 0 ? clock.nanoTime() : nowNs;
+            if (nowNs == 0)
+            {
+                nowNs = clock.nanoTime();
+            }
             if (commands[index] > 0)
             {
                 metrics.commandTimes().add(nowNs - times[index], commands[index]);
@@ -87,7 +90,10 @@ final class RoundTimes
             final long through = note < notes ? acceptedThrough.applyAsLong(peer) : 0;
             while (note < notes && slots[(int)note & mask] <= through)
             {
-                nowNs = nowNs == 0 ? clock.nanoTime() : nowNs;
+                if (nowNs == 0)
+                {
+                    nowNs = clock.nanoTime();
+                }
                 metrics.roundTimes(peer).add(nowNs - times[(int)note & mask], 1);
                 note++;
             }

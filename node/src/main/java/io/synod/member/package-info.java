@@ -3,7 +3,7 @@
  * A member of one replicated log, without threads of its own.
  *
  * <pre>
- *   Member ---&gt; MemberDuty      on the replica's thread: Formation, then ReplicaState (replica, desk, MachineHost)
+ *   Member ---&gt; MemberDuty      on the replica's thread: Formation, then ReplicaState (replica, ClientService)
  *          ---&gt; SyncerAgent     forces the journal
  *          ---&gt; FeederAgent     subscriptions of clients, by orders from AeronResponseLinks
  *          ---&gt; ApplierAgent    the state machine; speaks with the replica's thread through ApplierMailbox

@@ -9,7 +9,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-import io.synod.client.aeron.ClientLine;
+import io.synod.client.aeron.ClientConnection;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
 import io.synod.protocol.Ballot;
@@ -95,7 +95,7 @@ final class AdminConnection implements AutoCloseable
     private final Member[] memberOf = new Member[Ballot.MAX_MEMBER_ID + 1];
     private final List<Member> members = new ArrayList<>();
     private ClientConfig config;
-    private ClientLine line;
+    private ClientConnection connection;
     private long nonce;
 
     AdminConnection(final ClientConfig config)
@@ -106,8 +106,8 @@ final class AdminConnection implements AutoCloseable
     private void connect(final ClientConfig newConfig)
     {
         config = newConfig;
-        line = new RemoteLines(config).open();
-        line.hear(new Inbox(), null);
+        connection = new RemoteConnections(config).open();
+        connection.hear(new Inbox(), null);
         members.forEach(member -> memberOf[member.address.memberId()] = null);
         members.clear();
         config.members().forEach(address ->
@@ -154,7 +154,7 @@ final class AdminConnection implements AutoCloseable
         {
             return Reach.ANSWERED;
         }
-        return line.links().isUp(member.address.memberId()) ? Reach.SILENT : Reach.NOBODY;
+        return connection.links().isUp(member.address.memberId()) ? Reach.SILENT : Reach.NOBODY;
     }
 
     /** Asks one member. Returns null without a reply. */
@@ -203,7 +203,7 @@ final class AdminConnection implements AutoCloseable
                 return type.cast(leader.reply);
             }
             idle.idle(poll() + sayAll(leader, request));
-            if (leader != null && line.links().isUp(leader.address.memberId()))
+            if (leader != null && connection.links().isUp(leader.address.memberId()))
             {
                 ledNs = System.nanoTime();
             }
@@ -271,7 +271,7 @@ final class AdminConnection implements AutoCloseable
         }
         try
         {
-            return line.work() + line.pollAnswers();
+            return connection.work() + connection.pollAnswers();
         }
         catch (final AgentTerminationException ex)
         {
@@ -299,12 +299,12 @@ final class AdminConnection implements AutoCloseable
         final int memberId = member.address.memberId();
         final long nowNs = System.nanoTime();
         final long intervalNs = request == null && member.isKnown ? KEEP_ALIVE_NS : REPEAT_NS;
-        if (nowNs - member.sentNs < intervalNs || !line.links().isUp(memberId))
+        if (nowNs - member.sentNs < intervalNs || !connection.links().isUp(memberId))
         {
             return 0;
         }
-        final boolean isSent = line.links().sendConnect(memberId) &&
-            (request == null || !member.isKnown || request.send(line.links().outbox(memberId), nonce));
+        final boolean isSent = connection.links().sendConnect(memberId) &&
+            (request == null || !member.isKnown || request.send(connection.links().outbox(memberId), nonce));
         if (isSent)
         {
             member.sentNs = nowNs;
@@ -362,16 +362,16 @@ final class AdminConnection implements AutoCloseable
         {
             for (final Member member : members)
             {
-                if (line.links().isUp(member.address.memberId()))
+                if (connection.links().isUp(member.address.memberId()))
                 {
-                    line.links().outbox(member.address.memberId()).sendDisconnect();
+                    connection.links().outbox(member.address.memberId()).sendDisconnect();
                 }
             }
-            line.workOut();
+            connection.workOut();
         }
         finally
         {
-            line.close();
+            connection.close();
             if (wasInterrupted)
             {
                 Thread.currentThread().interrupt();

@@ -52,7 +52,7 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
 
     private void run()
     {
-        while (isWanted())
+        while (goOnIfWanted())
         {
             try (ClusterAdmin admin = ClusterAdmin.connect(configs.get()))
             {
@@ -71,7 +71,7 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
         }
     }
 
-    private synchronized boolean isWanted()
+    private synchronized boolean goOnIfWanted()
     {
         final boolean isWanted = !isClosed && System.nanoTime() - askedNs < INTEREST_NS;
         if (!isWanted)

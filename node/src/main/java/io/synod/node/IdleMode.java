@@ -6,7 +6,7 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-import io.synod.client.aeron.LineThreads;
+import io.synod.client.aeron.PollingThreads;
 
 /** How a thread waits while it has no work. */
 public enum IdleMode
@@ -57,7 +57,7 @@ public enum IdleMode
     public abstract IdleStrategy newStrategy();
 
     /** Makes a strategy for a thread that waits for answers. */
-    IdleStrategy newStrategy(final LineThreads threads)
+    IdleStrategy newStrategy(final PollingThreads threads)
     {
         final IdleStrategy woken = this == BACKOFF ? threads.newIdleStrategy() : null;
         return woken == null ? newStrategy() : woken;

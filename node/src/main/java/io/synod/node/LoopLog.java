@@ -11,7 +11,7 @@ import io.synod.CommandHandler;
 import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.Subscription;
-import io.synod.client.aeron.LineThreads;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.LoopPolling;
@@ -42,7 +42,7 @@ public final class LoopLog extends FutureLog
     }
 
     private final SynodNode node;
-    private final LineThreads threads;
+    private final PollingThreads threads;
     private final Consumer<Handle> onClose;
     private final Handle kept = new Kept();
     private final LoopPolling polling;
@@ -57,7 +57,7 @@ public final class LoopLog extends FutureLog
         final SynodNode node,
         final Supplier<RemoteClient> clients,
         final ScheduledExecutorService loop,
-        final LineThreads threads,
+        final PollingThreads threads,
         final Consumer<Handle> onClose)
     {
         this.node = node;

@@ -39,7 +39,7 @@ final class PendingChange
     MemberChangeResult run(final long timeoutNs) throws InterruptedException
     {
         Changed reply = ask(order, Math.max(ANSWER_NS, timeoutNs));
-        while (reply != null && !isOver(reply) && elapsedNs() < timeoutNs)
+        while (reply != null && !settle(reply) && elapsedNs() < timeoutNs)
         {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             reply = ask(order, Math.max(ANSWER_NS, timeoutNs - elapsedNs()));
@@ -58,9 +58,10 @@ final class PendingChange
             Changed.class, (leader, nonce) -> leader.sendChangeMember(nonce, wanted), timeoutNs);
     }
 
-    private boolean isOver(final Changed reply) throws InterruptedException
+    /** Returns false if the leader has to be asked again. */
+    private boolean settle(final Changed reply) throws InterruptedException
     {
-        if (order.change() == MemberChange.TRANSFER ? isLeader(reply) : reply.result() > 0 && reply.isDecided())
+        if (order.change() == MemberChange.TRANSFER ? awaitTransfer(reply) : reply.result() > 0 && reply.isDecided())
         {
             result = MemberChangeResult.DONE;
             return true;
@@ -72,17 +73,17 @@ final class PendingChange
         {
             handOver();
         }
-        return result.isFinal() && isConfirmed();
+        return result.isFinal() && confirmRefusal();
     }
 
     /** The members say by themselves when another one leads. */
-    private boolean isLeader(final Changed reply) throws InterruptedException
+    private boolean awaitTransfer(final Changed reply) throws InterruptedException
     {
         return connection.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);
     }
 
     /** The leader has refused the change for good; perhaps because it has done the same by itself, or before. */
-    private boolean isConfirmed() throws InterruptedException
+    private boolean confirmRefusal() throws InterruptedException
     {
         final boolean isEarly = result == MemberChangeResult.NO_APPLICANT && elapsedNs() < APPLICANT_NS;
         final MemberStatus leader = isEarly && !mayBeDone ? null : connection.askLeader(ANSWER_NS);
@@ -120,7 +121,10 @@ final class PendingChange
         long heard = MemberSet.EMPTY;
         for (final MemberStatus.Peer peer : leader.peers)
         {
-            heard = peer.isHeard() ? MemberSet.with(heard, peer.memberId()) : heard;
+            if (peer.isHeard())
+            {
+                heard = MemberSet.with(heard, peer.memberId());
+            }
         }
         return heard;
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 /** Finds the name that a misspelt one is most similar to. */
 final class Spelling
 {
-    private static final double LEAST_LIKENESS = 0.65;
+    private static final double MIN_LIKENESS = 0.65;
 
     private Spelling()
     {
@@ -16,7 +16,7 @@ final class Spelling
     static String nearest(final String word, final Iterable<String> names)
     {
         String nearest = null;
-        double best = LEAST_LIKENESS;
+        double best = MIN_LIKENESS;
         for (final String name : names)
         {
             final double likeness = likeness(word.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));

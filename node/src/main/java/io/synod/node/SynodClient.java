@@ -27,7 +27,7 @@ public final class SynodClient extends FutureLog
 {
     private final ClientConfig config;
     private final Party party;
-    private final RemoteLines lines;
+    private final RemoteConnections connections;
     private final LogHandles handles = new LogHandles("the client");
     private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
 
@@ -35,7 +35,7 @@ public final class SynodClient extends FutureLog
     {
         this.config = config;
         party = KeyFile.partyOf(config.transport().keys());
-        lines = new RemoteLines(config);
+        connections = new RemoteConnections(config);
     }
 
     /**
@@ -81,13 +81,13 @@ public final class SynodClient extends FutureLog
 
     private IdleStrategy newIdleStrategy()
     {
-        return IdleMode.BACKOFF.newStrategy(lines.threads);
+        return IdleMode.BACKOFF.newStrategy(connections.threads);
     }
 
     private RemoteClient newClient()
     {
-        return handles.keep(RemoteClient.over(lines.open(), config.times(), Members.NOBODY, config.maxCommandLength(),
-            handles::remove, () -> null));
+        return handles.keep(RemoteClient.over(connections.open(), config.times(), Members.NOBODY,
+            config.maxCommandLength(), handles::remove, () -> null));
     }
 
     @Override
@@ -96,7 +96,7 @@ public final class SynodClient extends FutureLog
         SubscriptionNames.check(fromSequence);
         party.requireLog(Right.READ);
         return handles.keep(
-            new RemoteSubscription(lines.open(), config.times(), fromSequence, handler, handles::remove));
+            new RemoteSubscription(connections.open(), config.times(), fromSequence, handler, handles::remove));
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class SynodClient extends FutureLog
     {
         SubscriptionNames.check(name, fromSequence);
         party.requireLog(Right.READ);
-        return handles.keep(new NamedSubscription(lines.open(), config.times(), name, fromSequence,
+        return handles.keep(new NamedSubscription(connections.open(), config.times(), name, fromSequence,
             from -> subscribe(from, handler), null, handles::remove, () -> null));
     }
 

@@ -20,8 +20,8 @@ import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.client.ClientTimes;
-import io.synod.client.aeron.LineThreads;
 import io.synod.client.aeron.NamedSubscription;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.aeron.RemoteSubscription;
@@ -57,7 +57,7 @@ public final class SynodNode extends FutureLog
     /** Of all appenders of this node. */
     private final SharedChannels channels;
     private final LogHandles handles;
-    private final LineThreads threads;
+    private final PollingThreads threads;
     private final LogFutures futures;
 
     private SynodNode(final NodeSetup setup, final NodeProcess process, final MemberPages pages)
@@ -69,7 +69,7 @@ public final class SynodNode extends FutureLog
         listen = setup.listenAddress();
         this.process = process;
         handles = new LogHandles("the node of member " + config.memberId());
-        threads = LineThreads.ofNode(process.driver());
+        threads = PollingThreads.ofNode(process.driver());
         channels = SharedChannels.ofNode(process.driver(), config.transport(), config.members(), listen,
             config.clientIdentity(), threads);
         futures = new LogFutures(
@@ -192,7 +192,7 @@ public final class SynodNode extends FutureLog
     private RemoteClient newClient()
     {
         refuseIfEnded();
-        return handles.keep(RemoteClient.over(channels.newLine(), ClientTimes.defaults(), config.memberId(),
+        return handles.keep(RemoteClient.over(channels.newConnection(), ClientTimes.defaults(), config.memberId(),
             config.limits().maxCommandLength(), handles::remove, process::fault));
     }
 
@@ -209,9 +209,10 @@ public final class SynodNode extends FutureLog
     {
         SubscriptionNames.check(name, fromSequence);
         refuseIfEnded();
-        return handles.keep(new NamedSubscription(channels.newLine(), ClientTimes.defaults(), name, fromSequence,
+        return handles.keep(new NamedSubscription(channels.newConnection(), ClientTimes.defaults(), name, fromSequence,
             from -> subscribe(from, handler),
-            from -> new RemoteSubscription(channels.newLine(), ClientTimes.defaults(), from, handler, closed -> {}),
+            from -> new RemoteSubscription(
+                channels.newConnection(), ClientTimes.defaults(), from, handler, closed -> {}),
             handles::remove, process::fault));
     }
 

@@ -160,7 +160,10 @@ public final class BackupSender implements AutoCloseable
             {
                 pieceLength = source.read(piece, 0, piece.capacity());
                 parts.mailbox.backupSlot = source.neededSlot();
-                dueNs = nowNs - dueNs > BURST_NS ? nowNs - BURST_NS : dueNs;
+                if (nowNs - dueNs > BURST_NS)
+                {
+                    dueNs = nowNs - BURST_NS;
+                }
                 dueNs += pieceLength * SECOND_NS / request.bytesPerSecond;
             }
             if (pieceLength == 0)

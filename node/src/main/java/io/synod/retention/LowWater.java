@@ -9,7 +9,7 @@ public final class LowWater
 {
     private static final int FILES = 2;
     private static final int DISK_PART = 20;
-    private static final long MOST_OF_DISK = 1L << 30;
+    private static final long MAX_OF_DISK = 1L << 30;
 
     /** The alarm ends when so much more is free, or it would come and go. */
     private static final int SLACK_PART = 8;
@@ -36,7 +36,7 @@ public final class LowWater
         final long freeBytes, final long logLength, final long mostLogLength, final long snapshotBytes)
     {
         final long growth = mostLogLength == 0 ?
-            Math.min(diskBytes / DISK_PART, MOST_OF_DISK) : Math.max(0, mostLogLength - logLength);
+            Math.min(diskBytes / DISK_PART, MAX_OF_DISK) : Math.max(0, mostLogLength - logLength);
         mark = Math.max(growth, (long)FILES * fileLength) + snapshotBytes;
         isLow = freeBytes < (isLow ? mark + mark / SLACK_PART : mark);
         return isLow;

@@ -124,7 +124,10 @@ public final class SnapshotCourier implements AutoCloseable
         SnapshotInfo chosen = known.isEmpty() ? null : known.get(0);
         for (final SnapshotInfo info : known)
         {
-            chosen = info.digest() == asked.digest() ? info : chosen;
+            if (info.digest() == asked.digest())
+            {
+                chosen = info;
+            }
         }
         if (chosen == null || chosen.head().slot() < asked.neededSlot())
         {

@@ -115,7 +115,10 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         {
             machine.restore(received.slot());
         }
-        copyFrom = received.slot() >= copyFrom ? Slot.NONE : copyFrom;
+        if (received.slot() >= copyFrom)
+        {
+            copyFrom = Slot.NONE;
+        }
         received = null;
         return 1;
     }
@@ -143,7 +146,10 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         if (isLate)
         {
             turnTo(ahead(needed), progress.nextOffset() > 0);
-            movedNs = peer == MemberSet.NOBODY ? nowNs : movedNs;
+            if (peer == MemberSet.NOBODY)
+            {
+                movedNs = nowNs;
+            }
         }
         if (peer == MemberSet.NOBODY ||
             !wire.sendSnapshotRequest(
@@ -192,7 +198,10 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         final long peers = view.group().peersOf(replica.memberId());
         for (int id = MemberSet.first(peers); id != MemberSet.NOBODY; id = MemberSet.next(peers, id))
         {
-            ahead = view.isHeard(id) && view.decidedThroughOf(id) >= neededSlot ? MemberSet.with(ahead, id) : ahead;
+            if (view.isHeard(id) && view.decidedThroughOf(id) >= neededSlot)
+            {
+                ahead = MemberSet.with(ahead, id);
+            }
         }
         return ahead;
     }

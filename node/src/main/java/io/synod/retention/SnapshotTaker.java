@@ -104,7 +104,10 @@ final class SnapshotTaker extends KeeperPart
         {
             return 0;
         }
-        coveredPosition = outcome == SnapshotOutcome.WRITTEN ? begunPosition : coveredPosition;
+        if (outcome == SnapshotOutcome.WRITTEN)
+        {
+            coveredPosition = begunPosition;
+        }
         job = null;
         return 1;
     }
@@ -165,7 +168,10 @@ final class SnapshotTaker extends KeeperPart
     boolean startInPlaceOfOlder(final long newSoundSlot)
     {
         final boolean isStarted = start();
-        soundSlot = isStarted ? newSoundSlot : soundSlot;
+        if (isStarted)
+        {
+            soundSlot = newSoundSlot;
+        }
         return isStarted;
     }
 
@@ -178,8 +184,14 @@ final class SnapshotTaker extends KeeperPart
     /** Waits for the two parts. */
     private int gather()
     {
-        logState = logState == null ? replica.snapshots().take() : logState;
-        machineState = machine != null && machineState == null ? machine.poll() : machineState;
+        if (logState == null)
+        {
+            logState = replica.snapshots().take();
+        }
+        if (machine != null && machineState == null)
+        {
+            machineState = machine.poll();
+        }
         if (machine != null && machine.isUnsupported())
         {
             outcome = SnapshotOutcome.UNSUPPORTED;

@@ -106,7 +106,10 @@ public final class Survivor implements AutoCloseable
                 origin = entry.originBallot();
                 nextSequence = entry.nextSequence();
                 lastSequence = nextSequence - 1;
-                certainSequence = slot <= decided ? lastSequence : certainSequence;
+                if (slot <= decided)
+                {
+                    certainSequence = lastSequence;
+                }
             }
             else if (slot <= newest)
             {

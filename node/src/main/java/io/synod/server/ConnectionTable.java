@@ -32,7 +32,7 @@ final class ConnectionTable
     private static final long REFUSALS_NS = 3_000_000_000L;
 
     /** The limit of clients is that of processes, each of which may have many connections. This is one for all. */
-    private static final int MOST_CONNECTIONS = 1 << 16;
+    private static final int MAX_CONNECTIONS = 1 << 16;
 
     /** Connections that are looked after in one step, so that a new leader with thousands of them keeps up. */
     private static final int TOLD_PER_STEP = 256;
@@ -302,7 +302,7 @@ final class ConnectionTable
 
     private boolean hasRoom(final String client, final int maxClients)
     {
-        return served < MOST_CONNECTIONS && (clients.size() < maxClients || clients.containsKey(client));
+        return served < MAX_CONNECTIONS && (clients.size() < maxClients || clients.containsKey(client));
     }
 
     private void sweep(final long silentNs)

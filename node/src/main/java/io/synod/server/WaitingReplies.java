@@ -26,7 +26,7 @@ final class WaitingReplies
     static final long LOST = 0;
 
     private static final int HEADER_LENGTH = 32;
-    private static final int MOST_PARTS = 64;
+    private static final int MAX_PARTS = 64;
 
     /** Memory that is kept while no result waits. */
     private static final int IDLE_BYTES = 1 << 16;
@@ -172,7 +172,7 @@ final class WaitingReplies
     {
         final DirectBuffer answer = longOnes.peek();
         final int total = answer.capacity();
-        final int partLength = Math.max(answers.maxWholeAnswer(), (total + MOST_PARTS - 1) / MOST_PARTS);
+        final int partLength = Math.max(answers.maxWholeAnswer(), (total + MAX_PARTS - 1) / MAX_PARTS);
         while (sentLength < total)
         {
             final int length = Math.min(partLength, total - sentLength);

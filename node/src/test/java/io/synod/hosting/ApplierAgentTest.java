@@ -108,7 +108,7 @@ final class ApplierAgentTest
 
     private void ask()
     {
-        assertTrue(mailbox.putQuestion(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
+        assertTrue(mailbox.putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
     }
 
     @Test

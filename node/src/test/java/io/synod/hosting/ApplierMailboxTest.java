@@ -39,7 +39,7 @@ final class ApplierMailboxTest
         for (int i = 0; i < 4; i++)
         {
             readAll();
-            mailbox.hasRoom();
+            mailbox.makeRoom();
         }
         assertEquals(sequence, read.get(read.size() - 1));
     }
@@ -61,11 +61,11 @@ final class ApplierMailboxTest
         for (long sequence = 1; sequence <= ANSWERS; sequence++)
         {
             answer(sequence);
-            if (!mailbox.hasRoom())
+            if (!mailbox.makeRoom())
             {
                 waits++;
                 readUntil(sequence);
-                assertTrue(mailbox.hasRoom());
+                assertTrue(mailbox.makeRoom());
             }
         }
         readUntil(ANSWERS);
@@ -84,11 +84,11 @@ final class ApplierMailboxTest
             final UnsafeBuffer answer = new UnsafeBuffer(new byte[MachineAnswers.MAX_LENGTH / (1 + sequence % 2 * 99)]);
             answer.putLong(0, sequence);
             mailbox.onResult(1, sequence, sequence, answer, 0, answer.capacity());
-            if (!mailbox.hasRoom())
+            if (!mailbox.makeRoom())
             {
                 waits++;
                 readLongOnes();
-                assertTrue(mailbox.hasRoom());
+                assertTrue(mailbox.makeRoom());
             }
         }
         readLongOnes();

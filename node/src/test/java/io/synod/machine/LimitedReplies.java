@@ -21,7 +21,7 @@ final class LimitedReplies implements ReplySink
     }
 
     @Override
-    public boolean hasRoom()
+    public boolean makeRoom()
     {
         return room > 0;
     }

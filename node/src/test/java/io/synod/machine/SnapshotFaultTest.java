@@ -86,7 +86,7 @@ final class SnapshotFaultTest
     private static final class Replies implements ReplySink
     {
         @Override
-        public boolean hasRoom()
+        public boolean makeRoom()
         {
             return true;
         }

@@ -25,7 +25,7 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
 import io.synod.client.aeron.BackupClient;
-import io.synod.client.aeron.ClientLine;
+import io.synod.client.aeron.ClientConnection;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
 import io.synod.transport.client.MemberChange;
@@ -96,8 +96,8 @@ final class BackupTest
         throws IOException
     {
         final ClientConfig config = ClientConfig.defaults(members);
-        final ClientLine line = ClientLine.open(config.transport(), config.members(), config.clientIdentity(),
-            config.responseHost(), error -> {});
+        final ClientConnection line = ClientConnection.open(config.transport(), config.members(),
+            config.clientIdentity(), config.responseHost(), error -> {});
         try (BackupWriter writer = BackupWriter.create(file(), false);
             BackupClient client = new BackupClient(line, bytesPerSecond))
         {

@@ -28,7 +28,7 @@ final class CatchUpTest
     private static final long DEADLINE_NS = IS_LONG ? 1_800_000_000_000L : 60_000_000_000L;
     /** Commands a second when it comes back; 0 for as many as the cluster takes: then it takes its share of that. */
     private static final int PACE = Integer.getInteger("synod.pace", 20_000);
-    private static final double LEAST_RATIO = IS_LONG && PACE > 0 ? 0.9 : 0.4;
+    private static final double MIN_RATIO = IS_LONG && PACE > 0 ? 0.9 : 0.4;
 
     @TempDir
     private Path directory;
@@ -72,7 +72,7 @@ final class CatchUpTest
             System.out.printf("away for %d commands: votes after %.1f ms, %d slots behind then; filled after " +
                 "%.1f s; %.0f commands/s before, %.0f while it filled, %.0f after%n", missing, votesNs / 1e6, behind,
                 filledNs / 1e9, rateBefore, rateDuring, rateAfter);
-            assertTrue(rateDuring > LEAST_RATIO * Math.min(rateBefore, rateAfter), () -> "ratio too small");
+            assertTrue(rateDuring > MIN_RATIO * Math.min(rateBefore, rateAfter), () -> "ratio too small");
             load.settle();
             Orders.check(cluster, load);
         }

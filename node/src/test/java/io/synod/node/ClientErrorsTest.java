@@ -27,7 +27,7 @@ final class ClientErrorsTest
     private static final int CLIENTS = 40;
 
     /** Two kinds, of each four errors as they are and one for the others. */
-    private static final int MOST_DISTINCT = 10;
+    private static final int MAX_DISTINCT = 10;
 
     /** Of the clients' own driver, which is not tested. */
     private final Queue<Throwable> complaints = new ConcurrentLinkedQueue<>();
@@ -68,7 +68,7 @@ final class ClientErrorsTest
                 return errorsOf(config) >= CLIENTS;
             });
             final NodeReport report = NodeReport.read(config.dataDirectory());
-            assertTrue(report.errors().size() <= MOST_DISTINCT,
+            assertTrue(report.errors().size() <= MAX_DISTINCT,
                 report.errors().size() + " errors");
         }
     }

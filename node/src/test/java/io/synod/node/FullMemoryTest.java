@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Timeout(value = 2, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class FullMemoryTest
 {
-    private static final int MOST_CLIENTS = 40;
+    private static final int MAX_CLIENTS = 40;
 
     @TempDir
     private Path directory;
@@ -60,7 +60,7 @@ final class FullMemoryTest
         {
             // given: clients come until there is no room
             final List<Appender> appenders = new ArrayList<>();
-            while (appenders.size() < MOST_CLIENTS && connects(appenders))
+            while (appenders.size() < MAX_CLIENTS && connects(appenders))
             {
                 final ClientConfig config = ClientConfig.defaults(members);
                 final SynodClient client =
@@ -69,7 +69,7 @@ final class FullMemoryTest
                 appenders.add(client.newAppender());
             }
             final int served = appenders.size() - 1;
-            assertTrue(served > 1 && served < MOST_CLIENTS - 1, () -> served + " clients");
+            assertTrue(served > 1 && served < MAX_CLIENTS - 1, () -> served + " clients");
             TestCluster.append(appenders.get(0), 1, 10, TestCluster.NOBODY);
 
             // when: one of those that are served leaves

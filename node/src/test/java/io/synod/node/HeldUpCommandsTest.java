@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.client.aeron.ClientLine;
+import io.synod.client.aeron.ClientConnection;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.FrameTaker;
 import io.synod.transport.aeron.ListenAddress;
@@ -48,7 +48,7 @@ final class HeldUpCommandsTest
         try (TransportDriver driver = TransportDriver.launch(CONFIG, HeldUpCommandsTest::fail);
             PeerChannels peers = new PeerChannels(driver, CONFIG, members, own);
             ClientIngress ingress = new ClientIngress(driver, CONFIG, members, own, peers);
-            ClientLine line = ClientLine.open(
+            ClientConnection line = ClientConnection.open(
                 CONFIG, members, ClientConfig.defaults("0=127.0.0.1:1").clientIdentity(), "127.0.0.1",
                 HeldUpCommandsTest::fail))
         {

@@ -34,9 +34,9 @@ final class StandingDiskTest
 {
     private static final long DISK_LENGTH = 64 << 20;
     /** A member that can do nothing while its disk stands still replies only after so long. */
-    private static final int MOST_SECONDS = 10;
+    private static final int MAX_SECONDS = 10;
     /** Usually milliseconds; the build has other work. */
-    private static final Duration LONGEST_REPLY = Duration.ofSeconds(MOST_SECONDS / 2);
+    private static final Duration LONGEST_REPLY = Duration.ofSeconds(MAX_SECONDS / 2);
 
     @TempDir
     private Path directory;
@@ -65,7 +65,7 @@ final class StandingDiskTest
     private Process freeze() throws IOException
     {
         final Process freezer = new ProcessBuilder("sh", "-c", "fsfreeze -f \"$0\" && echo frozen; timeout " +
-            MOST_SECONDS + " cat; fsfreeze -u \"$0\"", disk.toString()).start();
+            MAX_SECONDS + " cat; fsfreeze -u \"$0\"", disk.toString()).start();
         assertEquals("frozen", freezer.inputReader().readLine());
         return freezer;
     }

@@ -30,7 +30,7 @@ final class StoppedFollowerTest
         Integer.getInteger("synod.turns", IS_LONG ? 20 : 2);
     private static final long TURN_NS = IS_LONG ? 5_000_000_000L : 1_000_000_000L;
     /** What a shared machine with two cores keeps in its worst hour. */
-    private static final double LEAST_RATIO = 0.7;
+    private static final double MIN_RATIO = 0.7;
 
     @TempDir
     private Path directory;
@@ -73,7 +73,7 @@ final class StoppedFollowerTest
         final double ratio = median(without) / median(healthy);
         System.out.printf("%d of %d stopped or dead: %.0f commands/s with all, %.0f without, ratio %.3f (%d turns)%n",
             stopped, count, median(healthy), median(without), ratio, TURNS);
-        assertTrue(ratio > LEAST_RATIO, () -> "ratio " + ratio + ": " + healthy + ", " + without);
+        assertTrue(ratio > MIN_RATIO, () -> "ratio " + ratio + ": " + healthy + ", " + without);
     }
 
     private static List<Integer> take(final ProcessCluster cluster, final int stopped, final boolean isDead)

@@ -34,7 +34,7 @@ final class SubscribersTest
     private static final int MAX_IN_FLIGHT = 1024;
     private static final int LENGTH = 64;
     private static final long TURN_NS = Boolean.getBoolean("synod.long") ? 20_000_000_000L : 2_000_000_000L;
-    private static final double LEAST_RATIO = 0.7;
+    private static final double MIN_RATIO = 0.7;
     private static final int LIMIT = 100;
     /** Nobody is stuck who reads so many more within the deadline. */
     private static final long STEP = 10_000;
@@ -80,7 +80,7 @@ final class SubscribersTest
                 System.out.printf("%d subscriptions, one never polled, at %s: %.0f commands/s without, %.0f with " +
                     "them; %d behind at the end, even after %.1f s, %d commands%n", SUBSCRIPTIONS,
                     PACE > 0 ? PACE + " commands/s" : "full speed", rateAlone, rateWith, behind, lateSeconds, length);
-                assertTrue(PACE == 0 || rateWith > LEAST_RATIO * rateAlone, () -> rateWith + " after " + rateAlone);
+                assertTrue(PACE == 0 || rateWith > MIN_RATIO * rateAlone, () -> rateWith + " after " + rateAlone);
             }
             Orders.check(cluster, load);
         }

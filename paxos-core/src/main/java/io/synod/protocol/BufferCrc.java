@@ -61,7 +61,10 @@ public final class BufferCrc
 
     private void copy(final DirectBuffer buffer, final int offset, final int length)
     {
-        chunk = chunk == null ? new byte[CHUNK_LENGTH] : chunk;
+        if (chunk == null)
+        {
+            chunk = new byte[CHUNK_LENGTH];
+        }
         for (int done = 0; done < length; done += CHUNK_LENGTH)
         {
             final int part = Math.min(length - done, CHUNK_LENGTH);

@@ -16,11 +16,11 @@ import java.util.function.Function;
  */
 record Crowd(int count, Function<? super Random, byte[]> source)
 {
-    private static final int MOST_CLIENTS = 1000;
+    private static final int MAX_CLIENTS = 1000;
 
     Crowd
     {
-        Simulation.inRange("clients", count, MOST_CLIENTS);
+        Simulation.inRange("clients", count, MAX_CLIENTS);
         Objects.requireNonNull(source, "source must not be null");
     }
 

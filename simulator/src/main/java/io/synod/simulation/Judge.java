@@ -259,7 +259,10 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     private void onAsked(final Name name, final byte[] asked, final String what)
     {
         tell(() -> workload.who(name.client()) + what + name.number() + " (" + clients.textOf(name) + ")");
-        tooLong = asked.length > longest ? asked.length : tooLong;
+        if (asked.length > longest)
+        {
+            tooLong = asked.length;
+        }
         names.accept(name);
     }
 

@@ -164,7 +164,10 @@ final class Reference<M extends ReplicatedStateMachine>
     private void restore(final Outcome outcome)
     {
         restoredAt = events.size();
-        restored = restored == null || restoredAt % 2 == 0 ? new Subject<>(machines.get(), null) : restored;
+        if (restored == null || restoredAt % 2 == 0)
+        {
+            restored = new Subject<>(machines.get(), null);
+        }
         restored.restore(outcome.snapshot());
         final String difference = outcome.stateDifferenceFrom(restored.state(true), "written", "restored");
         if (difference != null)

@@ -21,8 +21,8 @@ import io.synod.simulator.Shrinker;
 /** The run of one seed; if it fails, more runs of it that leave out what does not matter. */
 final class SeedTrial<M extends ReplicatedStateMachine>
 {
-    private static final int MOST_RUNS = 300;
-    private static final int MOST_LINES = 40;
+    private static final int MAX_RUNS = 300;
+    private static final int MAX_LINES = 40;
     /** Bytes of the commands of programs, until a longer one comes. */
     private static final int FIRST_LONGEST = 256;
 
@@ -161,7 +161,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     {
         final List<Integer> all = List.copyOf(happened);
         final List<Integer> enough =
-            Shrinker.shrink(all, MOST_RUNS, numbers -> failure.isSame(run(numbers::contains, null)));
+            Shrinker.shrink(all, MAX_RUNS, numbers -> failure.isSame(run(numbers::contains, null)));
         final List<String> story = new ArrayList<>();
         final Failure smallest = run(enough::contains, story);
         final StringBuilder text = new StringBuilder();
@@ -173,7 +173,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
                 .append(workload.size() == 0 ? "" :
                     enough.size() - faultsKept + " of " + workload.size() + " commands, ")
                 .append(faultsKept).append(" of ").append(faults.size()).append(" faults. The last steps:");
-            story.subList(Math.max(0, story.size() - MOST_LINES), story.size())
+            story.subList(Math.max(0, story.size() - MAX_LINES), story.size())
                 .forEach(line -> text.append("\n  ").append(line));
         }
         else

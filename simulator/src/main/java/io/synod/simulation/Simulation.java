@@ -73,8 +73,8 @@ import io.synod.simulator.MachineSettings;
  */
 public final class Simulation<M extends ReplicatedStateMachine>
 {
-    private static final int MOST_MEMBERS = 9;
-    private static final int MOST_PROGRAMS = 100;
+    private static final int MAX_MEMBERS = 9;
+    private static final int MAX_PROGRAMS = 100;
 
     private final Supplier<M> machines;
     private final List<Crowd> submitters = new ArrayList<>();
@@ -162,7 +162,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
     public Simulation<M> programs(final int count, final Supplier<? extends Program> source)
     {
         Objects.requireNonNull(source, "source must not be null");
-        programs.addAll(Collections.nCopies(inRange("programs", count, MOST_PROGRAMS), source));
+        programs.addAll(Collections.nCopies(inRange("programs", count, MAX_PROGRAMS), source));
         return this;
     }
 
@@ -198,7 +198,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
      */
     public Simulation<M> members(final int count)
     {
-        members = inRange("members", count, MOST_MEMBERS);
+        members = inRange("members", count, MAX_MEMBERS);
         return this;
     }
 

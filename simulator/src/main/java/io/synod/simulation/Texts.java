@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Bytes and times in words. */
 final class Texts
 {
-    private static final int MOST_BYTES = 32;
+    private static final int MAX_BYTES = 32;
     private static final double SECOND_NS = 1e9;
 
     private Texts()
@@ -24,7 +24,7 @@ final class Texts
 
     static String ofBytes(final ByteBuffer buffer, final int from)
     {
-        final int length = Math.min(MOST_BYTES, buffer.limit() - from);
+        final int length = Math.min(MAX_BYTES, buffer.limit() - from);
         final byte[] bytes = new byte[length];
         buffer.get(from, bytes);
         final String rest = buffer.limit() - from > length ? " ... (" + buffer.limit() + " bytes)" : "";

@@ -27,8 +27,8 @@ import io.synod.transport.client.MachineAnswers;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * A member's side of its clients: the ends of their links, and in each of its lives a desk and a table of feeds, worked
- * as a node's duty cycle does.
+ * A member's side of its clients: the ends of their links, and in each of its lives a service and a table of feeds,
+ * worked as a node's duty cycle does.
  */
 final class SimClientService implements ResponseLinks, Feeds
 {
@@ -41,7 +41,7 @@ final class SimClientService implements ResponseLinks, Feeds
     private final Long2ObjectHashMap<CommandsEncoder> outboxes = new Long2ObjectHashMap<>();
     private Replica replica;
     private ExpiryWatch expiry;
-    private ClientService desk;
+    private ClientService service;
     private FeedTable feeds;
     private Entries entries;
     private long formation;
@@ -93,13 +93,13 @@ final class SimClientService implements ResponseLinks, Feeds
             new SimHost(application.newMachine(memberId), replica, entries, store, options, random, clock,
                 maxWholeAnswer);
         expiry = new ExpiryWatch(memberId, options.clients().sessionTimeoutNs());
-        desk = new ClientService(replica, config, this, this, host == null ? status -> status.sessions = 0 : host);
-        desk.formation(formation);
+        service = new ClientService(replica, config, this, this, host == null ? status -> status.sessions = 0 : host);
+        service.formation(formation);
         if (host != null)
         {
-            host.serve(desk, peers, clock);
+            host.serve(service, peers, clock);
         }
-        requests = new RequestAdapter(SimLink.IDENTITY, memberId, desk);
+        requests = new RequestAdapter(SimLink.IDENTITY, memberId, service);
         feeds = new FeedTable(
             entries, options.clients().maxPartLength(), options.timing().heartbeatIntervalNs());
         links.forEach(SimLink::onMemberStart);
@@ -135,7 +135,7 @@ final class SimClientService implements ResponseLinks, Feeds
             application.onCrash(memberId);
         }
         host = null;
-        desk = null;
+        service = null;
         expiry = null;
         feeds = null;
         ways.clear();
@@ -157,7 +157,7 @@ final class SimClientService implements ResponseLinks, Feeds
 
     boolean isAlive()
     {
-        return desk != null;
+        return service != null;
     }
 
     void wake()
@@ -165,7 +165,7 @@ final class SimClientService implements ResponseLinks, Feeds
         wake.run();
     }
 
-    /** What has come from clients goes to the desk. */
+    /** What has come from clients goes to the service. */
     void poll()
     {
         for (int i = 0; i < links.size(); i++)
@@ -214,7 +214,7 @@ final class SimClientService implements ResponseLinks, Feeds
         {
             host.work(nowNs);
         }
-        desk.work(nowNs);
+        service.work(nowNs);
         feeds.work(replica.decidedThrough(), nowNs);
         if (host != null)
         {
@@ -288,7 +288,7 @@ final class SimClientService implements ResponseLinks, Feeds
 
     int connectionCount()
     {
-        return desk.connectionCount();
+        return service.connectionCount();
     }
 
     int feedCount()

@@ -24,7 +24,7 @@ final class SimCluster
     final SimNetwork network;
     final Trace trace;
     final List<SimMember> members = new ArrayList<>();
-    private final List<SimClientService> desks = new ArrayList<>();
+    private final List<SimClientService> services = new ArrayList<>();
     private final Long2LongHashMap runOfBallot = new Long2LongHashMap(0);
     final SimClients clients;
     final SimOperator operator;
@@ -48,8 +48,8 @@ final class SimCluster
         for (int i = 0; i < options.memberCount(); i++)
         {
             final int memberId = i;
-            desks.add(new SimClientService(i, options, application, () -> members.get(memberId).pollClients()));
-            desks.get(i).formation(1);
+            services.add(new SimClientService(i, options, application, () -> members.get(memberId).pollClients()));
+            services.get(i).formation(1);
             members.add(born(SimBirth.first(i, options.membership())));
         }
         operator = new SimOperator(this);
@@ -61,7 +61,7 @@ final class SimCluster
     {
         final MemberChecker checker = new MemberChecker(
             birth.memberId(), birth.incarnation(), birth.digest(), chosen, order, runOfBallot, this::led);
-        return new SimMember(birth, options, events, network, checker, trace, desks.get(birth.memberId()));
+        return new SimMember(birth, options, events, network, checker, trace, services.get(birth.memberId()));
     }
 
     private void led(final int memberId, final ReplicaView view)
@@ -93,7 +93,7 @@ final class SimCluster
         chosen.restore(lastSlot, membership);
         order.restore(lastSlot);
         runOfBallot.clear();
-        desks.forEach(desk -> desk.formation(formation));
+        services.forEach(service -> service.formation(formation));
         operator.restore();
         clients.restore();
         births.forEach(this::replace);

@@ -43,7 +43,7 @@ final class SimHost implements MemberServices
     /**
      * Starts a machine behind the newest snapshot.
      *
-     * @param maxAnswer the longest answer that the desk does not keep as it is.
+     * @param maxAnswer the longest answer that the service does not keep as it is.
      */
     SimHost(
         final ReplicatedStateMachine machine,
@@ -77,10 +77,10 @@ final class SimHost implements MemberServices
     }
 
     /** From now on clients are served, and peers hear of the state. */
-    void serve(final ClientService desk, final SimPeers peers, final SimClock clock)
+    void serve(final ClientService service, final SimPeers peers, final SimClock clock)
     {
         host = new MachineHost(
-            mailbox, replica, desk, peers.identity(), peers.wire(), peers.group(), clock::localNs);
+            mailbox, replica, service, peers.identity(), peers.wire(), peers.group(), clock::localNs);
     }
 
     /** Before the replica does its work. */

@@ -72,7 +72,7 @@ final class SimLog implements ProgramLog, ClientListener
     public CompletableFuture<Long> append(final byte[] command)
     {
         final SimFuture<Long> future = newFuture(command);
-        if (isOpenFor(future))
+        if (admit(future))
         {
             sequences.put(send(command, false), future);
         }
@@ -83,7 +83,7 @@ final class SimLog implements ProgramLog, ClientListener
     public CompletableFuture<byte[]> submit(final byte[] command)
     {
         final SimFuture<byte[]> future = newFuture(command);
-        if (isOpenFor(future))
+        if (admit(future))
         {
             answers.put(send(command, true), future);
         }
@@ -95,7 +95,7 @@ final class SimLog implements ProgramLog, ClientListener
     {
         Objects.requireNonNull(consistency, "consistency must not be null");
         final SimFuture<byte[]> future = newFuture(query);
-        if (isOpenFor(future))
+        if (admit(future))
         {
             connect();
             final int number = numbers.getAsInt();
@@ -136,7 +136,7 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     /** Whoever calls the log of a dead process, from another one, hears nothing. */
-    private boolean isOpenFor(final SimFuture<?> future)
+    private boolean admit(final SimFuture<?> future)
     {
         if (isClosed)
         {

@@ -111,7 +111,10 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
             }
             catch (final RuntimeException ex)
             {
-                failure = failure == null ? ex : failure;
+                if (failure == null)
+                {
+                    failure = ex;
+                }
             }
         }
         if (failure != null)

@@ -129,7 +129,10 @@ public final class StateMachines implements ReplicatedStateMachine
     /** The limit of all, and of a machine that gets what is for none of them; null if there is none, or it has none. */
     StateLimit limitBeside(final StateLimit main)
     {
-        limit = limit == null ? new MachinesLimit(main, machines) : limit;
+        if (limit == null)
+        {
+            limit = new MachinesLimit(main, machines);
+        }
         return limit;
     }
 

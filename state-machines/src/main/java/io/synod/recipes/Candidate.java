@@ -100,7 +100,10 @@ public final class Candidate implements AutoCloseable
 
     private synchronized void onEnd(final long durationNs)
     {
-        pauseMs = durationNs > TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MS) ? MIN_PAUSE_MS : pauseMs;
+        if (durationNs > TimeUnit.MILLISECONDS.toNanos(MAX_PAUSE_MS))
+        {
+            pauseMs = MIN_PAUSE_MS;
+        }
     }
 
     /** It leads, and cannot do what a leader has to do. Call this before the leadership is released. */

@@ -67,7 +67,7 @@ final class PrefixRule
     static String text(final String prefix, final String wanted)
     {
         final String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "...";
-        // Nobody may write lines of his own into a log.
+        // A client must not be able to forge lines in the log.
         return "'" + shown.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") + "' is wanted, and the keys of this client are " +
             "for what begins with '" + prefix + "': make others with another --prefix";
     }

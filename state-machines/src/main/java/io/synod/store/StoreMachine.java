@@ -176,7 +176,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return number;
     }
 
-    /** Whoever cannot read them does not know who may do what, so they must fit into an answer. */
+    /** They must fit into one answer: a gateway that cannot read them cannot check rights. */
     private void replaceUsers(final byte[] next)
     {
         if (next.length > Store.MAX_VALUE_LENGTH)
@@ -321,7 +321,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         reply.reply(answer.buffer, 0, answer.length());
     }
 
-    /** Returns false if there is no news for whoever watches. */
+    /** Returns false if there is nothing new for the watcher. */
     private boolean answer(final MessageReader in)
     {
         final int kind = in.readByte();

@@ -170,7 +170,7 @@ final class WatchGroup
         }
     }
 
-    /** Hands on the changes. Whoever has all before a revision then is one of those that ask from there on. */
+    /** Hands on the changes. A watch that is then complete up to a revision joins the group that asks from there. */
     private void tell(final List<Change> changes, final ChangesPage page)
     {
         final long nextRevision = page.nextRevision();

@@ -56,7 +56,7 @@ final class Watches implements AutoCloseable
         });
         if (isClosed)
         {
-            // At this very moment: perhaps nobody else closes it.
+            // Closed concurrently: the other thread may have missed this one.
             watch.close();
         }
         if (fromRevision == 0)

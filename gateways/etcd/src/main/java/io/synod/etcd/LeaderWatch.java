@@ -53,7 +53,10 @@ final class LeaderWatch
     private boolean lookForAnswer()
     {
         final boolean isAnswered = asked.isDone() && !asked.isCompletedExceptionally();
-        asked = asked.isDone() ? store.capacity() : asked;
+        if (asked.isDone())
+        {
+            asked = store.capacity();
+        }
         return isAnswered;
     }
 

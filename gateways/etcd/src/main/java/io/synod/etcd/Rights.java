@@ -164,7 +164,10 @@ final class Rights
                 {
                     return;
                 }
-                covered = ORDER.compare(next, covered) > 0 ? next : covered;
+                if (ORDER.compare(next, covered) > 0)
+                {
+                    covered = next;
+                }
             }
         }
         throw EtcdError.PERMISSION_DENIED.exception();

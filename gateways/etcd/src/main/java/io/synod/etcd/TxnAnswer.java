@@ -93,7 +93,10 @@ final class TxnAnswer
                 }
                 case REQUEST_DELETE_RANGE ->
                 {
-                    revision = result.count() > 0 ? after : revision;
+                    if (result.count() > 0)
+                    {
+                        revision = after;
+                    }
                     response.setResponseDeleteRange(
                         delete(request.getRequestDeleteRange(), result).setHeader(header()));
                 }

@@ -263,7 +263,10 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     /** Whether a watch may tell more now. */
     boolean lookForRoom()
     {
-        unsent = observer.isReady() ? 0 : unsent;
+        if (observer.isReady())
+        {
+            unsent = 0;
+        }
         return unsent < MAX_UNSENT;
     }
 

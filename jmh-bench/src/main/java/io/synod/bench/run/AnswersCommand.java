@@ -60,7 +60,10 @@ final class AnswersCommand extends SynodCommand
     String measure(final Launch launch) throws IOException
     {
         final List<String> known = hasStore ? AnswersMain.STORE_KINDS : AnswersMain.KINDS;
-        kinds = kinds == null ? known : kinds;
+        if (kinds == null)
+        {
+            kinds = known;
+        }
         if (!hasStore && !launch.spec().setup().options().containsKey(SynodContender.STATE))
         {
             throw new ConfigException("--state=0 must be >= 1: without a state machine nobody answers");

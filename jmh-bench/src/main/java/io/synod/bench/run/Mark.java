@@ -12,13 +12,13 @@ record Mark(double limit, boolean isLeast, boolean isRatio)
     /** Whom the ratios are to. */
     static final String RIVAL = "aeron-cluster";
 
-    private static final double MOST_OF_P50 = 0.33;
-    private static final double MOST_OF_TIME = 0.4;
-    private static final double MOST_OF_CPU = 0.35;
-    private static final double LEAST_OF_RATE = 3;
-    private static final double LEAST_OF_HEAVY_RATE = 2.5;
-    private static final double MOST_MS = 500;
-    private static final double MOST_FAST_MS = 80;
+    private static final double MAX_OF_P50 = 0.33;
+    private static final double MAX_OF_TIME = 0.4;
+    private static final double MAX_OF_CPU = 0.35;
+    private static final double MIN_OF_RATE = 3;
+    private static final double MIN_OF_HEAVY_RATE = 2.5;
+    private static final double MAX_MS = 500;
+    private static final double MAX_FAST_MS = 80;
     private static final int HEAVY = 1024;
 
     /**
@@ -32,15 +32,15 @@ record Mark(double limit, boolean isLeast, boolean isRatio)
         {
             return null;
         }
-        final double mostOfP50 = row.load().kind() == Load.Kind.OPEN ? MOST_OF_TIME : MOST_OF_P50;
+        final double mostOfP50 = row.load().kind() == Load.Kind.OPEN ? MAX_OF_TIME : MAX_OF_P50;
         final boolean isHeavy = row.isForced() || row.load().payload() >= HEAVY;
         return switch (metric)
         {
             case P50 -> row.isForced() ? null : mostOf(mostOfP50);
-            case P99 -> row.isForced() ? null : mostOf(MOST_OF_TIME);
-            case RATE -> new Mark(isHeavy ? LEAST_OF_HEAVY_RATE : LEAST_OF_RATE, true, true);
-            case CPU -> isHeavy ? null : mostOf(MOST_OF_CPU);
-            case WORST_RECOVERY -> new Mark(row.failOver() == FailOver.FAST ? MOST_FAST_MS : MOST_MS, false, false);
+            case P99 -> row.isForced() ? null : mostOf(MAX_OF_TIME);
+            case RATE -> new Mark(isHeavy ? MIN_OF_HEAVY_RATE : MIN_OF_RATE, true, true);
+            case CPU -> isHeavy ? null : mostOf(MAX_OF_CPU);
+            case WORST_RECOVERY -> new Mark(row.failOver() == FailOver.FAST ? MAX_FAST_MS : MAX_MS, false, false);
             case RECOVERY -> null;
         };
     }

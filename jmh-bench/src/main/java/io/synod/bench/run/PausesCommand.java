@@ -33,7 +33,7 @@ final class PausesCommand extends SynodCommand
 {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int SHOWN = 10;
-    private static final long LEAST_SAFEPOINT_NS = 1_000_000L;
+    private static final long MIN_SAFEPOINT_NS = 1_000_000L;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
     @Option(names = "--seconds", defaultValue = "600", description = "That count (${DEFAULT-VALUE}).")
@@ -110,7 +110,7 @@ final class PausesCommand extends SynodCommand
     private static String describe(final Span gap, final List<Safepoint> safepoints)
     {
         return safepoints.stream()
-            .filter(each -> each.span().overlapNs(gap) >= LEAST_SAFEPOINT_NS)
+            .filter(each -> each.span().overlapNs(gap) >= MIN_SAFEPOINT_NS)
             .map(each -> String.format(
                 Locale.ROOT, "%s: %s, %.1f ms",
                 each.process(), each.operation(), each.span().lengthNs() / NANOS_PER_MILLI))

@@ -34,7 +34,7 @@ final class Plots
     private static final String FORMAT = "svg";
     private static final int WIDTH = 720;
     private static final int HEIGHT = 360;
-    private static final int LEAST_RATES = 3;
+    private static final int MIN_RATES = 3;
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
     private static final double MICROS = 1e3;
     /** Neither is lost on white, nor on black. */
@@ -80,7 +80,7 @@ final class Plots
         final Path out, final List<Case> cases, final List<String> contenders, final List<Result> results)
         throws IOException
     {
-        if (cases.size() < LEAST_RATES || cases.stream().map(row -> row.load().payload()).distinct().count() != 1)
+        if (cases.size() < MIN_RATES || cases.stream().map(row -> row.load().payload()).distinct().count() != 1)
         {
             return;
         }
@@ -97,7 +97,7 @@ final class Plots
                 final List<Case> its = cases.stream()
                     .filter(row -> !Table.of(row, contender, results).isEmpty())
                     .toList();
-                if (its.size() >= LEAST_RATES)
+                if (its.size() >= MIN_RATES)
                 {
                     chart.addSeries(contender + ", " + metric.title(),
                         its.stream().mapToDouble(row -> row.load().rate()).toArray(),

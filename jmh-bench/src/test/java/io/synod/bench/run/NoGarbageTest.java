@@ -28,8 +28,8 @@ final class NoGarbageTest
 {
     private static final int WARM_UP_SECONDS = 5;
     private static final int SECONDS = 4;
-    private static final double MOST_BYTES_OF_LEADER = 16;
-    private static final double MOST_BYTES_OF_OTHERS = 8;
+    private static final double MAX_BYTES_OF_LEADER = 16;
+    private static final double MAX_BYTES_OF_OTHERS = 8;
 
     @TempDir
     private Path directory;
@@ -54,8 +54,8 @@ final class NoGarbageTest
         final Result result = comparison.results().get(0);
         final double leader = result.allocatedMostPerCommand();
         final double others = result.allocatedByOthersPerCommand();
-        assertTrue(leader <= MOST_BYTES_OF_LEADER, () -> "one process allocated " + leader + " bytes a command");
-        assertTrue(others <= MOST_BYTES_OF_OTHERS, () -> "the others allocated " + others + " bytes a command");
+        assertTrue(leader <= MAX_BYTES_OF_LEADER, () -> "one process allocated " + leader + " bytes a command");
+        assertTrue(others <= MAX_BYTES_OF_OTHERS, () -> "the others allocated " + others + " bytes a command");
     }
 
     /** As a command line gives them. */

@@ -10,7 +10,7 @@ import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
 
-/** The connections from one line to the members, over the channels that it shares with others. */
+/** The links of one connection to the members, over the channels that it shares with others. */
 public final class AeronMemberLinks implements MemberLinks
 {
     private final SharedChannels shared;
@@ -95,7 +95,7 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int sharers()
     {
-        return shared.lineCount();
+        return shared.connectionCount();
     }
 
     @Override

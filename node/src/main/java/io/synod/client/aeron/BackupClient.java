@@ -26,7 +26,7 @@ public final class BackupClient implements AutoCloseable
     private static final long MIN_PARK_NS = 1_000;
     private static final long MAX_PARK_NS = 1_000_000;
 
-    private final ClientLine line;
+    private final ClientConnection connection;
     private final long bytesPerSecond;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
@@ -44,14 +44,14 @@ public final class BackupClient implements AutoCloseable
     /**
      * Creates a client.
      *
-     * @param line           a connection for this client alone; closed with it.
+     * @param connection     for this client alone; closed with it.
      * @param bytesPerSecond greatest rate at which the member sends.
      */
-    public BackupClient(final ClientLine line, final long bytesPerSecond)
+    public BackupClient(final ClientConnection connection, final long bytesPerSecond)
     {
-        this.line = line;
+        this.connection = connection;
         this.bytesPerSecond = bytesPerSecond;
-        line.hear(new Answers(), new Parts());
+        connection.hear(new Answers(), new Parts());
     }
 
     /**
@@ -79,11 +79,11 @@ public final class BackupClient implements AutoCloseable
             {
                 refusal = "has sent nothing for " + SILENCE_NS / 1_000_000_000L + " s";
             }
-            idle.idle(line.work() + line.pollAnswers() + takeParts(nowNs) + say(nowNs, leastSlot));
+            idle.idle(connection.work() + connection.pollAnswers() + takeParts(nowNs) + say(nowNs, leastSlot));
         }
-        if (line.links().isUp(memberId))
+        if (connection.links().isUp(memberId))
         {
-            line.links().outbox(memberId).sendDisconnect();
+            connection.links().outbox(memberId).sendDisconnect();
         }
         if (failure != null)
         {
@@ -109,9 +109,9 @@ public final class BackupClient implements AutoCloseable
     {
         try
         {
-            if (writer.hasRoom())
+            if (writer.pollRoom())
             {
-                return line.pollCommands();
+                return connection.pollCommands();
             }
             heardNs = nowNs;
         }
@@ -125,15 +125,15 @@ public final class BackupClient implements AutoCloseable
     /** Connects, asks until the first part comes, and then shows that this client is there. */
     private int say(final long nowNs, final long leastSlot)
     {
-        if (nowNs - saidNs < KEEP_ALIVE_NS || !line.links().isUp(memberId))
+        if (nowNs - saidNs < KEEP_ALIVE_NS || !connection.links().isUp(memberId))
         {
             return 0;
         }
         saidNs = nowNs;
-        final RequestOutbox outbox = line.links().outbox(memberId);
+        final RequestOutbox outbox = connection.links().outbox(memberId);
         if (!isKnown)
         {
-            return line.links().sendConnect(memberId) ? 1 : 0;
+            return connection.links().sendConnect(memberId) ? 1 : 0;
         }
         final boolean isSaid = writer.length() == 0 ?
             outbox.sendAskBackup(backupId, leastSlot, bytesPerSecond) : outbox.sendKeepAlive(0, 0);
@@ -145,12 +145,12 @@ public final class BackupClient implements AutoCloseable
     {
         try
         {
-            line.workOut();
+            connection.workOut();
         }
         finally
         {
             // This thread may have been interrupted.
-            line.close();
+            connection.close();
         }
     }
 

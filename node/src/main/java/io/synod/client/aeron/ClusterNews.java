@@ -12,7 +12,7 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClusterMembers;
 
-/** What the members have last said of who they are. Any line hears it; the thread that works for all uses it. */
+/** What the members have last said of who they are. Any connection hears it; the thread that works for all uses it. */
 final class ClusterNews
 {
     /** A member that has moved still counts as reached at its old address for some seconds. */
@@ -48,7 +48,7 @@ final class ClusterNews
     /**
      * Another cluster has taken the place of the one before.
      *
-     * @param newFormation each line that hears of it says so.
+     * @param newFormation each connection that hears of it says so.
      * @param members      of the new one; null if none was told.
      */
     synchronized void replace(final long newFormation, final ClusterMembers members)

@@ -8,15 +8,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.transport.aeron.FrameTaker;
 
 /**
- * The frames for one line that were taken from the streams and are not handled yet. One thread at a time adds frames,
- * and one at a time handles them, without a lock. There are two buffers, which change places when all frames of one are
- * handled. They are empty at first, and grow.
+ * The frames for one connection that were taken from the streams and are not handled yet. One thread at a time adds
+ * frames, and one at a time handles them, without a lock. There are two buffers, which change places when all frames of
+ * one are handled. They are empty at first, and grow.
  */
 final class FrameInbox
 {
     /** Before each frame: its length. */
     private static final int HEAD_LENGTH = Long.BYTES;
-    private static final int LEAST_CAPACITY = 256;
+    private static final int MIN_CAPACITY = 256;
 
     /** A longer buffer is freed when its frames are handled. */
     private static final int KEPT_CAPACITY = 1 << 20;
@@ -53,7 +53,7 @@ final class FrameInbox
         }
         if (end > added.capacity())
         {
-            final byte[] larger = new byte[Math.max(LEAST_CAPACITY, BitUtil.findNextPositivePowerOfTwo(end))];
+            final byte[] larger = new byte[Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(end))];
             added.getBytes(0, larger, 0, addedLength);
             added.wrap(larger);
         }

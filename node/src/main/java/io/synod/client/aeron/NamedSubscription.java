@@ -35,7 +35,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
     /** A name with this position has not handled any command yet. */
     private static final long FIRST = 1;
 
-    private final ClientLine line;
+    private final ClientConnection connection;
     private final PositionCore core;
     private final ClientTimes times;
     private final String name;
@@ -64,7 +64,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
      * @param fault        the fault that has stopped the node; null while it runs.
      */
     public NamedSubscription(
-        final ClientLine line,
+        final ClientConnection connection,
         final ClientTimes times,
         final String name,
         final long fromSequence,
@@ -73,7 +73,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         final Consumer<Handle> onClose,
         final Supplier<Throwable> fault)
     {
-        this.line = line;
+        this.connection = connection;
         this.times = times;
         this.name = name;
         this.fromSequence = fromSequence;
@@ -81,8 +81,8 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         this.peersReader = peersReader;
         this.onClose = onClose;
         this.fault = fault;
-        core = new PositionCore(line.links(), times, line.seed());
-        line.hear(core, null);
+        core = new PositionCore(connection.links(), times, connection.seed());
+        connection.hear(core, null);
         core.save(name, fromSequence);
     }
 
@@ -133,7 +133,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         }
         workedNs = nowNs;
         core.onTime(nowNs);
-        return line.work() + line.pollAnswers() + core.work();
+        return connection.work() + connection.pollAnswers() + core.work();
     }
 
     private void explainRefusal()
@@ -296,7 +296,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         }
         finally
         {
-            CloseHelper.closeAll(commands, line, () -> onClose.accept(this));
+            CloseHelper.closeAll(commands, connection, () -> onClose.accept(this));
         }
     }
 
@@ -313,9 +313,9 @@ public final class NamedSubscription extends UsedHandle implements Subscription
             clock.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
             core.onTime(clock.nanoTime());
-            idle.idle(line.workOut() + line.pollAnswers() + core.work());
+            idle.idle(connection.workOut() + connection.pollAnswers() + core.work());
         }
         core.members().disconnect();
-        line.workOut();
+        connection.workOut();
     }
 }

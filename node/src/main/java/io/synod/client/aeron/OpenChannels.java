@@ -36,7 +36,7 @@ final class OpenChannels
     private final TransportConfig config;
     private final Way way;
     private final ErrorHandler errorHandler;
-    private final LineThreads threads;
+    private final PollingThreads threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     /** Both null while it is closed. */
@@ -48,7 +48,7 @@ final class OpenChannels
         final TransportConfig config,
         final Way way,
         final ErrorHandler errorHandler,
-        final LineThreads threads)
+        final PollingThreads threads)
     {
         this.config = config;
         this.way = way;

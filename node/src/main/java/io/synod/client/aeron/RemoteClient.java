@@ -50,7 +50,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private static final Request QUERY =
         (core, leastSequence, buffer, offset, length) -> core.queries().ask(leastSequence, buffer, offset, length);
 
-    private final ClientLine line;
+    private final ClientConnection connection;
     private final ClientCore core;
     private final ClientTimes times;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
@@ -62,7 +62,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private long preparedNs;
 
     private RemoteClient(
-        final ClientLine line,
+        final ClientConnection connection,
         final ClientTimes times,
         final int nearest,
         final int maxCommandLength,
@@ -70,11 +70,12 @@ public final class RemoteClient extends UsedHandle implements Appender
         final Supplier<Throwable> fault)
     {
         this.fault = fault;
-        this.line = line;
+        this.connection = connection;
         this.times = times;
         this.onClose = onClose;
-        core = new ClientCore(line.links(), times, nearest, MAX_REQUESTS, MAX_BYTES, maxCommandLength, line.seed());
-        line.hear(core, null);
+        core = new ClientCore(
+            connection.links(), times, nearest, MAX_REQUESTS, MAX_BYTES, maxCommandLength, connection.seed());
+        connection.hear(core, null);
     }
 
     /**
@@ -86,7 +87,7 @@ public final class RemoteClient extends UsedHandle implements Appender
      * @param fault            the fault that has stopped the node of this appender; null while it runs.
      */
     public static RemoteClient over(
-        final ClientLine line,
+        final ClientConnection connection,
         final ClientTimes times,
         final int nearest,
         final int maxCommandLength,
@@ -96,7 +97,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         RemoteClient client = null;
         try
         {
-            client = new RemoteClient(line, times, nearest, maxCommandLength, onClose, fault);
+            client = new RemoteClient(connection, times, nearest, maxCommandLength, onClose, fault);
             return client;
         }
         finally
@@ -104,7 +105,7 @@ public final class RemoteClient extends UsedHandle implements Appender
             if (client == null)
             {
                 // The constructor has failed, for lack of memory.
-                line.close();
+                connection.close();
             }
         }
     }
@@ -139,7 +140,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     /** As {@link io.synod.Querier#ask}. */
     public long ask(final DirectBuffer query, final int offset, final int length, final Consistency consistency)
     {
-        return length > Math.min(line.links().maxCommandLength(), ReplicatedStateMachine.Query.MAX_LENGTH) ?
+        return length > Math.min(connection.links().maxCommandLength(), ReplicatedStateMachine.Query.MAX_LENGTH) ?
             TOO_LONG : take(QUERY, query, offset, length, consistency.leastSequence());
     }
 
@@ -185,7 +186,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         try
         {
             refuseIfFaulted();
-            return core.flush() + line.work() + hear(handler, answerHandler) + core.work();
+            return core.flush() + connection.work() + hear(handler, answerHandler) + core.work();
         }
         finally
         {
@@ -208,7 +209,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private int hear(final AckHandler handler, final AnswerHandler answerHandler)
     {
         core.onTime(clock.nanoTime(), handler, answerHandler);
-        return line.pollAnswers();
+        return connection.pollAnswers();
     }
 
     @Override
@@ -271,7 +272,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         {
             preparedNs = clock.nanoTime();
             core.closeSession();
-            line.workOut();
+            connection.workOut();
         }
         catch (final AgentTerminationException ex)
         {
@@ -296,7 +297,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         }
         finally
         {
-            CloseHelper.closeAll(line, () -> onClose.accept(this));
+            CloseHelper.closeAll(connection, () -> onClose.accept(this));
         }
     }
 
@@ -318,7 +319,7 @@ public final class RemoteClient extends UsedHandle implements Appender
                 askedNs = clock.nanoTime();
                 core.closeSession();
             }
-            final int workCount = line.workOut() + hear(NO_COMMANDS, NO_QUERIES);
+            final int workCount = connection.workOut() + hear(NO_COMMANDS, NO_QUERIES);
             // Do no further work when the session is closed: that would open another one.
             if (core.isConnected() && workCount + core.work() == 0)
             {
@@ -326,6 +327,6 @@ public final class RemoteClient extends UsedHandle implements Appender
             }
         }
         core.members().disconnect();
-        line.workOut();
+        connection.workOut();
     }
 }

@@ -19,7 +19,7 @@ import io.synod.handle.UsedHandle;
 /** A subscription over Aeron. The thread that polls it does all its work. Any thread may close it. */
 public final class RemoteSubscription extends UsedHandle implements Subscription
 {
-    private final ClientLine line;
+    private final ClientConnection connection;
     private final SubscriberCore core;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final Consumer<Handle> onClose;
@@ -31,18 +31,18 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
      * @param onClose      called when it is closed.
      */
     public RemoteSubscription(
-        final ClientLine line,
+        final ClientConnection connection,
         final ClientTimes times,
         final long fromSequence,
         final CommandHandler handler,
         final Consumer<Handle> onClose)
     {
-        this.line = line;
+        this.connection = connection;
         this.onClose = onClose;
-        final int[] memberIds = line.links().memberIds();
-        final int preferred = memberIds[(int)Long.remainderUnsigned(line.seed(), memberIds.length)];
-        core = new SubscriberCore(line.links(), times, fromSequence, handler, preferred);
-        line.hear(core, core);
+        final int[] memberIds = connection.links().memberIds();
+        final int preferred = memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
+        core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
+        connection.hear(core, core);
     }
 
     @Override
@@ -56,11 +56,11 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         {
             final long before = core.nextSequence();
             core.onTime(clock.nanoTime(), limit);
-            line.work();
-            line.pollAnswers();
+            connection.work();
+            connection.pollAnswers();
             if (limit > 0)
             {
-                line.pollCommands();
+                connection.pollCommands();
             }
             core.work();
             final int handed = (int)(core.nextSequence() - before);
@@ -105,7 +105,7 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         try
         {
             core.members().disconnect();
-            line.workOut();
+            connection.workOut();
         }
         catch (final AgentTerminationException ex)
         {
@@ -113,7 +113,7 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         }
         finally
         {
-            CloseHelper.closeAll(line, () -> onClose.accept(this));
+            CloseHelper.closeAll(connection, () -> onClose.accept(this));
         }
     }
 }

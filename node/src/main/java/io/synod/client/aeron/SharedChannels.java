@@ -23,14 +23,14 @@ import io.synod.transport.client.RequestEncoder;
 
 /**
  * The way of one process to all members: an Aeron client, perhaps with its media driver, a stream of requests to each
- * member, and one of answers. Many lines share it. It is open while there are lines.
+ * member, and one of answers. Many connections share it. It is open while there are connections.
  * <p>
- * It has no thread: whichever line is polled does the work for all, and puts the answers into their inboxes. A line
- * that finds another one at work does not wait. No code of an application runs meanwhile, so that a handler that blocks
- * holds up only its own line.
+ * It has no thread: whichever connection is polled does the work for all, and puts the answers into their inboxes. A
+ * connection that finds another one at work does not wait. No code of an application runs meanwhile, so that a handler
+ * that blocks holds up only its own connection.
  * <p>
- * If a thread pauses for too long, the media driver drops the Aeron client. Then all is opened again, and each line
- * gets a new connection id, because the members still have the old channels under the old ones.
+ * If a thread pauses for too long, the media driver drops the Aeron client. Then all is opened again, and each
+ * connection gets a new id, because the members still have the old channels under the old ones.
  */
 public final class SharedChannels
 {
@@ -42,16 +42,16 @@ public final class SharedChannels
     private final ClusterNews news = new ClusterNews();
     private final FrameHandler answers = this::onAnswer;
 
-    /** Held by the thread that works for all lines. Guards all that follows. */
+    /** Held by the thread that works for all connections. Guards all that follows. */
     private final ReentrantLock working = new ReentrantLock();
     private final OpenChannels channels;
-    private final Long2ObjectHashMap<ClientLine> lines = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
     private final Subscribers subscribers = new Subscribers();
 
-    // Read by all lines.
+    // Read by all connections.
     private volatile MemberAddresses members;
-    private volatile int lineCount;
-    /** How often the channels were opened. Written after everything that lines must know of them. */
+    private volatile int connectionCount;
+    /** How often the channels were opened. Written after everything that connections must know of them. */
     private volatile long openings;
 
     /**
@@ -68,7 +68,7 @@ public final class SharedChannels
         final ClientIdentity identity,
         final String responseHost,
         final ErrorHandler errorHandler,
-        final LineThreads threads)
+        final PollingThreads threads)
     {
         this(config, members, identity, errorHandler, threads,
             (driver, present) -> new ClientChannels(driver, config, present, responseHost));
@@ -79,7 +79,7 @@ public final class SharedChannels
         final MemberAddresses members,
         final ClientIdentity identity,
         final ErrorHandler errorHandler,
-        final LineThreads threads,
+        final PollingThreads threads,
         final OpenChannels.Way way)
     {
         this.config = config;
@@ -102,7 +102,7 @@ public final class SharedChannels
         final MemberAddresses members,
         final ListenAddress own,
         final ClientIdentity identity,
-        final LineThreads threads)
+        final PollingThreads threads)
     {
         final TransportConfig config = transport.withSharedDriver(driver.directory());
         return new SharedChannels(config, members, identity, error ->
@@ -114,11 +114,11 @@ public final class SharedChannels
     }
 
     /**
-     * Adds a line. The first one opens the channels.
+     * Adds a connection. The first one opens the channels.
      *
      * @return not connected yet: its polls connect it.
      */
-    public ClientLine newLine()
+    public ClientConnection newConnection()
     {
         working.lock();
         try
@@ -127,16 +127,16 @@ public final class SharedChannels
             {
                 open();
             }
-            final ClientLine line = new ClientLine(this, identity);
-            lines.put(line.connectionId(), line);
-            lineCount = lines.size();
-            return line;
+            final ClientConnection connection = new ClientConnection(this, identity);
+            connections.put(connection.connectionId(), connection);
+            connectionCount = connections.size();
+            return connection;
         }
         finally
         {
-            if (lines.isEmpty())
+            if (connections.isEmpty())
             {
-                // There was no memory for the line.
+                // There was no memory for the connection.
                 closeAll();
             }
             working.unlock();
@@ -146,17 +146,17 @@ public final class SharedChannels
     private void open()
     {
         channels.open(members);
-        final List<ClientLine> all = new ArrayList<>(lines.values());
-        lines.clear();
-        for (final ClientLine line : all)
+        final List<ClientConnection> all = new ArrayList<>(connections.values());
+        connections.clear();
+        for (final ClientConnection connection : all)
         {
-            line.renewId();
-            lines.put(line.connectionId(), line);
+            connection.renewId();
+            connections.put(connection.connectionId(), connection);
         }
         boolean isComplete = false;
         try
         {
-            all.forEach(line -> line.openCommandsAgain(channels));
+            all.forEach(connection -> connection.openCommandsAgain(channels));
             isComplete = true;
         }
         finally
@@ -173,18 +173,18 @@ public final class SharedChannels
 
     private void closeAll()
     {
-        lines.values().forEach(ClientLine::closeCommands);
+        connections.values().forEach(ClientConnection::closeCommands);
         channels.close();
     }
 
     /**
-     * Does the work of all lines, unless another thread does it. Opens the channels again if the media driver has
+     * Does the work of all connections, unless another thread does it. Opens the channels again if the media driver has
      * dropped this client, or if the members have changed.
      *
-     * @param line whose commands are received, too.
+     * @param connection whose commands are received, too.
      * @throws AgentTerminationException if this thread was interrupted, or an external media driver is not running.
      */
-    int work(final ClientLine line)
+    int work(final ClientConnection connection)
     {
         refuseIfInterrupted();
         if (!working.tryLock())
@@ -201,7 +201,7 @@ public final class SharedChannels
             {
                 try
                 {
-                    return step(line);
+                    return step(connection);
                 }
                 catch (final AgentTerminationException ex)
                 {
@@ -251,8 +251,8 @@ public final class SharedChannels
         }
     }
 
-    /** As {@link #work}, while the line is closing: does not open the channels again. */
-    int workOut(final ClientLine line)
+    /** As {@link #work}, while the connection is closing: does not open the channels again. */
+    int workOut(final ClientConnection connection)
     {
         refuseIfInterrupted();
         if (!working.tryLock())
@@ -261,7 +261,7 @@ public final class SharedChannels
         }
         try
         {
-            return channels.isOpen() ? step(line) : 0;
+            return channels.isOpen() ? step(connection) : 0;
         }
         finally
         {
@@ -269,31 +269,31 @@ public final class SharedChannels
         }
     }
 
-    private int step(final ClientLine line)
+    private int step(final ClientConnection connection)
     {
         return channels.work(members) + channels.pollAnswers(answers, FRAGMENT_LIMIT) +
-            subscribers.receive(line, FRAGMENT_LIMIT);
+            subscribers.receive(connection, FRAGMENT_LIMIT);
     }
 
     private void onAnswer(final DirectBuffer buffer, final int offset, final int length)
     {
-        final ClientLine line = lines.get(AnswerAdapter.connectionId(buffer, offset, length));
-        if (line != null)
+        final ClientConnection connection = connections.get(AnswerAdapter.connectionId(buffer, offset, length));
+        if (connection != null)
         {
-            line.onAnswer(buffer, offset, length);
+            connection.onAnswer(buffer, offset, length);
         }
     }
 
-    /** Opens a stream of commands to a line. If that fails, the line is closed. */
-    void openCommands(final ClientLine line)
+    /** Opens a stream of commands to a connection. If that fails, the connection is closed. */
+    void openCommands(final ClientConnection connection)
     {
         working.lock();
         boolean isOpen = false;
         try
         {
             refuseIfInterrupted();
-            subscribers.add(line);
-            if (!tryOpen(line))
+            subscribers.add(connection);
+            if (!tryOpen(connection))
             {
                 // The media driver has dropped this client while nobody polled.
                 closeQuietly();
@@ -305,17 +305,17 @@ public final class SharedChannels
         {
             if (!isOpen)
             {
-                remove(line);
+                remove(connection);
             }
             working.unlock();
         }
     }
 
-    private boolean tryOpen(final ClientLine line)
+    private boolean tryOpen(final ClientConnection connection)
     {
         try
         {
-            line.openCommands(channels);
+            connection.openCommands(channels);
             return true;
         }
         catch (final RuntimeException ex)
@@ -324,28 +324,28 @@ public final class SharedChannels
         }
     }
 
-    /** The last line closes the channels. */
-    void remove(final ClientLine line)
+    /** The last connection closes the channels. */
+    void remove(final ClientConnection connection)
     {
         working.lock();
         try
         {
-            lines.remove(line.connectionId());
-            subscribers.remove(line);
-            lineCount = lines.size();
-            if (!lines.isEmpty())
+            connections.remove(connection.connectionId());
+            subscribers.remove(connection);
+            connectionCount = connections.size();
+            if (!connections.isEmpty())
             {
-                line.closeCommands();
+                connection.closeCommands();
                 return;
             }
-            // Lines to come may meet another cluster at the addresses that were configured.
+            // Connections to come may meet another cluster at the addresses that were configured.
             news.forget();
             members = configured;
             if (channels.isOpen())
             {
-                // What the last line has said must still leave.
+                // What the last connection has said must still leave.
                 channels.drive();
-                line.closeCommands();
+                connection.closeCommands();
                 closeAll();
             }
         }
@@ -355,7 +355,7 @@ public final class SharedChannels
         }
     }
 
-    // Called by any line at any time.
+    // Called by any connection at any time.
 
     ClusterNews news()
     {
@@ -377,9 +377,9 @@ public final class SharedChannels
         return openings;
     }
 
-    int lineCount()
+    int connectionCount()
     {
-        return lineCount;
+        return connectionCount;
     }
 
     int answersStreamId()

@@ -9,8 +9,8 @@ import io.synod.transport.client.LinkSink;
 import io.synod.transport.client.RequestOrder;
 
 /**
- * The streams of requests to one member, for all lines: one for commands, and one for what must not wait behind them.
- * Any thread may send. It stays when the channels are opened again.
+ * The streams of requests to one member, for all connections: one for commands, and one for what must not wait behind
+ * them. Any thread may send. It stays when the channels are opened again.
  */
 final class SharedLink implements LinkSink
 {
@@ -18,7 +18,7 @@ final class SharedLink implements LinkSink
     private static final int ATTEMPTS = 64;
 
     private final ReentrantLock sending;
-    private final LineThreads threads;
+    private final PollingThreads threads;
     /** Guarded by the lock, as is the next one. Null while no channels are open. */
     private LinkSink sink;
     private LinkSink promptSink;
@@ -32,7 +32,7 @@ final class SharedLink implements LinkSink
      * @param sending held while a request is written, and while streams are opened or closed.
      * @param threads that go on with the requests.
      */
-    SharedLink(final ReentrantLock sending, final LineThreads threads)
+    SharedLink(final ReentrantLock sending, final PollingThreads threads)
     {
         this.threads = threads;
         this.sending = sending;

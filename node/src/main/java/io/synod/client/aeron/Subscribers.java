@@ -5,34 +5,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The lines that receive commands, each on a stream of its own. Whoever works for all receives for one more of them:
- * beside lines that are polled all the time, a subscriber that rests now and then would seldom get its turn.
+ * The connections that receive commands, each on a stream of its own. Whoever works for all receives for one more of
+ * them: beside connections that are polled all the time, a subscriber that rests now and then would seldom get its
+ * turn.
  */
 final class Subscribers
 {
-    private final List<ClientLine> all = new ArrayList<>();
+    private final List<ClientConnection> all = new ArrayList<>();
     private int next;
 
-    void add(final ClientLine line)
+    void add(final ClientConnection connection)
     {
-        all.add(line);
+        all.add(connection);
     }
 
-    void remove(final ClientLine line)
+    void remove(final ClientConnection connection)
     {
-        all.remove(line);
+        all.remove(connection);
     }
 
-    /** Receives for a line, and for the next other one. */
-    int receive(final ClientLine line, final int fragmentLimit)
+    /** Receives for a connection, and for the next other one. */
+    int receive(final ClientConnection connection, final int fragmentLimit)
     {
-        final int received = line.receiveCommands(fragmentLimit);
+        final int received = connection.receiveCommands(fragmentLimit);
         if (all.isEmpty())
         {
             return received;
         }
         next = (next + 1) % all.size();
-        final ClientLine other = all.get(next);
-        return other == line ? received : received + other.receiveCommands(fragmentLimit);
+        final ClientConnection other = all.get(next);
+        return other == connection ? received : received + other.receiveCommands(fragmentLimit);
     }
 }

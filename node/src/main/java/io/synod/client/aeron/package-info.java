@@ -5,7 +5,7 @@
  *
  * <pre>
  *   RemoteClient        ---&gt; ClientCore      \
- *   RemoteSubscription  ---&gt; SubscriberCore   &gt;---&gt; AeronMemberLinks ---&gt; ClientLine
+ *   RemoteSubscription  ---&gt; SubscriberCore   &gt;---&gt; AeronMemberLinks ---&gt; ClientConnection
  *   NamedSubscription   ---&gt; PositionCore    /                               |
  *                                                              all share SharedChannels ---&gt; OpenChannels
  * </pre>

@@ -32,7 +32,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
      * those that write.
      */
     private static final int MORE_TURNS = 4;
-    private static final int MOST_CALLBACKS = 256;
+    private static final int MAX_CALLBACKS = 256;
     /** Between two looks for room. */
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     /** The loop may be in a callback. */
@@ -173,7 +173,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
                     .uncaughtException(Thread.currentThread(), ex);
             }
             count++;
-            future = count < MOST_CALLBACKS ? settled.poll() : null;
+            future = count < MAX_CALLBACKS ? settled.poll() : null;
         }
         return count;
     }

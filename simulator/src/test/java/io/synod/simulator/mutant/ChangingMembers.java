@@ -12,9 +12,9 @@ public final class ChangingMembers
 {
     private static final long SEEDS_TO_LOOK_AT = 1000;
     /** With fewer all quorums meet. */
-    private static final int LEAST_MEMBERS = 4;
-    private static final int LEAST_CHANGES = 10;
-    private static final int LEAST_LINK_CHANGES = 25;
+    private static final int MIN_MEMBERS = 4;
+    private static final int MIN_CHANGES = 10;
+    private static final int MIN_LINK_CHANGES = 25;
 
     private ChangingMembers()
     {
@@ -34,8 +34,8 @@ public final class ChangingMembers
     private static boolean hasChanges(final long seed)
     {
         final SimOptions options = SimOptions.draw(seed);
-        return options.memberCount() >= LEAST_MEMBERS && options.linkChanges() >= LEAST_LINK_CHANGES &&
+        return options.memberCount() >= MIN_MEMBERS && options.linkChanges() >= MIN_LINK_CHANGES &&
             FaultPlan.draw(options, number -> true).stream()
-                .filter(fault -> fault.kind() == Fault.Kind.CHANGE_MEMBERS).count() >= LEAST_CHANGES;
+                .filter(fault -> fault.kind() == Fault.Kind.CHANGE_MEMBERS).count() >= MIN_CHANGES;
     }
 }

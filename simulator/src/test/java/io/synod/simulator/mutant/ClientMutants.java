@@ -16,7 +16,7 @@ final class ClientMutants
     private static final String SUBSCRIBER = "client/SubscriberCore.java";
 
     static final List<Mutant> ALL = List.of(
-        // The member's desk.
+        // The member's service.
         Mutant.of("A command is acknowledged before it is decided", "5, I14; history 28", DESK,
             "            commands++;\n",
             "            commands++;\n            final io.synod.transport.client.AckRuns early = " +

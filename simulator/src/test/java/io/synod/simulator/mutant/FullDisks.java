@@ -13,7 +13,7 @@ import io.synod.simulator.SimRun;
 public final class FullDisks
 {
     private static final int SEGMENT_LENGTH = 4096;
-    private static final int MOST_SLOTS = 8;
+    private static final int MAX_SLOTS = 8;
     private static final int SEGMENTS = Integer.getInteger("segments", 12);
 
     private FullDisks()
@@ -31,7 +31,7 @@ public final class FullDisks
         final SimOptions drawn = SimOptions.draw(seed);
         final Limits limits = drawn.limits();
         // What is undecided cannot be truncated: it must be the smaller part of the log.
-        final Limits shortWindow = new Limits(Math.min(limits.windowSlots(), MOST_SLOTS), limits.windowBytes(),
+        final Limits shortWindow = new Limits(Math.min(limits.windowSlots(), MAX_SLOTS), limits.windowBytes(),
             limits.maxBatchLength(), limits.maxCommandLength(), limits.maxSessions(), limits.rememberedRequests(),
             limits.fetchSlots(), limits.decidedMarkSlots());
         return drawn.withLimits(shortWindow)

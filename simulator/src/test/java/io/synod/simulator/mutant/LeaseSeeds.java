@@ -9,7 +9,7 @@ import io.synod.simulator.SimRun;
 public final class LeaseSeeds
 {
     private static final int SEEDS_TO_LOOK_AT = 1000;
-    private static final double LEAST_TAIL = 0.02;
+    private static final double MIN_TAIL = 0.02;
 
     private LeaseSeeds()
     {
@@ -29,7 +29,7 @@ public final class LeaseSeeds
     private static boolean isFit(final SimOptions options)
     {
         return options.leaseNs() > 0 && options.leaseNs() < options.timing().leaderTimeoutNs() &&
-            options.heavyTail() >= LEAST_TAIL && options.linkChanges() > 0 && options.campaigns() > 0 &&
+            options.heavyTail() >= MIN_TAIL && options.linkChanges() > 0 && options.campaigns() > 0 &&
             options.memberCount() > 2;
     }
 }

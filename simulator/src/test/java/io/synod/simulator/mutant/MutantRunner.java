@@ -122,6 +122,12 @@ public final class MutantRunner
         }
     }
 
+    /** Fails if a line that the mutant changes is not there. */
+    void checkLines(final Mutant mutant)
+    {
+        mutant.texts(this::read);
+    }
+
     private static Result resultOf(final Method run, final long seed, final int count)
         throws ReflectiveOperationException
     {

@@ -3,6 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +115,14 @@ class MutantTest
         assertEquals(List.of(), trial.survivors(), "the simulator is too weak for these, or they are no mistakes");
         final int median = trial.medianSeeds();
         assertTrue(median <= medianLimit, "median of seeds=" + median + " must be <= " + medianLimit);
+    }
+
+    /** A build runs few of them, and would not notice. */
+    @Test
+    void everyMutantNamesLinesThatAreThere()
+    {
+        Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL, ReadMutants.ALL,
+            ReadMutants.LEASES, AnswerMutants.ALL).flatMap(List::stream).forEach(runner::checkLines);
     }
 
     @Test

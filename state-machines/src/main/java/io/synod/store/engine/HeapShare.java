@@ -120,7 +120,7 @@ public final class HeapShare
         return used >= ownLimit() * NEAR;
     }
 
-    /** Whoever gets true tells the others {@link #ownLimit}: it is time to. */
+    /** Returns true when it is time to tell the others {@link #ownLimit}. */
     public boolean tryTell()
     {
         final long nowNs = System.nanoTime();

@@ -369,7 +369,10 @@ public final class Keyspace
     /** Removes versions that can no longer be read. */
     private void forget(final int maxVersions)
     {
-        unviewed = views.get() == 0 ? viewed.size() : unviewed;
+        if (views.get() == 0)
+        {
+            unviewed = viewed.size();
+        }
         for (int i = 0; i < maxVersions && unviewed > 0; i++)
         {
             viewed.remove().forgetOlder();
@@ -419,7 +422,10 @@ public final class Keyspace
     /** The state as it is now. Another thread may read it while this one changes the keyspace, and must close it. */
     public KeyspaceView freeze()
     {
-        unviewed = views.getAndIncrement() == 0 ? viewed.size() : unviewed;
+        if (views.getAndIncrement() == 0)
+        {
+            unviewed = viewed.size();
+        }
         viewedThrough = revision;
         return new KeyspaceView(new KeyspaceView.Head(revision, oldest, mostHistoryBytes,
             leases.clock().replicatedNs(), leases.clock().nowNs(), firstRevision, longestValue), users, tree.freeze(),

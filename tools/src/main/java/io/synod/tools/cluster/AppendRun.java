@@ -112,7 +112,10 @@ final class AppendRun implements AckHandler
     {
         if (printer != null && printer.isFull())
         {
-            movedNs = appender.inFlight() == 0 ? nowNs : movedNs;
+            if (appender.inFlight() == 0)
+            {
+                movedNs = nowNs;
+            }
             return 0;
         }
         int offered = 0;
@@ -133,7 +136,10 @@ final class AppendRun implements AckHandler
         }
         if (next == null)
         {
-            movedNs = appender.inFlight() == 0 ? nowNs : movedNs;
+            if (appender.inFlight() == 0)
+            {
+                movedNs = nowNs;
+            }
             return false;
         }
         buffer.wrap(next);
@@ -149,7 +155,10 @@ final class AppendRun implements AckHandler
         else
         {
             // A pause of the input does not count for the timeout.
-            movedNs = waiting.isEmpty() ? nowNs : movedNs;
+            if (waiting.isEmpty())
+            {
+                movedNs = nowNs;
+            }
             waiting.add(new Waiting(lineNumber, dueNs, false));
         }
         next = null;

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
 import io.synod.client.aeron.BackupClient;
-import io.synod.client.aeron.ClientLine;
+import io.synod.client.aeron.ClientConnection;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
@@ -254,8 +254,8 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             complain("member " + memberId + " does not answer; 'synod doctor' says why");
         }
         KeyFile.partyOf(config.transport().keys()).require(Right.ADMINISTER);
-        final ClientLine line = ClientLine.open(config.transport(), config.members(), config.clientIdentity(),
-            config.responseHost(), error ->
+        final ClientConnection line = ClientConnection.open(config.transport(), config.members(),
+            config.clientIdentity(), config.responseHost(), error ->
             {
                 // A member that is not reached is named below.
             });

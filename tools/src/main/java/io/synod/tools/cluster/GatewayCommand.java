@@ -205,14 +205,14 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         final String example = example(endpoint);
         say("listening on " + endpoint + (temporary == null ? "" : ", data in " + temporary + " until it ends") +
             (example == null ? "" : ". Try: " + example));
-        if (!hasState())
+        if (!awaitState())
         {
             say("no leader yet: a majority of the members must run. 'synod doctor' says more");
         }
     }
 
     /** Returns false if nobody answers yet. */
-    private boolean hasState() throws InterruptedException
+    private boolean awaitState() throws InterruptedException
     {
         try
         {

@@ -65,7 +65,7 @@ final class PipedBackup implements BackupOutput
     }
 
     @Override
-    public boolean hasRoom() throws IOException
+    public boolean pollRoom() throws IOException
     {
         if (written.isCompletedExceptionally())
         {

@@ -125,7 +125,10 @@ final class Demo
             }
             final boolean isWaiting = load.ledger.pending() > 0 || load.isHeldBack() || load.isDone() ||
                 failOver.isWaiting();
-            movedNs = load.ackedNs() == nowNs || !isWaiting ? nowNs : movedNs;
+            if (load.ackedNs() == nowNs || !isWaiting)
+            {
+                movedNs = nowNs;
+            }
             if (nowNs - movedNs > PATIENCE_NS)
             {
                 throw new Failure("nothing has moved for " + PATIENCE_NS / SECOND_NS + " s: " +

@@ -106,7 +106,10 @@ final class Load implements AckHandler
 
     private boolean offerNext(final long dueNs)
     {
-        next = next == null ? source.next() : next;
+        if (next == null)
+        {
+            next = source.next();
+        }
         if (next == null || !offer(next, dueNs))
         {
             return false;

@@ -63,7 +63,10 @@ final class OrderCheck implements CommandHandler
             while (problem == null && nextSequence <= endSequence)
             {
                 final int handed = subscription.poll(LIMIT);
-                movedNs = handed > 0 ? System.nanoTime() : movedNs;
+                if (handed > 0)
+                {
+                    movedNs = System.nanoTime();
+                }
                 if (System.nanoTime() - movedNs > TIMEOUT_NS)
                 {
                     problem = "it gives nothing after sequence " + (nextSequence - 1) + " of " + endSequence;

@@ -42,7 +42,7 @@ final class PipedBackupTest
         {
             write(backup, "begin ");
             write(backup, "end");
-            assertTrue(backup.hasRoom());
+            assertTrue(backup.pollRoom());
             backup.finish();
         }
         assertEquals("[begin ][begin end]", synced.toString());
@@ -87,13 +87,13 @@ final class PipedBackupTest
         {
             write(backup, "x".repeat(1 << 20));
             write(backup, "end");
-            assertFalse(backup.hasRoom());
+            assertFalse(backup.pollRoom());
             assertEquals("nobody has read from it for 50 ms", assertThrows(IOException.class, () ->
             {
                 boolean hasRoom;
                 do
                 {
-                    hasRoom = backup.hasRoom();
+                    hasRoom = backup.pollRoom();
                 }
                 while (!hasRoom);
             }).getMessage());

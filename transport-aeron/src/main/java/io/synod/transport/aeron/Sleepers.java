@@ -31,7 +31,7 @@ public final class Sleepers
     }
 
     /**
-     * Tells somebody else when there may be something.
+     * Calls a listener when there may be work.
      *
      * @param listener must neither wait nor throw.
      */
@@ -43,7 +43,7 @@ public final class Sleepers
     }
 
     /**
-     * Tells him nothing more.
+     * Removes a listener.
      *
      * @param listener of {@link #tell}.
      */

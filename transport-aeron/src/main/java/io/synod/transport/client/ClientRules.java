@@ -12,7 +12,7 @@ import io.synod.transport.FieldRules;
 final class ClientRules
 {
     /** The least code of {@link Proposal}. */
-    static final long LEAST_CODE = Proposal.LEFT_BEHIND;
+    static final long MIN_CODE = Proposal.LEFT_BEHIND;
 
     private static final int FLUSHED = 1;
     private static final int WRITTEN = 2;
@@ -37,7 +37,7 @@ final class ClientRules
     /** Whether a number is a code of {@link Proposal} for a refusal. */
     static boolean isCode(final long result)
     {
-        return result < 0 && result >= LEAST_CODE;
+        return result < 0 && result >= MIN_CODE;
     }
 
     static boolean isFlag(final int flag)

@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class NapIdleStrategyTest
 {
-    private static final long MOST_NS = TimeUnit.MILLISECONDS.toNanos(3);
+    private static final long MAX_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     private final Counting sleeper = new Counting();
-    private final NapIdleStrategy strategy = new NapIdleStrategy(sleeper, MOST_NS);
+    private final NapIdleStrategy strategy = new NapIdleStrategy(sleeper, MAX_NS);
 
     /** Counts sleeps instead of sleeping. */
     private static final class Counting extends Sleeper

@@ -20,9 +20,9 @@ import io.synod.transport.client.CommandsInbox;
 
 /**
  * The connection of one appender or subscription to all members. Its own are a connection id, the answers that wait for
- * it, and the stream of commands if it subscribes; the rest it shares with other lines. One thread at a time.
+ * it, and the stream of commands if it subscribes; the rest it shares with other connections. One thread at a time.
  */
-public final class ClientLine implements AutoCloseable
+public final class ClientConnection implements AutoCloseable
 {
     /**
      * Room for the answers to all requests that a session may have in flight, if nobody polls. What finds none is lost,
@@ -46,7 +46,7 @@ public final class ClientLine implements AutoCloseable
     private CommandsInbox commandsInbox;
     private long openings;
 
-    // Changed by whoever works for all lines.
+    // Changed by whoever works for all connections.
 
     private volatile long connectionId = newConnectionId();
     /** Null without subscriptions, as are the next two. */
@@ -55,7 +55,7 @@ public final class ClientLine implements AutoCloseable
     private CommandsStream commandsStream;
     private volatile int commandsStreamId;
 
-    ClientLine(final SharedChannels shared, final ClientIdentity identity)
+    ClientConnection(final SharedChannels shared, final ClientIdentity identity)
     {
         this.shared = shared;
         this.identity = identity;
@@ -71,15 +71,15 @@ public final class ClientLine implements AutoCloseable
      * @param errorHandler gets the errors of the media driver.
      * @return not connected yet: {@link #work} connects it.
      */
-    public static ClientLine open(
+    public static ClientConnection open(
         final TransportConfig config,
         final MemberAddresses members,
         final ClientIdentity identity,
         final String responseHost,
         final ErrorHandler errorHandler)
     {
-        return new SharedChannels(config, members, identity, responseHost, errorHandler, LineThreads.ofClient(config))
-            .newLine();
+        return new SharedChannels(
+            config, members, identity, responseHost, errorHandler, PollingThreads.ofClient(config)).newConnection();
     }
 
     /**
@@ -140,8 +140,8 @@ public final class ClientLine implements AutoCloseable
     }
 
     /**
-     * Does the work of the transport, unless another line does it, and opens it again if the media driver has dropped
-     * this client.
+     * Does the work of the transport, unless another connection does it, and opens it again if the media driver has
+     * dropped this client.
      *
      * @throws AgentTerminationException if this thread was interrupted, or an external media driver is not running.
      */
@@ -181,21 +181,23 @@ public final class ClientLine implements AutoCloseable
         shared.remove(this);
     }
 
-    // Called by whoever works for all lines.
+    // Called by whoever works for all connections.
 
     long connectionId()
     {
         return connectionId;
     }
 
-    /** Takes an answer for this line. */
+    /** Takes an answer for this connection. */
     void onAnswer(final DirectBuffer buffer, final int offset, final int length)
     {
         // If there is no room the answer is lost.
         answers.add(buffer, offset, length);
     }
 
-    /** The channels were opened again. Members know the old ones under the old id, so this line needs a new one. */
+    /**
+     * The channels were opened again. Members know the old ones under the old id, so this connection needs a new one.
+     */
     void renewId()
     {
         connectionId = newConnectionId();

@@ -10,8 +10,8 @@ import io.synod.transport.aeron.Sleepers;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
-/** The threads that poll lines all the time, and the one that runs the media driver: who wakes whom. */
-public final class LineThreads
+/** The threads that poll connections all the time, and the one that runs the media driver: who wakes whom. */
+public final class PollingThreads
 {
     /** Nobody wakes a thread when it is time to ask again. */
     private static final long MAX_NAP_NS = 4_000_000L;
@@ -22,7 +22,7 @@ public final class LineThreads
     private final Sleeper driverThread;
     private final boolean mayPollersSleep;
 
-    private LineThreads(final Sleepers pollers, final Sleeper driverThread, final boolean mayPollersSleep)
+    private PollingThreads(final Sleepers pollers, final Sleeper driverThread, final boolean mayPollersSleep)
     {
         this.pollers = pollers;
         this.driverThread = driverThread;
@@ -34,9 +34,9 @@ public final class LineThreads
      *
      * @return without a thread yet.
      */
-    public static LineThreads ofClient(final TransportConfig config)
+    public static PollingThreads ofClient(final TransportConfig config)
     {
-        return new LineThreads(new Sleepers(), null, config.driverMode() == DriverMode.INVOKER);
+        return new PollingThreads(new Sleepers(), null, config.driverMode() == DriverMode.INVOKER);
     }
 
     /**
@@ -44,17 +44,17 @@ public final class LineThreads
      *
      * @return without a thread yet.
      */
-    public static LineThreads ofNode(final TransportDriver driver)
+    public static PollingThreads ofNode(final TransportDriver driver)
     {
         final boolean isWoken = driver.sleeper() != null;
-        return new LineThreads(isWoken ? driver.localClients() : new Sleepers(), driver.sleeper(), isWoken);
+        return new PollingThreads(isWoken ? driver.localClients() : new Sleepers(), driver.sleeper(), isWoken);
     }
 
     /**
-     * Makes a strategy for a thread that polls one line all the time.
+     * Makes a strategy for a thread that polls one connection all the time.
      *
-     * @return lets it sleep until there is something for its line; null if nobody would wake it, because the media
-     * driver has threads of its own, or runs in another process.
+     * @return lets it sleep until there is something for its connection; null if nobody would wake it, because the
+     * media driver has threads of its own, or runs in another process.
      */
     public IdleStrategy newIdleStrategy()
     {
@@ -62,7 +62,7 @@ public final class LineThreads
     }
 
     /**
-     * Calls a listener when there may be something for a line that is polled on a thread with other work.
+     * Calls a listener when there may be something for a connection that is polled on a thread with other work.
      *
      * @param listener must neither wait nor throw.
      * @return false if it would never be called, because the media driver has threads of its own, or runs elsewhere.
@@ -102,7 +102,7 @@ public final class LineThreads
         }
     }
 
-    /** There are answers, perhaps for another line than the one that was polled. */
+    /** There are answers, perhaps for another connection than the one that was polled. */
     void onAnswers()
     {
         pollers.wakeAll();

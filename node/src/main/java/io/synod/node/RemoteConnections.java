@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import io.synod.client.aeron.ClientLine;
-import io.synod.client.aeron.LineThreads;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.SharedChannels;
 
 /** The connections of a process to its cluster. They share what needs a thread or a socket. */
-final class RemoteLines
+final class RemoteConnections
 {
-    /** Those that poll these lines all the time. */
-    final LineThreads threads;
+    /** Those that poll these connections all the time. */
+    final PollingThreads threads;
     private final SharedChannels channels;
 
-    RemoteLines(final ClientConfig config)
+    RemoteConnections(final ClientConfig config)
     {
-        threads = LineThreads.ofClient(config.transport());
+        threads = PollingThreads.ofClient(config.transport());
         channels = new SharedChannels(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost(), error ->
             {
@@ -22,9 +22,9 @@ final class RemoteLines
             }, threads);
     }
 
-    /** Opens a line; the first polls connect it. */
-    ClientLine open()
+    /** Opens a connection; the first polls connect it. */
+    ClientConnection open()
     {
-        return channels.newLine();
+        return channels.newConnection();
     }
 }
