@@ -33,17 +33,17 @@ public record MachinePlan(
     int programs)
 {
     private static final long MS = 1_000_000L;
-    private static final int LEAST_BATCH_LENGTH = 512;
+    private static final int MIN_BATCH_LENGTH = 512;
     private static final int STEP_FACTOR = 10;
-    private static final int MOST_FAULTS = 8;
-    private static final int MOST_PROGRAM_FAULTS = 4;
+    private static final int MAX_FAULTS = 8;
+    private static final int MAX_PROGRAM_FAULTS = 4;
     /** Of a program: one for each thing that it can ask of its log. */
     private static final int CONNECTIONS = 3;
     private static final double MAX_RATE = 1.1;
     /** Few, because programs may count on clocks that are not set again and again while they hold something. */
-    private static final int MOST_CLOCK_STEPS = 2;
-    private static final int MOST_DEPOSED = 8;
-    private static final int MOST_RESTORES = 2;
+    private static final int MAX_CLOCK_STEPS = 2;
+    private static final int MAX_DEPOSED = 8;
+    private static final int MAX_RESTORES = 2;
     private static final long CLOCK_STEP_NS = 4_000 * MS;
 
     /** The run as the simulator knows it. */
@@ -52,10 +52,10 @@ public record MachinePlan(
         final SimRandom random = new SimRandom(seed, "machines");
         final boolean hasFaults = settings.hasFaults();
         // Members remember the processes that have died, for a while.
-        final int connected = programs == 0 ? 0 : CONNECTIONS * (programs + MOST_PROGRAM_FAULTS);
+        final int connected = programs == 0 ? 0 : CONNECTIONS * (programs + MAX_PROGRAM_FAULTS);
         final int clients = commands.size() + queries.size() + connected;
         final int maxBatchLength = BitUtil.findNextPositivePowerOfTwo(
-            Math.max(LEAST_BATCH_LENGTH, BatchDescriptor.alignedLength(longest)));
+            Math.max(MIN_BATCH_LENGTH, BatchDescriptor.alignedLength(longest)));
         final Timing timing = Timing.ofHeartbeat(random.between(40 * MS, 100 * MS));
         final long heartbeatNs = timing.heartbeatIntervalNs();
         final double maxRate =
@@ -110,7 +110,7 @@ public record MachinePlan(
         final SimOptions options = options();
         final SimRandom random = new SimRandom(seed, "machineFaults");
         final List<Fault> faults = new ArrayList<>();
-        final int count = settings.hasFaults() ? random.between(0, length() * MOST_FAULTS) : 0;
+        final int count = settings.hasFaults() ? random.between(0, length() * MAX_FAULTS) : 0;
         for (int number = 1; number <= count; number++)
         {
             add(faults, number, options, random);
@@ -128,7 +128,7 @@ public record MachinePlan(
     private void addForPrograms(final List<Fault> faults, final int before, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "programFaults");
-        final int count = settings.hasFaults() && programs > 0 ? random.between(0, length() * MOST_PROGRAM_FAULTS) : 0;
+        final int count = settings.hasFaults() && programs > 0 ? random.between(0, length() * MAX_PROGRAM_FAULTS) : 0;
         for (int number = before + 1; number <= before + count; number++)
         {
             final long timeNs = random.between(0, options.safetyNs());
@@ -143,7 +143,7 @@ public record MachinePlan(
     private void addClockSteps(final List<Fault> faults, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "clockSteps");
-        final int count = settings.hasFaults() && programs > 0 ? random.between(0, MOST_CLOCK_STEPS) : 0;
+        final int count = settings.hasFaults() && programs > 0 ? random.between(0, MAX_CLOCK_STEPS) : 0;
         final int before = faults.stream().mapToInt(Fault::number).max().orElse(0);
         for (int number = before + 1; number <= before + count; number++)
         {
@@ -156,24 +156,30 @@ public record MachinePlan(
     private void addDeposedLeaders(final List<Fault> faults, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "deposedLeaders");
-        final int count = settings.hasFaults() && !queries.isEmpty() ? random.between(0, MOST_DEPOSED) : 0;
+        final int count = settings.hasFaults() && !queries.isEmpty() ? random.between(0, MAX_DEPOSED) : 0;
         final int before = faults.stream().mapToInt(Fault::number).max().orElse(0);
         final long timeoutNs = options.timing().leaderTimeoutNs();
         for (int number = before + 1; number <= before + count; number++)
         {
             final long timeNs = random.between(timeoutNs, options.safetyNs());
+            final int next = random.between(0, settings.members() - 1);
+            final long whileNs = random.between(timeoutNs / 8, timeoutNs);
             faults.add(new Fault(number, timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
-            faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, random.between(0, settings.members() - 1), 0,
-                0));
-            faults.add(new Fault(number, timeNs + random.between(timeoutNs / 8, timeoutNs), Fault.Kind.HEAL_ALL, 0, 0,
-                0));
+            faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, next, 0, 0));
+            faults.add(new Fault(number, timeNs + whileNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
+            // Else the new leader tells those that ask as soon as those that write.
+            for (int asker = 0; asker < queries.size(); asker++)
+            {
+                faults.add(
+                    new Fault(number, timeNs, Fault.Kind.CLIENT_CUT, next, commands.size() + asker, 2 * whileNs));
+            }
         }
     }
 
     private void addRestores(final List<Fault> faults, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "restores");
-        final int count = settings.hasRestores() ? random.between(1, length() * MOST_RESTORES) : 0;
+        final int count = settings.hasRestores() ? random.between(1, length() * MAX_RESTORES) : 0;
         final int before = faults.stream().mapToInt(Fault::number).max().orElse(0);
         for (int number = before + 1; number <= before + count; number++)
         {

@@ -8,9 +8,12 @@ final class AnswerMutants
 {
     private static final String APPLIER = "machine/Applier.java";
     private static final String KEPT = "machine/KeptReplies.java";
-    private static final String QUESTIONS = "hosting/PendingQueries.java";
+    private static final String QUERIES = "hosting/PendingQueries.java";
 
     static final List<Mutant> ALL = List.of(
+        Mutant.of("A leader that was deposed sends the answers that it held back", "answers", QUERIES,
+            "        final boolean isLed = isLed(query);\n",
+            "        final boolean isLed = true;\n"),
         Mutant.of("Snapshots forget the answers that clients may lack", "V2", APPLIER,
             "            answers.copy()));",
             "            new KeptReplies(1).copy()));"),
@@ -23,9 +26,9 @@ final class AnswerMutants
         Mutant.of("Timers are called again when their entry had to wait", "I13", APPLIER,
             "        if (timedSlot != nextSlot)\n",
             "        if (nextSlot > 0)\n"),
-        Mutant.of("A leader that was deposed sends the answers that it held back", "answers", QUESTIONS,
-            "        final boolean isLed = isLed(query);\n",
-            "        final boolean isLed = true;\n"),
+        Mutant.of("An early answer leaves before the ballot of its query is confirmed", "answers", QUERIES,
+            "            query.keep(result, buffer, offset, length, mailbox.isLong(length));\n",
+            "            query.keep(result, buffer, offset, length, mailbox.isLong(length));\n query.send(sink);\n"),
         Mutant.of("Members keep one answer for each client", "V2", KEPT,
             "drop(session, requestId - window);",
             "drop(session, requestId - 1);"),
