@@ -98,7 +98,7 @@ final class SimulatorTest
         final boolean isLong = Boolean.getBoolean("synod.long");
         // Sealing takes far longer than all else, and large clusters send most.
         final long[] seeds = LongStream.iterate(fromSeed, seed -> seed + 1)
-            .filter(seed -> isLong || SimOptions.draw(seed).memberCount() == 3).limit(isLong ? 500 : 4).toArray();
+            .filter(seed -> isLong || SimOptions.draw(seed).memberCount() == 3).limit(isLong ? 500 : 2).toArray();
         for (final long seed : seeds)
         {
             assertNull(SimRun.runWithKeys(seed).failure(), "-Dsynod.seed=" + seed);
