@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Who may do what, and which lists a node may have. */
 public final class AccessRules
 {
-    private static final int BITS_OF_BYTE = 8;
-
     private AccessRules()
     {
     }
@@ -49,45 +45,9 @@ public final class AccessRules
     /** Whether an address is in a net such as 10.0.0.0/8. */
     private static boolean isWithin(final String address, final String net)
     {
-        final byte[] own = addressOf(address);
-        final int slash = net.indexOf('/');
-        final byte[] other = addressOf(slash < 0 ? net : net.substring(0, slash));
-        if (own == null || other == null || own.length != other.length)
-        {
-            return false;
-        }
-        final int bits = slash < 0 ? own.length * BITS_OF_BYTE : numberOf(net.substring(slash + 1));
-        for (int i = 0; i < bits; i++)
-        {
-            final int bit = 1 << BITS_OF_BYTE - 1 - i % BITS_OF_BYTE;
-            if (((own[i / BITS_OF_BYTE] ^ other[i / BITS_OF_BYTE]) & bit) != 0)
-            {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Null if it is none. Only digits and colons are looked at: a name would be asked for in the network. */
-    private static byte[] addressOf(final String text)
-    {
-        if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
-        {
-            return null;
-        }
-        try
-        {
-            return InetAddress.getByName(text).getAddress();
-        }
-        catch (final UnknownHostException ex)
-        {
-            return null;
-        }
-    }
-
-    private static int numberOf(final String digits)
-    {
-        return digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
+        final IpNet own = IpNet.parse(address);
+        final IpNet wanted = IpNet.parse(net);
+        return own != null && wanted != null && wanted.contains(own);
     }
 
     /**
@@ -136,17 +96,9 @@ public final class AccessRules
         {
             case "world" -> identity.id().equals("anyone");
             case "digest" -> identity.id().matches("[^:]+:[^:]+");
-            case "ip" -> isNet(identity.id());
+            case "ip" -> IpNet.parse(identity.id()) != null;
             case "x509" -> !identity.id().isEmpty();
             default -> false;
         };
-    }
-
-    private static boolean isNet(final String id)
-    {
-        final int slash = id.indexOf('/');
-        final byte[] address = addressOf(slash < 0 ? id : id.substring(0, slash));
-        final int bits = slash < 0 ? 0 : numberOf(id.substring(slash + 1));
-        return address != null && bits >= 0 && bits <= address.length * BITS_OF_BYTE;
     }
 }
