@@ -2,11 +2,24 @@
 package io.synod.tree;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Who may do what, and which lists a node may have. */
 public final class AccessRules
 {
+    /**
+     * What the lists of one change may take of the heap. Those of any request fit, unless {@code auth} multiplies them
+     * by the identities of the caller.
+     */
+    static final long MAX_HEAP_BYTES = 16 << 20;
+
+    /** Clients choose the entries, and so their hash codes: a hash table could take quadratic time. */
+    private static final Comparator<Acl> ORDER = Comparator.comparingInt(Acl::permissions)
+        .thenComparing(entry -> entry.identity().scheme()).thenComparing(entry -> entry.identity().id());
+
     private AccessRules()
     {
     }
@@ -53,34 +66,41 @@ public final class AccessRules
     /**
      * The list that a node gets if somebody asks for one.
      *
-     * @param caller stands in it for the scheme {@code auth}.
-     * @throws TreeRefusal if the list is empty, names somebody in no known way, or has {@code auth} for a caller
-     *                     who has proved nothing.
+     * @param caller   stands in it for the scheme {@code auth}.
+     * @param maxBytes of heap.
+     * @throws TreeRefusal if the list is empty or too long, names somebody in no known way, or has {@code auth} for a
+     *                     caller who has proved nothing.
      */
-    static List<Acl> settle(final List<Acl> wanted, final List<Identity> caller)
+    static List<Acl> settle(final List<Acl> wanted, final List<Identity> caller, final long maxBytes)
     {
+        if (wanted.equals(Acl.OPEN))
+        {
+            return Acl.OPEN;
+        }
+        // An address proves nobody.
+        final List<Identity> proved = caller.stream().filter(identity -> !identity.scheme().equals("ip")).toList();
         final List<Acl> settled = new ArrayList<>();
+        final Set<Acl> seen = new TreeSet<>(ORDER);
+        long bytes = 0;
         for (final Acl entry : wanted)
         {
-            if (entry.identity().scheme().equals("auth"))
-            {
-                // An address proves nobody.
-                final List<Identity> proved =
-                    caller.stream().filter(identity -> !identity.scheme().equals("ip")).toList();
-                if (proved.isEmpty())
-                {
-                    throw new TreeRefusal(TreeError.INVALID_ACL);
-                }
-                proved.stream().map(identity -> new Acl(entry.permissions(), identity))
-                    .filter(own -> !settled.contains(own)).forEach(settled::add);
-            }
-            else if (!isValid(entry.identity()))
+            final boolean isOfCaller = entry.identity().scheme().equals("auth");
+            if (isOfCaller ? proved.isEmpty() : !isValid(entry.identity()))
             {
                 throw new TreeRefusal(TreeError.INVALID_ACL);
             }
-            else if (!settled.contains(entry))
+            for (final Identity identity : isOfCaller ? proved : List.of(entry.identity()))
             {
-                settled.add(entry);
+                final Acl next = new Acl(entry.permissions(), identity);
+                bytes += next.heapBytes();
+                if (bytes > maxBytes)
+                {
+                    throw new TreeRefusal(TreeError.INVALID_ACL);
+                }
+                if (seen.add(next))
+                {
+                    settled.add(next);
+                }
             }
         }
         if (settled.isEmpty())

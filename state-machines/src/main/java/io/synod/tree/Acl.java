@@ -19,9 +19,24 @@ public record Acl(int permissions, Identity identity)
     /** Everybody may do everything. Most nodes have this very list, so it is kept once. */
     public static final List<Acl> OPEN = List.of(new Acl(ALL, Identity.ANYONE));
 
+    /** Of an entry in memory, about, without its letters. */
+    private static final int OVERHEAD = 160;
+
     static List<Acl> shared(final List<Acl> acl)
     {
         return acl.equals(OPEN) ? OPEN : List.copyOf(acl);
+    }
+
+    /** Bytes of heap, about. A letter takes up to two. */
+    long heapBytes()
+    {
+        return OVERHEAD + 2L * (identity.scheme().length() + identity.id().length());
+    }
+
+    /** Bytes of heap that a node takes for its list, about. */
+    static long heapBytesOf(final List<Acl> acl)
+    {
+        return acl.equals(OPEN) ? 0 : acl.stream().mapToLong(Acl::heapBytes).sum();
     }
 
     /** The same on each JVM, which the hash code of a record need not be. */

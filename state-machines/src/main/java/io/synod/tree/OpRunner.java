@@ -18,6 +18,8 @@ final class OpRunner
 
     private final Tree tree;
     private List<NodeChange> changes = new ArrayList<>();
+    /** What further access lists of the present change may take of the heap. */
+    private long aclBytesLeft;
 
     OpRunner(final Tree tree)
     {
@@ -54,6 +56,7 @@ final class OpRunner
     List<OpResult> runAll(final List<TreeOp> ops, final Caller caller)
     {
         tree.save();
+        aclBytesLeft = AccessRules.MAX_HEAP_BYTES;
         final List<OpResult> results = new ArrayList<>(ops.size());
         for (final TreeOp op : ops)
         {
@@ -105,7 +108,7 @@ final class OpRunner
         }
         if (op instanceof TreeOp.SetAcl set)
         {
-            final List<Acl> acl = AccessRules.settle(set.acl(), caller.identities());
+            final List<Acl> acl = settle(set.acl(), caller);
             final Znode node = nodeFor(set.path(), Acl.ADMIN, caller);
             checkVersion(node.aversion(), set.version());
             final Znode next = node.withAcl(acl);
@@ -115,6 +118,13 @@ final class OpRunner
         final TreeOp.Check check = (TreeOp.Check)op;
         checkVersion(nodeFor(check.path(), Acl.READ, caller).version(), check.version());
         return new OpResult(TreeError.OK, check.path(), null);
+    }
+
+    private List<Acl> settle(final List<Acl> wanted, final Caller caller)
+    {
+        final List<Acl> acl = AccessRules.settle(wanted, caller.identities(), aclBytesLeft);
+        aclBytesLeft -= Acl.heapBytesOf(acl);
+        return acl;
     }
 
     private Znode nodeFor(final String path, final int permission, final Caller caller)
@@ -147,7 +157,7 @@ final class OpRunner
             throw new TreeRefusal(TreeError.BAD_ARGUMENTS);
         }
         final long owner = ownerOf(create, caller);
-        final List<Acl> acl = AccessRules.settle(create.acl(), caller.identities());
+        final List<Acl> acl = settle(create.acl(), caller);
         final String parentPath = TreePath.parentOf(wanted);
         if (!TreePath.isValid(parentPath))
         {

@@ -8,8 +8,8 @@ import io.synod.StateLimit;
 import io.synod.store.engine.HeapShare;
 
 /**
- * Keeps the tree within its share of the heap. Above it, changes that create nodes or set data are refused; all else
- * goes on, new sessions too, because clients need them to delete.
+ * Keeps the tree within its share of the heap. Above it, changes that create nodes, or set data or access lists, are
+ * refused; all else goes on, new sessions too, because clients need them to delete.
  */
 final class TreeLimit implements StateLimit
 {

@@ -192,10 +192,12 @@ public final class TreeRequest
         }
     }
 
+    /** A node can always be opened to everybody: that may be needed to delete what is below it. */
     private static boolean grows(final TreeOp op)
     {
         return op instanceof TreeOp.Create ||
-            op instanceof TreeOp.SetData set && set.data() != null && set.data().length > 0;
+            op instanceof TreeOp.SetData set && set.data() != null && set.data().length > 0 ||
+            op instanceof TreeOp.SetAcl list && !list.acl().equals(Acl.OPEN);
     }
 
     static Change readChange(final RecordReader in)

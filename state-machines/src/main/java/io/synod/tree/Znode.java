@@ -9,7 +9,7 @@ import io.synod.store.engine.KeyTree;
 /** A node of the tree, never changed: each change makes another one. */
 public final class Znode implements KeyTree.Item
 {
-    /** Of a node in memory, about, without its path and data. */
+    /** Of a node in memory, about, without its path, data and access list. */
     private static final int OVERHEAD = 250;
     /** Arrays from here on get a whole region of G1, which has 1 MiB unless the heap has gigabytes. */
     private static final int HUMONGOUS = (1 << 19) - 16;
@@ -243,7 +243,8 @@ public final class Znode implements KeyTree.Item
     /** Bytes of heap, about. */
     long heapBytes()
     {
-        return (long)OVERHEAD + key.length + (data == null ? 0 : data.length < HUMONGOUS ? data.length : REGION);
+        return (long)OVERHEAD + key.length + Acl.heapBytesOf(acl) +
+            (data == null ? 0 : data.length < HUMONGOUS ? data.length : REGION);
     }
 
     /** For the digest of all nodes. */

@@ -4,9 +4,14 @@ package io.synod.tree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import io.synod.tree.TreeHost.Client;
 import io.synod.tree.TreeOp.Lifetime;
@@ -74,5 +79,29 @@ class AccessRulesTest
         assertTrue(isWithin("2001:db8:7fff:0:0:0:0:1", "2001:db8::/33"));
         assertFalse(isWithin("2001:db8:8000:0:0:0:0:1", "2001:db8::/33"));
         assertFalse(isWithin("10.1.2.3", "::/0"));
+    }
+
+    /** It takes a fraction of a second, and minutes if each entry is compared with all others. */
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aLongListKeepsItsOrderAndLosesWhatIsThereTwice()
+    {
+        final List<Acl> once = IntStream.range(0, 200_000).mapToObj(i -> new Acl(-i, Identity.ANYONE)).toList();
+        final List<Acl> twice = new ArrayList<>(once);
+        twice.addAll(once);
+        assertTrue(once.equals(AccessRules.settle(twice, TreeHost.NOBODY, Long.MAX_VALUE)));
+    }
+
+    @Test
+    void theIdentitiesOfACallerDoNotMultiplyAChangeWithoutLimit()
+    {
+        final List<Identity> caller = IntStream.range(0, 1_000).mapToObj(i -> new Identity("digest", i + ":x")).toList();
+        final List<Acl> own = IntStream.range(0, 200).mapToObj(i -> new Acl(i, new Identity("auth", ""))).toList();
+        assertEquals(TreeError.INVALID_ACL, host.change(client, caller, node(own)).get(0).error());
+
+        final TreeOp[] many = new TreeOp[200];
+        Arrays.fill(many, node(own.subList(0, 1)));
+        assertTrue(host.change(client, caller, many).stream().anyMatch(each -> each.error() == TreeError.INVALID_ACL));
+        assertEquals(TreeError.OK, host.change(client, caller, many[0]).get(0).error());
     }
 }

@@ -87,6 +87,19 @@ class TreeLimitTest
     }
 
     @Test
+    void accessListsCount()
+    {
+        final List<Acl> longList = List.of(
+            new Acl(Acl.ALL, Identity.ANYONE), new Acl(Acl.ALL, new Identity("digest", "a:" + "x".repeat((int)LIMIT))));
+        assertEquals(TreeError.OK, change(host, client, node(0), node(1)));
+        assertEquals(TreeError.OK, change(host, client, new TreeOp.SetAcl("/n0", longList, -1)));
+        assertEquals(TreeError.QUOTA_EXCEEDED, change(host, client, node(2)));
+        assertEquals(TreeError.QUOTA_EXCEEDED, change(host, client, new TreeOp.SetAcl("/n1", longList, -1)));
+        assertEquals(TreeError.OK, change(host, client, new TreeOp.SetAcl("/n0", Acl.OPEN, -1)));
+        assertNull(host.machine.limit().alarm());
+    }
+
+    @Test
     void whatASessionTakesWithItMakesRoom()
     {
         final Client owner = host.open();
