@@ -77,8 +77,9 @@ public final class AccessRules
         {
             return Acl.OPEN;
         }
-        // An address proves nobody.
-        final List<Identity> proved = caller.stream().filter(identity -> !identity.scheme().equals("ip")).toList();
+        // An address proves nobody, and no list may name the scheme of those who may do everything.
+        final List<Identity> proved = caller.stream()
+            .filter(identity -> !identity.scheme().equals("ip") && !identity.scheme().equals(Identity.SUPER)).toList();
         final List<Acl> settled = new ArrayList<>();
         final Set<Acl> seen = new TreeSet<>(ORDER);
         long bytes = 0;

@@ -290,8 +290,9 @@ final class Connection implements ReadRequests.Reader
         {
             clients.digests().identitiesOf(proof).forEach(this::prove);
         }
-        // The address is known anyway.
-        final boolean isProved = isKnown || scheme.equals("ip");
+        // The address is known anyway, and so is a certificate if the client has shown one.
+        final boolean isProved = isKnown || (scheme.equals("ip") || scheme.equals("x509")) &&
+            identities.stream().anyMatch(identity -> identity.scheme().equals(scheme));
         send(head(OpCode.AUTH_XID, 0, isProved ? TreeError.OK : RequestError.AUTH_FAILED));
         if (!isProved)
         {

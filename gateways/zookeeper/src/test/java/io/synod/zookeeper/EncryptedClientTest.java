@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.connections.PemFiles;
 import io.synod.tree.RecordWriter;
+import io.synod.tree.TreeError;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -61,6 +62,8 @@ class EncryptedClientTest
             final KeyManager[] ann = certificate("ann", authority).toKeyManagerFactory().getKeyManagers();
             try (WireClient client = connect(server.port(), authority, ann))
             {
+                assertEquals(TreeError.OK,
+                    client.call(OpCode.AUTH, new RecordWriter().writeInt(0).writeText("x509").writeText("")).error());
                 assertEquals("[ip:127.0.0.1, x509:CN=ann]", client.call(OpCode.WHO_AM_I, new RecordWriter()).body()
                     .readList(each -> each.readText() + ":" + each.readText()).toString());
             }
