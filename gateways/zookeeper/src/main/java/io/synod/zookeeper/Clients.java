@@ -29,6 +29,7 @@ final class Clients implements TreeLine.Listener
     private final ReadRequests reads = new ReadRequests(watches);
     private final ServerCounts counts = new ServerCounts();
     private final Digests digests;
+    private final int maxTimeoutMs;
     private final NanoClock clock;
     private final Set<Connection> all = new HashSet<>();
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
@@ -39,17 +40,13 @@ final class Clients implements TreeLine.Listener
     /** When the members were told last who was heard; 0 if they have confirmed it. */
     private long toldNs;
 
-    Clients(
-        final OrderedLog log,
-        final Executor loop,
-        final Digests digests,
-        final NanoClock clock,
-        final BooleanSupplier isCurrent)
+    Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final BooleanSupplier isCurrent)
     {
         this.isCurrent = isCurrent;
         line = new TreeLine(log, loop, this);
-        this.digests = digests;
-        this.clock = clock;
+        digests = new Digests(config.superDigest());
+        maxTimeoutMs = config.maxTimeoutMs();
+        clock = config.clock();
     }
 
     TreeLine line()
@@ -75,6 +72,12 @@ final class Clients implements TreeLine.Listener
     Digests digests()
     {
         return digests;
+    }
+
+    /** The timeout of a session whose client asks for one. */
+    int timeoutOf(final int wantedMs)
+    {
+        return Math.max(GatewayConfig.MIN_TIMEOUT_MS, Math.min(maxTimeoutMs, wantedMs));
     }
 
     List<Connection> all()

@@ -31,8 +31,6 @@ import io.synod.tree.TreeView;
 final class Connection implements ReadRequests.Reader
 {
     private static final int PASSWORD_LENGTH = 16;
-    static final int MIN_TIMEOUT_MS = 4_000;
-    static final int MAX_TIMEOUT_MS = 40_000;
     /** No more is read from a client with so many requests under way. */
     private static final int MAX_REQUESTS = 1_000;
     private static final int SYNC_CONNECTED = 3;
@@ -158,7 +156,7 @@ final class Connection implements ReadRequests.Reader
         }
         in.readInt();
         final long lastZxid = in.readLong();
-        final int wantedMs = Math.max(MIN_TIMEOUT_MS, Math.min(MAX_TIMEOUT_MS, in.readInt()));
+        final int wantedMs = clients.timeoutOf(in.readInt());
         final long oldSession = in.readLong();
         final byte[] oldPassword = in.readBytes();
         // Old clients do not know this field.

@@ -19,10 +19,12 @@ final class ServerFacts
     private final long startNs = System.nanoTime();
     /** Null if the gateway has no member beside it. */
     private final SynodNode node;
+    private final int maxTimeoutMs;
 
-    ServerFacts(final SynodNode node)
+    ServerFacts(final SynodNode node, final int maxTimeoutMs)
     {
         this.node = node;
+        this.maxTimeoutMs = maxTimeoutMs;
     }
 
     long uptimeMs()
@@ -94,8 +96,8 @@ final class ServerFacts
         facts.put("data_log_dir", directory);
         facts.put("tick_time", TICK_MS);
         facts.put("max_client_cnxns", 0);
-        facts.put("min_session_timeout", Connection.MIN_TIMEOUT_MS);
-        facts.put("max_session_timeout", Connection.MAX_TIMEOUT_MS);
+        facts.put("min_session_timeout", GatewayConfig.MIN_TIMEOUT_MS);
+        facts.put("max_session_timeout", maxTimeoutMs);
         facts.put("server_id", node == null ? -1 : node.config().memberId());
         facts.put("client_port_listen_backlog", ZooKeeperGateway.BACKLOG);
         return facts;

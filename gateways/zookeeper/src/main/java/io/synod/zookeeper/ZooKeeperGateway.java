@@ -74,9 +74,8 @@ public final class ZooKeeperGateway implements AutoCloseable
     private ZooKeeperGateway(final GatewayConfig config, final SynodNode node, final TreeMachine tree)
     {
         final OrderedLog log = LoopLog.on(node, loop);
-        clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, new Digests(config.superDigest()),
-            System::nanoTime, () -> true);
-        facts = new ServerFacts(node);
+        clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config, () -> true);
+        facts = new ServerFacts(node, config.maxTimeoutMs());
         reports = new Reports(clients, facts, config.tls() != null);
         status = () -> statusOf(node);
         unfollow = () -> tree.follow(null);
@@ -87,9 +86,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     private ZooKeeperGateway(final GatewayConfig config, final SynodClient members)
     {
         final OrderedLog log = MachineLog.of(members, TreeMachine.NAME);
-        final TreeCopy copy = new TreeCopy(log, loop, System::nanoTime);
-        clients = new Clients(log, loop, new Digests(config.superDigest()), System::nanoTime, copy::isCurrent);
-        facts = new ServerFacts(null);
+        final TreeCopy copy = new TreeCopy(log, loop, config.clock());
+        clients = new Clients(log, loop, config, copy::isCurrent);
+        facts = new ServerFacts(null, config.maxTimeoutMs());
         reports = new Reports(clients, facts, config.tls() != null);
         status = copy::found;
         unfollow = copy;

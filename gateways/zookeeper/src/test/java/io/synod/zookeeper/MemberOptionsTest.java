@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ import io.synod.zookeeper.command.ZooKeeperCommand;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The member of {@code synod zookeeper --id 0} has the options of a file, as {@code synod node}. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -51,11 +54,16 @@ class MemberOptionsTest
         Files.writeString(file, members + "retention.age=600min\n");
         final Process process = JavaProcess.small(List.of("-Xmx160m"), ZooKeeperCommand.class,
             "zookeeper", "--id", "0", "--config", file.toString(), "--dir", directory.resolve("member").toString(),
-            "--listen", "127.0.0.1:0").redirectErrorStream(true).start();
+            "--listen", "127.0.0.1:0", "--max-session-timeout", "90").redirectErrorStream(true).start();
         try (BufferedReader out =
             new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)))
         {
-            awaitLine(out, "listening on");
+            final Matcher port = Pattern.compile("127\\.0\\.0\\.1:(\\d+)").matcher(awaitLine(out, "listening on"));
+            assertTrue(port.find());
+            try (WireClient client = new WireClient(Integer.parseInt(port.group(1)), 100_000, 0, new byte[16], 0))
+            {
+                assertEquals(90_000, client.timeoutMs);
+            }
             Files.writeString(file, members + "retention.age=900min\npriority=1\n");
             assertEquals(0, new ProcessBuilder("kill", "-HUP", Long.toString(process.pid())).start().waitFor());
             assertEquals("synod zookeeper: goes on after SIGHUP, and has read the options of its member anew. These " +

@@ -64,8 +64,9 @@ final class SimMember
         }
         log = new SimLog(tree);
         copy = asked == null ? null : new SimCopy(tree, log, loop, asked, random);
-        clients = copy == null ? new Clients(log, loop::add, new Digests(null), tree::nowNs, () -> true) :
-            new Clients(copy, loop::add, new Digests(null), tree::nowNs, copy::isCurrent);
+        final GatewayConfig config = GatewayConfig.listen(null).withClock(tree::nowNs);
+        clients = copy == null ? new Clients(log, loop::add, config, () -> true) :
+            new Clients(copy, loop::add, config, copy::isCurrent);
         if (copy == null)
         {
             machine.follow(clients.line());

@@ -108,8 +108,8 @@ class TreeLineTest
     @Test
     void whatOthersHaveDoneIsSeenBeforeARequestIsAnswered()
     {
-        final Clients clients = new Clients(new SilentLog(), task -> fail("nobody waits for it"), new Digests(null),
-            System::nanoTime, () -> true);
+        final Clients clients =
+            new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null), () -> true);
         final TreeMachine machine = new TreeMachine();
         machine.follow(clients.line());
         final SimTree tree = new SimTree();

@@ -3,6 +3,7 @@ package io.synod.zookeeper.command;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import picocli.CommandLine.Command;
@@ -69,6 +70,13 @@ public final class ZooKeeperCommand extends GatewayCommand
             "them. Default: nowhere.")
     private String admin;
 
+    @Option(
+        names = "--max-session-timeout",
+        paramLabel = "SECONDS",
+        description = "The greatest timeout that a session gets, as ZooKeeper's maxSessionTimeout, but in seconds. " +
+            "Give all gateways the same. Default: 40.")
+    private Integer maxTimeoutSeconds;
+
     @Mixin
     private GatewayOptions options = new GatewayOptions();
 
@@ -107,8 +115,12 @@ public final class ZooKeeperCommand extends GatewayCommand
     @Override
     protected int serve(final InetSocketAddress address, final OrderedLog log) throws IOException
     {
-        final GatewayConfig config = ZooKeeperBeside.with(options, GatewayConfig.listen(address))
+        GatewayConfig config = ZooKeeperBeside.with(options, GatewayConfig.listen(address))
             .withSuperDigest(superDigest).withAdmin(ZooKeeperBeside.adminAddress("--admin", admin));
+        if (maxTimeoutSeconds != null)
+        {
+            config = config.withMaxSessionTimeout(Duration.ofSeconds(maxTimeoutSeconds));
+        }
         gateway = log instanceof SynodNode node ? ZooKeeperGateway.start(config, node, tree) :
             ZooKeeperGateway.start(config, (SynodClient)log);
         return gateway.port();
