@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class GatewayApartTest
 {
     private static final int EPHEMERAL = 1;
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = WireClient.LONG_TIMEOUT_MS;
 
     @TempDir
     private Path directory;
@@ -56,6 +57,23 @@ class GatewayApartTest
     private SynodServer member(final int id, final String members) throws IOException
     {
         return SynodServer.start(id, members, directory, new TreeMachine(), null);
+    }
+
+    /** Tries until it is let in, as all clients do: a gateway closes connections while it finds its members again. */
+    private static WireClient comeBack(final SynodServer server, final WireClient before, final long zxid)
+        throws IOException
+    {
+        while (true)
+        {
+            try
+            {
+                return new WireClient(server.awaitServing().port(), TIMEOUT_MS, before.session, before.password, zxid);
+            }
+            catch (final EOFException ex)
+            {
+                // It was not ready.
+            }
+        }
     }
 
     /** The gateway asks the first one that has answered, and then another one. */
@@ -116,10 +134,9 @@ class GatewayApartTest
             assertTrue(first.isClosedByServer(), "another connection has the session");
             member.close();
             member = member(0, members);
-            apart.awaitServing();
-            try (WireClient next =
-                new WireClient(apart.port(), TIMEOUT_MS, first.session, first.password, last.zxid()))
+            try (WireClient next = comeBack(apart, first, last.zxid()))
             {
+                assertEquals(first.session, next.session);
                 assertEquals(TreeError.OK, exists(next, "/mine", false).error());
                 assertEquals(TreeError.OK, create(next, "/more", 0).error());
                 assertEquals(TreeError.OK, exists(next, "/more", false).error());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +43,7 @@ class LostMemberTest
     private static final int CLIENTS = 4;
     private static final int EPHEMERAL = 1;
     private static final int TIMEOUT_MS = 4_000;
+    private static final int STAT_BYTES = 68;
     /** Longer than sessions of the log live. */
     private static final long PAUSE_MS = 12_000;
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -132,25 +134,52 @@ class LostMemberTest
         });
     }
 
-    /** A client dies with its member, and its node is there as long as the session. */
-    private ServerProcess killLeader() throws IOException
+    /** A client leaves a node behind, the only child of a new one. */
+    private static void leaveNode(final ServerProcess member, final String parent, final int timeoutMs)
+        throws IOException
     {
-        final ServerProcess leader = leader();
-        final long leftNs = System.nanoTime();
-        try (WireClient left = new WireClient(leader.port(), TIMEOUT_MS, 0, new byte[16], 0))
+        try (WireClient client = new WireClient(member.port(), timeoutMs, 0, new byte[16], 0))
         {
-            assertEquals(TreeError.OK, left.call(OpCode.CREATE, node("/left", EPHEMERAL)).error());
+            assertEquals(TreeError.OK, client.call(OpCode.CREATE, node(parent, 0)).error());
+            assertEquals(TreeError.OK, client.call(OpCode.CREATE, node(parent + "/node", EPHEMERAL)).error());
         }
+    }
+
+    /** The zxid with which the only child of a node has ended; greater than any as long as it is there. */
+    private static long endOfChild(final WireClient client, final String parent) throws IOException
+    {
+        final RecordReader answer =
+            client.call(OpCode.GET_CHILDREN2, new RecordWriter().writeText(parent).writeBoolean(false)).body();
+        if (!answer.readList(RecordReader::readText).isEmpty())
+        {
+            return Long.MAX_VALUE;
+        }
+        // The last field of the node's figures is that of its children.
+        IntStream.range(0, STAT_BYTES - Long.BYTES).forEach(skipped -> answer.readByte());
+        return answer.readLong();
+    }
+
+    /**
+     * A client dies with its member, and its node is there as long as the session. That is not much longer than its
+     * timeout, by the time of the log, which stands while the machine stalls: it ends before a longer session does.
+     */
+    private void kill(final ServerProcess leader, final int fault) throws IOException
+    {
+        final String left = "/left-" + fault;
+        final String longer = "/longer-" + fault;
+        final long leftNs = System.nanoTime();
+        leaveNode(leader, left, TIMEOUT_MS);
+        leaveNode(leader, longer, 3 * TIMEOUT_MS);
         leader.kill();
         assertTrue(leader.awaitEnd(10));
         awaitWork();
         try (WireClient other = new WireClient(leader().port()))
         {
-            await("the node of the lost client ends", () -> !exists(other, "/left"));
+            await("the node of the lost client ends", () -> !exists(other, left + "/node"));
             final long livedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - leftNs);
-            assertTrue(livedMs >= TIMEOUT_MS && livedMs < 5 * TIMEOUT_MS, () -> "it lived for " + livedMs + " ms");
+            assertTrue(livedMs >= TIMEOUT_MS, () -> "it lived for " + livedMs + " ms");
+            assertTrue(endOfChild(other, left) < endOfChild(other, longer), "it has outlived a longer session");
         }
-        return leader;
     }
 
     private static void standStill(final ServerProcess member)
@@ -196,7 +225,8 @@ class LostMemberTest
         for (int fault = 0; fault < FAULTS; fault++)
         {
             awaitWork();
-            final ServerProcess lost = killLeader();
+            final ServerProcess lost = leader();
+            kill(lost, fault);
             if (fault < FAULTS - 1)
             {
                 lost.start();

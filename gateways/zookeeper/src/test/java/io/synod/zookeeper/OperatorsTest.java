@@ -125,7 +125,8 @@ class OperatorsTest
             assertTrue(dump.contains("ephemeral nodes dump:\nSessions with Ephemerals (1):\n0x"), dump);
             assertTrue(dump.contains(":\n\t/mine\nConnections dump:\n"), dump);
         }
-        assertTrue(ask(synod.port(), "dump").contains(Long.toHexString(ofSynod.session) + "\t10000ms\n"));
+        assertTrue(ask(synod.port(), "dump").contains(
+            Long.toHexString(ofSynod.session) + "\t" + WireClient.LONG_TIMEOUT_MS + "ms\n"));
     }
 
     @Test
@@ -166,7 +167,7 @@ class OperatorsTest
         assertHas(request("GET", "/commands/connections").body(), "\"session_id\":" + session,
             "\"last_operation\":\"", "\"secure_connections\":[]");
         assertHas(request("GET", "/commands/configuration").body(), "{\"client_port\":" + synod.port() + ",",
-            "\"min_session_timeout\":4000");
+            "\"min_session_timeout\":4000", "\"max_session_timeout\":" + WireClient.LONG_TIMEOUT_MS);
         assertHas(request("GET", "/commands/leader").body(), "{\"is_leader\":true,\"leader_id\":0,");
         assertHas(request("GET", "/commands/dump").body(), "{\"" + session + "\":[\"/mine\"]}");
         assertHas(request("GET", "/commands/environment").body(), "\"zookeeper.version\":\"3.9.6");

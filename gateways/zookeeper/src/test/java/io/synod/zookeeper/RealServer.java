@@ -34,6 +34,7 @@ final class RealServer implements AutoCloseable
         System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", SynodServer.SUPER_DIGEST);
         final ZooKeeperServer server =
             new ZooKeeperServer(directory.resolve("snapshots").toFile(), directory.resolve("log").toFile(), TICK_MS);
+        server.setMaxSessionTimeout(WireClient.LONG_TIMEOUT_MS);
         final ServerCnxnFactory connections = new NIOServerCnxnFactory();
         connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
         connections.startup(server);

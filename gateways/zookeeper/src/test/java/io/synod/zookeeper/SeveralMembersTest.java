@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SeveralMembersTest
 {
     private static final int EPHEMERAL = 1;
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = WireClient.LONG_TIMEOUT_MS;
 
     @TempDir
     private Path directory;

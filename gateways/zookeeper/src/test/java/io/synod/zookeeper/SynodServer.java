@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,10 +45,12 @@ final class SynodServer implements AutoCloseable
         this.gateway = gateway;
     }
 
+    /** Its clock stands: however slow the machine is, it does not send clients away because members are silent. */
     private static GatewayConfig config(final PemFiles tls)
     {
         return GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .withSuperDigest(SUPER_DIGEST).withTls(tls)
+            .withSuperDigest(SUPER_DIGEST).withTls(tls).withClock(() -> 1)
+            .withMaxSessionTimeout(Duration.ofMillis(WireClient.LONG_TIMEOUT_MS))
             .withAdmin(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 

@@ -16,6 +16,8 @@ import io.synod.tree.RecordWriter;
 /** Speaks the protocol byte by byte, so that nothing of an answer is hidden. */
 final class WireClient implements AutoCloseable
 {
+    /** Of a session: this client does not ping by itself, and no test takes so long. */
+    static final int LONG_TIMEOUT_MS = 3_600_000;
     private static final int PING_XID = -2;
     private static final int LIMIT_MS = 20_000;
 
@@ -35,7 +37,7 @@ final class WireClient implements AutoCloseable
 
     WireClient(final int port) throws IOException
     {
-        this(port, 10_000, 0, new byte[16], 0);
+        this(port, LONG_TIMEOUT_MS, 0, new byte[16], 0);
     }
 
     WireClient(final int port, final int timeoutMs, final long oldSession, final byte[] oldPassword, final long zxid)
