@@ -3,6 +3,7 @@ package io.synod.zookeeper;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ class GatewayApartTest
             {
                 return new WireClient(server.awaitServing().port(), TIMEOUT_MS, before.session, before.password, zxid);
             }
-            catch (final EOFException ex)
+            catch (final EOFException | SocketException ex)
             {
                 // It was not ready.
             }

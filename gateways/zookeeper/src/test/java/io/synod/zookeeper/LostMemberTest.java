@@ -32,7 +32,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  * Members in processes of their own, of which the leader is killed while clients are at work: once in the build, 40
  * times with {@code -Dsynod.long=true}, or {@code -Dsynod.events=N}. Between kills, a member stands still until the log
  * has forgotten its gateway. No number is given twice, no event is lost, writes are linearizable, none is done without
- * those that its client has sent before, and nodes end with their sessions, neither before nor much later.
+ * those that its client has sent before, and nodes end with their sessions, neither before nor much later. A
+ * lock of Curator stays with its holder.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
@@ -226,7 +227,12 @@ class LostMemberTest
         {
             awaitWork();
             final ServerProcess lost = leader();
-            kill(lost, fault);
+            try (ContendedLock lock = new ContendedLock(lost, members))
+            {
+                lock.take();
+                kill(lost, fault);
+                lock.handOver();
+            }
             if (fault < FAULTS - 1)
             {
                 lost.start();
