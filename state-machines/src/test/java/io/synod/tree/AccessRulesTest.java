@@ -95,7 +95,8 @@ class AccessRulesTest
     @Test
     void theIdentitiesOfACallerDoNotMultiplyAChangeWithoutLimit()
     {
-        final List<Identity> caller = IntStream.range(0, 1_000).mapToObj(i -> new Identity("digest", i + ":x")).toList();
+        final List<Identity> caller =
+            IntStream.range(0, 1_000).mapToObj(i -> new Identity("digest", i + ":x")).toList();
         final List<Acl> own = IntStream.range(0, 200).mapToObj(i -> new Acl(i, new Identity("auth", ""))).toList();
         assertEquals(TreeError.INVALID_ACL, host.change(client, caller, node(own)).get(0).error());
 

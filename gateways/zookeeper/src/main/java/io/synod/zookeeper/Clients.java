@@ -3,6 +3,7 @@ package io.synod.zookeeper;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -35,6 +36,8 @@ final class Clients implements TreeLine.Listener
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
     /** With answers and events that were written, but not sent. */
     private final List<Connection> unsent = new ArrayList<>();
+    /** Their next request is for the members, and the line is full. They take turns. */
+    private final Set<Connection> awaitingRoom = new LinkedHashSet<>();
     /** Whether the tree here shows what has happened in the last seconds. */
     private final BooleanSupplier isCurrent;
     /** When the members were told last who was heard; 0 if they have confirmed it. */
@@ -100,6 +103,7 @@ final class Clients implements TreeLine.Listener
     void remove(final Connection connection)
     {
         all.remove(connection);
+        awaitingRoom.remove(connection);
         watches.removeAll(connection);
         if (bySession.get(connection.session()) == connection)
         {
@@ -117,6 +121,7 @@ final class Clients implements TreeLine.Listener
     {
         // For statistics: clients see it before they are answered.
         line.catchUp();
+        all().forEach(Connection::onSecond);
         if (isStalled())
         {
             closeAll();
@@ -152,6 +157,37 @@ final class Clients implements TreeLine.Listener
     public void onReplaced()
     {
         closeAll();
+    }
+
+    void awaitRoom(final Connection connection)
+    {
+        awaitingRoom.add(connection);
+    }
+
+    @Override
+    public void onRoom()
+    {
+        if (awaitingRoom.isEmpty())
+        {
+            return;
+        }
+        while (!awaitingRoom.isEmpty() && !line.isFull())
+        {
+            final Connection next = awaitingRoom.iterator().next();
+            awaitingRoom.remove(next);
+            next.goOn();
+        }
+        onRest();
+    }
+
+    /** A client has read its answers. That is noticed in the middle of sending, and others have their turn first. */
+    void goOnLater(final Connection connection)
+    {
+        line.execute(() ->
+        {
+            connection.goOn();
+            onRest();
+        });
     }
 
     void sendLater(final Connection connection)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,12 +28,27 @@ import io.synod.tree.TreeView;
 /**
  * A client. Its requests are answered in their order: changes are sent to the members at once, and what stands behind
  * one waits until its step is seen here.
+ * <p>
+ * A request that was begun is answered in its turn, whether the client reads or not: later, the tree would show changes
+ * that stand behind it. So memory is bounded by not beginning requests. They stay in the inbox, and then in the socket.
  */
 final class Connection implements ReadRequests.Reader
 {
     private static final int PASSWORD_LENGTH = 16;
-    /** No more is read from a client with so many requests under way. */
+    /** No request is begun while so many of the client are under way, or so many bytes of them. */
     private static final int MAX_REQUESTS = 1_000;
+    private static final int MAX_REQUEST_BYTES = 4 << 20;
+    /** Nor while so many reads wait behind changes: their answers may be long, and are made all at once. */
+    static final int MAX_WAITING_READS = 32;
+    /** No more is read from the socket while the inbox takes so much of the heap. */
+    private static final int MAX_INBOX_BYTES = 64 << 10;
+    private static final int FRAME_OVERHEAD = 32;
+    /** Events cannot be held back: the connection of a client that leaves so much unread is ended. */
+    static final int MAX_UNSENT_BYTES = 64 << 20;
+    /** All go with each change, so they must fit into a command beside the longest request. */
+    private static final int MAX_IDENTITY_LETTERS = 64 << 10;
+    /** How long a client may take to ask for a session, and to read the last answers of a connection that ends. */
+    static final int PATIENCE_SECONDS = 10;
     private static final int SYNC_CONNECTED = 3;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -42,6 +58,7 @@ final class Connection implements ReadRequests.Reader
         private final int xid;
         private final int type;
         private final RecordReader in;
+        private final int length;
         private final long startNs = System.nanoTime();
         /** Of changes: what each is. */
         private int[] types;
@@ -50,11 +67,12 @@ final class Connection implements ReadRequests.Reader
         private boolean isWaiting;
         private Applied step;
 
-        private Request(final int xid, final int type, final RecordReader in)
+        private Request(final int xid, final int type, final RecordReader in, final int length)
         {
             this.xid = xid;
             this.type = type;
             this.in = in;
+            this.length = length;
         }
     }
 
@@ -63,8 +81,13 @@ final class Connection implements ReadRequests.Reader
     private final TreeLine line;
     private final ConnectionStats stats;
     private final Deque<Request> requests = new ArrayDeque<>();
-    /** Came before the session was there. */
-    private final List<byte[]> early = new ArrayList<>();
+    /** Requests that have come, and were not begun. */
+    private final Deque<byte[]> inbox = new ArrayDeque<>();
+    private int inboxBytes;
+    private int requestBytes;
+    private int waitingReads;
+    /** Until it is closed; 0 if it may stay. */
+    private int secondsLeft = PATIENCE_SECONDS;
     private List<Identity> identities;
     private boolean hasBegun;
     private long session;
@@ -108,43 +131,83 @@ final class Connection implements ReadRequests.Reader
         return heard;
     }
 
+    /** Seconds are counted, not measured: those in which this process stands still are not held against a client. */
+    void onSecond()
+    {
+        if (secondsLeft > 0 && --secondsLeft == 0)
+        {
+            close();
+        }
+    }
+
     /** A request without its length. */
     void onFrame(final byte[] frame)
     {
         wasHeard = true;
         stats.onReceived();
-        if (isEnding)
+        if (!isEnding)
         {
-            return;
+            inbox.add(frame);
+            inboxBytes += FRAME_OVERHEAD + frame.length;
+            goOn();
         }
+    }
+
+    /** Begins the requests for which there is room. Call this whenever there may be more. */
+    void goOn()
+    {
+        while (!isEnding && !inbox.isEmpty() && hasRoom())
+        {
+            if (line.isFull() && needsMembers(inbox.peek()))
+            {
+                clients.awaitRoom(this);
+                break;
+            }
+            final byte[] frame = inbox.poll();
+            inboxBytes -= FRAME_OVERHEAD + frame.length;
+            take(frame);
+        }
+        channel.config().setAutoRead(inboxBytes < MAX_INBOX_BYTES);
+    }
+
+    private boolean hasRoom()
+    {
+        return !hasBegun || session != 0 && channel.isWritable() && requests.size() < MAX_REQUESTS &&
+            requestBytes < MAX_REQUEST_BYTES && waitingReads < MAX_WAITING_READS;
+    }
+
+    private boolean needsMembers(final byte[] frame)
+    {
+        return !hasBegun ||
+            frame.length >= 2 * Integer.BYTES && isOrdered(ByteBuffer.wrap(frame).getInt(Integer.BYTES));
+    }
+
+    private static boolean isOrdered(final int type)
+    {
+        return ChangeRequests.isChange(type) || type == OpCode.SYNC || type == OpCode.CLOSE_SESSION;
+    }
+
+    private void take(final byte[] frame)
+    {
+        // Its pings may stand far behind, in the socket.
+        wasHeard = true;
         try
         {
-            if (!hasBegun)
+            if (hasBegun)
             {
-                hasBegun = true;
-                begin(RecordReader.of(frame));
-            }
-            else if (session == 0)
-            {
-                early.add(frame);
+                onRequest(frame);
             }
             else
             {
-                onRequest(RecordReader.of(frame));
+                hasBegun = true;
+                secondsLeft = 0;
+                begin(RecordReader.of(frame));
             }
         }
         catch (final MalformedRecordException ex)
         {
             close();
         }
-        pace();
-    }
-
-    /** Leaves requests in the socket while many are under way, or the client does not read. */
-    void pace()
-    {
-        channel.config().setAutoRead(requests.size() < MAX_REQUESTS && early.size() < MAX_REQUESTS &&
-            channel.isWritable());
     }
 
     private void begin(final RecordReader in)
@@ -200,16 +263,12 @@ final class Connection implements ReadRequests.Reader
             end();
             return;
         }
-        for (final byte[] frame : early)
-        {
-            onFrame(frame);
-        }
-        early.clear();
-        pace();
+        goOn();
     }
 
-    private void onRequest(final RecordReader in)
+    private void onRequest(final byte[] frame)
     {
+        final RecordReader in = RecordReader.of(frame);
         final int xid = in.readInt();
         final int type = in.readInt();
         if (type == OpCode.AUTH)
@@ -217,8 +276,10 @@ final class Connection implements ReadRequests.Reader
             authenticate(in);
             return;
         }
-        final Request request = new Request(xid, type, in);
+        final Request request = new Request(xid, type, in, frame.length);
         requests.add(request);
+        requestBytes += request.length;
+        waitingReads += isOrdered(type) ? 0 : 1;
         try
         {
             if (ChangeRequests.isChange(type))
@@ -264,6 +325,7 @@ final class Connection implements ReadRequests.Reader
             request.isWaiting = false;
             request.step = step;
             answer();
+            goOn();
         });
     }
 
@@ -283,7 +345,9 @@ final class Connection implements ReadRequests.Reader
         in.readInt();
         final String scheme = in.readText();
         final byte[] proof = in.readBytes();
-        final boolean isKnown = scheme.equals("digest") && proof != null;
+        final boolean isKnown = scheme.equals("digest") && proof != null &&
+            proof.length + identities.stream().mapToInt(identity -> identity.id().length()).sum() <=
+            MAX_IDENTITY_LETTERS;
         if (isKnown)
         {
             clients.digests().identitiesOf(proof).forEach(this::prove);
@@ -304,10 +368,11 @@ final class Connection implements ReadRequests.Reader
         while (!isEnding && !requests.isEmpty() && !requests.peek().isWaiting)
         {
             final Request request = requests.poll();
+            requestBytes -= request.length;
+            waitingReads -= isOrdered(request.type) ? 0 : 1;
             answer(request);
             stats.onAnswer(request.type, request.xid, line.view().zxid(), System.nanoTime() - request.startNs);
         }
-        pace();
     }
 
     private void answer(final Request request)
@@ -370,6 +435,14 @@ final class Connection implements ReadRequests.Reader
     @SuppressWarnings("FutureReturnValueIgnored") // If it fails, the channel is closed.
     private void send(final RecordWriter out)
     {
+        if (channel.isActive() && channel.bytesBeforeWritable() > MAX_UNSENT_BYTES)
+        {
+            end();
+        }
+        if (isEnding)
+        {
+            return;
+        }
         out.setInt(0, out.length() - Integer.BYTES);
         stats.onSent();
         if (!isFlushDue)
@@ -411,10 +484,15 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** Closes the connection when all that was written has gone out. */
+    /** Closes the connection when all that was written has gone out, or the client takes too long to read it. */
     private void end()
     {
+        if (isEnding)
+        {
+            return;
+        }
         isEnding = true;
+        secondsLeft = PATIENCE_SECONDS;
         isFlushDue = false;
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
@@ -434,12 +512,12 @@ final class Connection implements ReadRequests.Reader
     /** See {@link ConnectionStats#traffic}. */
     Map<String, Object> traffic()
     {
-        return stats.traffic(requests.size());
+        return stats.traffic(requests.size() + inbox.size());
     }
 
     /** See {@link ConnectionStats#all}. */
     Map<String, Object> figures()
     {
-        return stats.all(requests.size(), session, timeoutMs);
+        return stats.all(requests.size() + inbox.size(), session, timeoutMs);
     }
 }

@@ -83,7 +83,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context)
     {
-        connection.pace();
+        if (context.channel().isWritable())
+        {
+            clients.goOnLater(connection);
+        }
     }
 
     @Override

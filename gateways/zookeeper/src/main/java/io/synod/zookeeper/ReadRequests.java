@@ -23,6 +23,8 @@ final class ReadRequests
 
     private static final int PERSISTENT = 0;
     private static final int PERSISTENT_RECURSIVE = 1;
+    /** Of the answer to several reads. Clients for Java take 1 MiB, unless they are told otherwise. */
+    private static final int MAX_MULTI_BYTES = 8 << 20;
 
     private final Watches watches;
 
@@ -31,7 +33,7 @@ final class ReadRequests
         this.watches = watches;
     }
 
-    /** Writes the answer, or throws a {@link RequestError} before it has written anything. */
+    /** Writes the answer, or throws a {@link RequestError}: what it has written then is not to be sent. */
     void answer(
         final int type, final RecordReader in, final TreeView view, final Reader reader, final RecordWriter out)
     {
@@ -152,6 +154,10 @@ final class ReadRequests
             catch (final RequestError ex)
             {
                 ChangeRequests.writeHead(out, OpCode.ERROR, ex.error).writeInt(ex.error);
+            }
+            if (out.length() > MAX_MULTI_BYTES)
+            {
+                throw new RequestError(TreeError.BAD_ARGUMENTS);
             }
         }
         ChangeRequests.writeEnd(out);

@@ -4,6 +4,7 @@ package io.synod.zookeeper;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,6 +37,9 @@ final class TreeLine implements TreeFollower
 
         /** Called when no further step is there now. */
         void onRest();
+
+        /** The members have taken a command, or it was lost: the line may be full no more. */
+        void onRoom();
     }
 
     /** Waits for the step of a command; null stands for one that may or may not come. */
@@ -45,6 +49,9 @@ final class TreeLine implements TreeFollower
 
     /** Steps that wait hold old parts of the tree in memory. */
     private static final int MAX_UNSEEN = 64;
+    /** Well below the 4,096 from which the log blocks whoever sends one more: a few are sent though it is full. */
+    static final int MAX_PENDING = 3_000;
+    static final int MAX_PENDING_BYTES = 16 << 20;
 
     private final OrderedLog log;
     private final Executor loop;
@@ -58,6 +65,9 @@ final class TreeLine implements TreeFollower
     /** Steps of others behind the last one that was told at once. Of the thread that applies them. */
     private int unseen;
     private long number;
+    /** Commands that the members do not have yet. */
+    private int pending;
+    private int pendingBytes;
     private TreeView view;
 
     TreeLine(final OrderedLog log, final Executor loop, final Listener listener)
@@ -76,6 +86,12 @@ final class TreeLine implements TreeFollower
     int waiting()
     {
         return waiters.size();
+    }
+
+    /** Whether further commands have to wait for {@link Listener#onRoom}. */
+    boolean isFull()
+    {
+        return pending >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES;
     }
 
     /** Sends a command. Those that are sent one after the other are done in that order. */
@@ -108,8 +124,17 @@ final class TreeLine implements TreeFollower
     {
         try
         {
-            log.submitWithoutAnswer(command)
-                .whenComplete((nothing, thrown) -> execute(() -> onEnd.accept(thrown == null)));
+            final CompletableFuture<Void> taken = log.submitWithoutAnswer(command);
+            final int length = command.length;
+            pending++;
+            pendingBytes += length;
+            taken.whenComplete((nothing, thrown) -> execute(() ->
+            {
+                pending--;
+                pendingBytes -= length;
+                onEnd.accept(thrown == null);
+                listener.onRoom();
+            }));
         }
         catch (final InterruptedException ex)
         {
@@ -179,7 +204,7 @@ final class TreeLine implements TreeFollower
         }
     }
 
-    private void execute(final Runnable task)
+    void execute(final Runnable task)
     {
         try
         {

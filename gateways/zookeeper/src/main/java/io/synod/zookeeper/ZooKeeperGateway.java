@@ -212,7 +212,8 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         clients.touch();
         final TreeView view = clients.line().view();
-        if (view != null && facts.role().equals("leader") && !TreeRequest.isShown(facts.memberList(), view))
+        if (view != null && !clients.line().isFull() && facts.role().equals("leader") &&
+            !TreeRequest.isShown(facts.memberList(), view))
         {
             clients.line().report(origin -> TreeRequest.members(origin, facts.memberList()), () ->
             {

@@ -2,7 +2,9 @@
 package io.synod.zookeeper;
 
 import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import org.apache.curator.framework.CuratorFramework;
@@ -81,6 +83,30 @@ class JavaClientTest
         other.sync("/java", null, null);
         assertNull(other.exists("/java/here", false));
         other.close();
+    }
+
+    /** More than a socket holds, so that the gateway stops and goes on many times. */
+    @Test
+    void longReadsBetweenChangesShowEachStateInItsTurn() throws Exception
+    {
+        final ZooKeeper client = connect();
+        final byte[] data = new byte[100_000];
+        client.create("/long", data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        final BlockingQueue<Integer> versions = new LinkedBlockingQueue<>();
+        for (int i = 0; i < 300; i++)
+        {
+            client.getData("/long", false,
+                (code, path, context, bytes, stat) -> versions.add(code == 0 ? stat.getVersion() : code), null);
+            if (i % 100 == 99)
+            {
+                client.setData("/long", data, -1, null, null);
+            }
+        }
+        for (int i = 0; i < 300; i++)
+        {
+            assertEquals(i / 100, versions.take());
+        }
+        client.close();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Deque;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -23,6 +24,8 @@ final class SimConnection
     /** Has the address of a client. */
     private static final class Socket extends EmbeddedChannel
     {
+        private boolean isClogged;
+
         private Socket(final Clients clients)
         {
             super(new FrameDecoder(), new ConnectionHandler(clients, null));
@@ -33,9 +36,18 @@ final class SimConnection
         {
             return ADDRESS;
         }
+
+        @Override
+        protected void doWrite(final ChannelOutboundBuffer unsent) throws Exception
+        {
+            if (!isClogged)
+            {
+                super.doWrite(unsent);
+            }
+        }
     }
 
-    private final EmbeddedChannel channel;
+    private final Socket channel;
     private final Deque<byte[]> requests = new ArrayDeque<>();
     private boolean isLeft;
 
@@ -48,7 +60,20 @@ final class SimConnection
 
     void send(final RecordWriter request)
     {
-        requests.add(new RecordWriter().writeBytes(request.toBytes()).toBytes());
+        sendBytes(new RecordWriter().writeBytes(request.toBytes()).toBytes());
+    }
+
+    /** Any part of what goes over the connection. */
+    void sendBytes(final byte[] bytes)
+    {
+        requests.add(bytes);
+    }
+
+    /** While the client does not read, all that the gateway writes stays there. */
+    void clog(final boolean isClogged)
+    {
+        channel.isClogged = isClogged;
+        channel.flush();
     }
 
     /** The next answer or event without its length; null if there is none now. */
@@ -83,6 +108,17 @@ final class SimConnection
     }
 
     // The gateway's side.
+
+    boolean isReading()
+    {
+        return channel.config().isAutoRead();
+    }
+
+    /** What the gateway keeps for the client. */
+    long unsentBytes()
+    {
+        return channel.unsafe().outboundBuffer().totalPendingWriteBytes();
+    }
 
     /** Hands a request to the gateway. Returns false if there is none. */
     boolean deliver()

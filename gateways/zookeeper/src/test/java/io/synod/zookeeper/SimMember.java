@@ -78,7 +78,7 @@ final class SimMember
     }
 
     /** The log says when timers end. */
-    private static final class NoTimers implements ReplicatedStateMachine.Timers
+    static final class NoTimers implements ReplicatedStateMachine.Timers
     {
         @Override
         public void schedule(final long timerId, final long deadlineNs)

@@ -54,6 +54,12 @@ class TreeLineTest
         {
             // Nothing is written here.
         }
+
+        @Override
+        public void onRoom()
+        {
+            // Nobody waits for it.
+        }
     }
 
     private static Applied stepOf(final TreeRequest.Origin origin)
