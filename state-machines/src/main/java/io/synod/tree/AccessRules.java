@@ -1,15 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Who may do what, and which lists a node may have. */
 public final class AccessRules
 {
-    private static final int BITS_OF_BYTE = 8;
+    /**
+     * What the lists of one change may take of the heap. Those of any request fit, unless {@code auth} multiplies them
+     * by the identities of the caller.
+     */
+    static final long MAX_HEAP_BYTES = 16 << 20;
+
+    /** Clients choose the entries, and so their hash codes: a hash table could take quadratic time. */
+    private static final Comparator<Acl> ORDER = Comparator.comparingInt(Acl::permissions)
+        .thenComparing(entry -> entry.identity().scheme()).thenComparing(entry -> entry.identity().id());
 
     private AccessRules()
     {
@@ -49,78 +58,50 @@ public final class AccessRules
     /** Whether an address is in a net such as 10.0.0.0/8. */
     private static boolean isWithin(final String address, final String net)
     {
-        final byte[] own = addressOf(address);
-        final int slash = net.indexOf('/');
-        final byte[] other = addressOf(slash < 0 ? net : net.substring(0, slash));
-        if (own == null || other == null || own.length != other.length)
-        {
-            return false;
-        }
-        final int bits = slash < 0 ? own.length * BITS_OF_BYTE : numberOf(net.substring(slash + 1));
-        for (int i = 0; i < bits; i++)
-        {
-            final int bit = 1 << BITS_OF_BYTE - 1 - i % BITS_OF_BYTE;
-            if (((own[i / BITS_OF_BYTE] ^ other[i / BITS_OF_BYTE]) & bit) != 0)
-            {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Null if it is none. Only digits and colons are looked at: a name would be asked for in the network. */
-    private static byte[] addressOf(final String text)
-    {
-        if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
-        {
-            return null;
-        }
-        try
-        {
-            return InetAddress.getByName(text).getAddress();
-        }
-        catch (final UnknownHostException ex)
-        {
-            return null;
-        }
-    }
-
-    private static int numberOf(final String digits)
-    {
-        return digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
+        final IpNet own = IpNet.parse(address);
+        final IpNet wanted = IpNet.parse(net);
+        return own != null && wanted != null && wanted.contains(own);
     }
 
     /**
      * The list that a node gets if somebody asks for one.
      *
-     * @param caller stands in it for the scheme {@code auth}.
-     * @throws TreeRefusal if the list is empty, names somebody in no known way, or has {@code auth} for a caller
-     *                     who has proved nothing.
+     * @param caller   stands in it for the scheme {@code auth}.
+     * @param maxBytes of heap.
+     * @throws TreeRefusal if the list is empty or too long, names somebody in no known way, or has {@code auth} for a
+     *                     caller who has proved nothing.
      */
-    static List<Acl> settle(final List<Acl> wanted, final List<Identity> caller)
+    static List<Acl> settle(final List<Acl> wanted, final List<Identity> caller, final long maxBytes)
     {
+        if (wanted.equals(Acl.OPEN))
+        {
+            return Acl.OPEN;
+        }
+        // An address proves nobody, and no list may name the scheme of those who may do everything.
+        final List<Identity> proved = caller.stream()
+            .filter(identity -> !identity.scheme().equals("ip") && !identity.scheme().equals(Identity.SUPER)).toList();
         final List<Acl> settled = new ArrayList<>();
+        final Set<Acl> seen = new TreeSet<>(ORDER);
+        long bytes = 0;
         for (final Acl entry : wanted)
         {
-            if (entry.identity().scheme().equals("auth"))
-            {
-                // An address proves nobody.
-                final List<Identity> proved =
-                    caller.stream().filter(identity -> !identity.scheme().equals("ip")).toList();
-                if (proved.isEmpty())
-                {
-                    throw new TreeRefusal(TreeError.INVALID_ACL);
-                }
-                proved.stream().map(identity -> new Acl(entry.permissions(), identity))
-                    .filter(own -> !settled.contains(own)).forEach(settled::add);
-            }
-            else if (!isValid(entry.identity()))
+            final boolean isOfCaller = entry.identity().scheme().equals("auth");
+            if (isOfCaller ? proved.isEmpty() : !isValid(entry.identity()))
             {
                 throw new TreeRefusal(TreeError.INVALID_ACL);
             }
-            else if (!settled.contains(entry))
+            for (final Identity identity : isOfCaller ? proved : List.of(entry.identity()))
             {
-                settled.add(entry);
+                final Acl next = new Acl(entry.permissions(), identity);
+                bytes += next.heapBytes();
+                if (bytes > maxBytes)
+                {
+                    throw new TreeRefusal(TreeError.INVALID_ACL);
+                }
+                if (seen.add(next))
+                {
+                    settled.add(next);
+                }
             }
         }
         if (settled.isEmpty())
@@ -136,17 +117,9 @@ public final class AccessRules
         {
             case "world" -> identity.id().equals("anyone");
             case "digest" -> identity.id().matches("[^:]+:[^:]+");
-            case "ip" -> isNet(identity.id());
+            case "ip" -> IpNet.parse(identity.id()) != null;
             case "x509" -> !identity.id().isEmpty();
             default -> false;
         };
-    }
-
-    private static boolean isNet(final String id)
-    {
-        final int slash = id.indexOf('/');
-        final byte[] address = addressOf(slash < 0 ? id : id.substring(0, slash));
-        final int bits = slash < 0 ? 0 : numberOf(id.substring(slash + 1));
-        return address != null && bits >= 0 && bits <= address.length * BITS_OF_BYTE;
     }
 }

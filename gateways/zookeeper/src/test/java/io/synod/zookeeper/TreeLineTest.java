@@ -54,6 +54,12 @@ class TreeLineTest
         {
             // Nothing is written here.
         }
+
+        @Override
+        public void onRoom()
+        {
+            // Nobody waits for it.
+        }
     }
 
     private static Applied stepOf(final TreeRequest.Origin origin)
@@ -108,8 +114,8 @@ class TreeLineTest
     @Test
     void whatOthersHaveDoneIsSeenBeforeARequestIsAnswered()
     {
-        final Clients clients = new Clients(new SilentLog(), task -> fail("nobody waits for it"), new Digests(null),
-            System::nanoTime, () -> true);
+        final Clients clients =
+            new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null), () -> true);
         final TreeMachine machine = new TreeMachine();
         machine.follow(clients.line());
         final SimTree tree = new SimTree();
