@@ -61,10 +61,11 @@ class NodeWithTreeTest
     /** Does something with a member, which then ends in order. */
     private void run(final String members, final Use use) throws Exception
     {
-        run(members, System.getProperty("java.class.path"), List.of(), out ->
+        run(members, System.getProperty("java.class.path"), List.of("--zookeeper-max-session-timeout", "90"), out ->
         {
             try (WireClient client = new WireClient(portOf(out, LISTENING)))
             {
+                assertEquals(90_000, client.timeoutMs);
                 use.with(client);
             }
         });

@@ -2,6 +2,7 @@
 package io.synod.tools.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 
 import io.synod.ReplicatedStateMachine;
@@ -64,6 +65,16 @@ public interface MemberGateway extends AutoCloseable
     default void useAdmin(final String address)
     {
         throw new ConfigException(option() + " has no commands over HTTP");
+    }
+
+    /**
+     * Takes the greatest timeout that sessions of clients get, behind the address and before the member starts.
+     *
+     * @throws ConfigException if it cannot work, or this gateway has no sessions.
+     */
+    default void useMaxSessionTimeout(final Duration timeout)
+    {
+        throw new ConfigException(option() + " has no sessions");
     }
 
     /**

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -127,6 +128,13 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
     private String zookeeperAdmin;
 
     @Option(
+        names = "--zookeeper-max-session-timeout",
+        paramLabel = "SECONDS",
+        description = "With --zookeeper: the greatest timeout that a session gets, as ZooKeeper's maxSessionTimeout, " +
+            "but in seconds. Give all members the same. Default: 40.")
+    private Integer zookeeperMaxTimeoutSeconds;
+
+    @Option(
         names = "--client-urls",
         paramLabel = "ID=URL",
         split = ",",
@@ -224,10 +232,11 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
             throw new ConfigException((clientUrls.isEmpty() ? "--cert-file" : "--client-urls") +
                 " is for etcd's clients: add --etcd, which serves them, as in --etcd 127.0.0.1:2379");
         }
-        if (zookeeper == null && zookeeperAdmin != null)
+        if (zookeeper == null && (zookeeperAdmin != null || zookeeperMaxTimeoutSeconds != null))
         {
-            throw new ConfigException("--zookeeper-admin needs --zookeeper, which serves ZooKeeper's clients, as in " +
-                "--zookeeper 127.0.0.1:2181");
+            throw new ConfigException(
+                (zookeeperAdmin != null ? "--zookeeper-admin" : "--zookeeper-max-session-timeout") +
+                " needs --zookeeper, which serves ZooKeeper's clients, as in --zookeeper 127.0.0.1:2181");
         }
         final ReplicatedStateMachine store = prepareGateway("--etcd", etcd);
         // It has the same store beside the tree.
@@ -253,6 +262,10 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
         if (zookeeperAdmin != null && option.equals("--zookeeper"))
         {
             gateway.useAdmin(zookeeperAdmin);
+        }
+        if (zookeeperMaxTimeoutSeconds != null && option.equals("--zookeeper"))
+        {
+            gateway.useMaxSessionTimeout(Duration.ofSeconds(zookeeperMaxTimeoutSeconds));
         }
         gateways.add(gateway);
         return machine;

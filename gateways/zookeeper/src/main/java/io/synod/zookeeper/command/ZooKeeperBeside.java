@@ -3,6 +3,7 @@ package io.synod.zookeeper.command;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 
 import io.synod.ReplicatedStateMachine;
@@ -63,6 +64,12 @@ public final class ZooKeeperBeside implements MemberGateway
     public void useAdmin(final String text)
     {
         config = config.withAdmin(adminAddress("--zookeeper-admin", text));
+    }
+
+    @Override
+    public void useMaxSessionTimeout(final Duration timeout)
+    {
+        config = config.withMaxSessionTimeout(timeout);
     }
 
     /** Null if there is to be none. */
