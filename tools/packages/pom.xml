@@ -17,6 +17,7 @@
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
         <skipTests>false</skipTests>
+        <synod.long>false</synod.long>
         <tree>${project.build.directory}/synod-${project.version}</tree>
     </properties>
 
@@ -60,13 +61,15 @@
                         <configuration>
                             <target>
                                 <delete dir="${tree}"/>
-                                <copy todir="${tree}" preservelastmodified="true">
+                                <!-- Ant would keep it, because it is newer than the files. -->
+                                <delete file="${tree}.tar.gz"/>
+                                <copy todir="${tree}">
                                     <fileset dir="../.." includes="synod,LICENSE,SECURITY.md,CHANGELOG.md,docs/*.md"/>
                                     <fileset dir="src" includes="synod.*,synod-backup.*"/>
                                     <!-- The other gateway brings nothing that this one lacks. -->
                                     <fileset file="../../gateways/etcd/target/THIRD-PARTY.txt"/>
                                 </copy>
-                                <copy todir="${tree}/lib" preservelastmodified="true">
+                                <copy todir="${tree}/lib">
                                     <fileset file="../target/synod.jar"/>
                                     <fileset file="../../gateways/etcd/target/synod-etcd.jar"/>
                                     <fileset file="../../gateways/zookeeper/target/synod-zookeeper.jar"/>
@@ -83,6 +86,11 @@
                                     <arg file="${tree}/synod.bash-completion"/>
                                     <arg value="io.synod.tools.SynodCommand"/>
                                 </java>
+                                <!-- Same sources, same bytes. -->
+                                <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
+                                    <fileset dir="${tree}"/>
+                                    <dirset dir="${tree}"/>
+                                </touch>
                                 <tar destfile="${tree}.tar.gz" compression="gzip" longfile="posix">
                                     <tarfileset dir="${tree}" prefix="synod-${project.version}" filemode="755" includes="synod"/>
                                     <tarfileset dir="${tree}" prefix="synod-${project.version}" excludes="synod"/>
@@ -103,6 +111,7 @@
                                     <arg file="src/check"/>
                                     <arg file="${tree}.tar.gz"/>
                                     <arg file="${project.build.directory}/synod.deb"/>
+                                    <arg value="${synod.long}"/>
                                 </exec>
                             </target>
                         </configuration>
