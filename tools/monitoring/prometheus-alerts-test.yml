@@ -5,6 +5,7 @@ tests:
   - interval: 15s
     input_series:
       - {series: 'up{job="down", instance="a"}', values: '1x40 0x40'}
+      - {series: 'up{job="down", instance="b"}', values: '1x80'}
       - {series: 'synod_info{job="down", instance="a"}', values: '1x40'}
       - {series: 'synod_leader_ballot{job="leaderless", instance="a"}', values: '513x10 0x70'}
       - {series: 'synod_leader_ballot{job="leaderless", instance="b"}', values: '513x10 0x70'}
@@ -45,3 +46,33 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{}', value: 1}
+  - name: a cluster that stays dead has its alerts, and jobs of other programs have none
+    interval: 1m
+    input_series:
+      - {series: 'up{job="dead", instance="a"}', values: '1x4 0x60'}
+      - {series: 'up{job="dead", instance="b"}', values: '1x4 0x60'}
+      - {series: 'synod_info{job="dead", instance="a"}', values: '1x4 stale'}
+      - {series: 'synod_info{job="dead", instance="b"}', values: '1x4 stale'}
+      - {series: 'up{job="other", instance="a"}', values: '0x65'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="SynodMemberDown", job="dead"}', value: 2}
+          - {labels: '{alertname="SynodNoLeader", job="dead"}', value: 1}
+  - name: a backup is missed where none was ever taken, but not in a new cluster, or while its member is away
+    interval: 1m
+    input_series:
+      - {series: 'synod_info{job="never", instance="a"}', values: '1x10'}
+      - {series: 'process_start_time_seconds{job="never", instance="a"}', values: '-200000x10'}
+      - {series: 'synod_info{job="new", instance="a"}', values: '1x10'}
+      - {series: 'process_start_time_seconds{job="new", instance="a"}', values: '0x10'}
+      - {series: 'synod_info{job="away", instance="a"}', values: '1x10'}
+      - {series: 'process_start_time_seconds{job="away", instance="a"}', values: '-200000x10'}
+      - {series: 'synod_backup_timestamp_seconds{job="away", instance="b"}', values: '0x2 stale'}
+      - {series: 'process_start_time_seconds{job="other", instance="a"}', values: '-200000x10'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="SynodBackupOld", job="never"}', value: 1}

@@ -2,19 +2,22 @@
 groups:
   - name: synod
     rules:
+      # A job counts as a cluster for a week after the last of its members has answered.
       - alert: SynodMemberDown
-        expr: up == 0 and on (job) count by (job) (synod_info offset 10m)
+        expr: up == 0 and on (job) last_over_time(synod_info[7d])
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           todo: "'synod doctor' says whether it has ended or stands still. The others go on as long as they are a majority"
       - alert: SynodNoLeader
-        expr: max by (job) (synod_leader_ballot) == 0
+        expr: >
+          max by (job) (synod_leader_ballot) == 0
+          or (max by (job) (up) == 0 and on (job) last_over_time(synod_info[7d]))
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} has no leader: nothing can be appended"
+          summary: "{{ $labels.job }} has no leader, or no member answers: nothing can be appended"
           todo: "'synod doctor' says why. A majority of the members must run and reach each other"
       - alert: SynodAlarm
         expr: synod_alarm{kind!="errors"} == 1
@@ -77,10 +80,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} takes no snapshots, so its log is not truncated"
           todo: "'synod doctor' says why"
-      # Only where backups are taken at all. Set the time to twice that between two of them.
+      # Set both times to twice that between two backups; leave this out if you take none. Without any backup the time
+      # counts from the start of the member that has run the longest.
       - alert: SynodBackupOld
-        expr: time() - max by (job) (synod_backup_timestamp_seconds) > 2 * 86400
+        expr: >
+          time() - (max by (job) (last_over_time(synod_backup_timestamp_seconds[2d]))
+          or min by (job) (process_start_time_seconds and on (job) synod_info)) > 2 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "the last backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          summary: "no backup of {{ $labels.job }} was taken for {{ $value | humanizeDuration }}"
           todo: "look at what runs 'synod backup': 'systemctl status synod-backup', or the CronJob synod-backup"

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,7 +52,10 @@ public final class PrometheusRules
                 hold(types.containsKey(sample.group(1)) || "histogram".equals(types.get(family)), "no type", line);
             }
         }
-        promtool(metrics, "check", "metrics");
+        if (hasPromtool())
+        {
+            promtool(metrics, "check", "metrics");
+        }
     }
 
     private static void hold(final boolean holds, final String rule, final String line)
@@ -64,17 +66,18 @@ public final class PrometheusRules
         }
     }
 
-    /** Runs {@code promtool}, if there is one, and throws if it finds a mistake. */
+    /** Whether it is on the PATH. */
+    public static boolean hasPromtool()
+    {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "promtool")));
+    }
+
+    /** Runs {@code promtool}, and throws if it finds a mistake. */
     public static void promtool(final String input, final String... arguments) throws IOException
     {
-        final Optional<Path> tool = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .map(directory -> Path.of(directory, "promtool")).filter(Files::isExecutable).findFirst();
-        if (tool.isEmpty())
-        {
-            return;
-        }
         final Process process = new ProcessBuilder(Stream.concat(
-            Stream.of(tool.get().toString()), Arrays.stream(arguments)).toList()).redirectErrorStream(true).start();
+            Stream.of("promtool"), Arrays.stream(arguments)).toList()).redirectErrorStream(true).start();
         try (var in = process.getOutputStream())
         {
             in.write(input.getBytes(UTF_8));

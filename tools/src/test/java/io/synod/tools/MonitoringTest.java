@@ -22,6 +22,7 @@ import io.synod.processes.FreePorts;
 import io.synod.testkit.PrometheusRules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The alerts and the dashboard ask for what members tell. */
 @Tag("once")
@@ -54,10 +55,16 @@ final class MonitoringTest
     }
 
     @Test
-    void everyAlertIsSeenToFire() throws Exception
+    void everyAlertHasATest() throws Exception
     {
         assertEquals(find("(?<=alert: )\\w+", Files.readString(ALERTS)),
             find("(?<=alertname=\")\\w+", Files.readString(TESTS)));
+    }
+
+    @Test
+    void everyAlertIsSeenToFire() throws Exception
+    {
+        assumeTrue(PrometheusRules.hasPromtool(), "there is no promtool on the PATH");
         PrometheusRules.promtool("", "check", "rules", ALERTS.toString());
         PrometheusRules.promtool("", "test", "rules", TESTS.toString());
     }
