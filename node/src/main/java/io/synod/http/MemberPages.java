@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import com.sun.net.httpserver.HttpExchange;
 
 import io.synod.diagnosis.ClusterLook;
+import io.synod.member.LogLevel;
 import io.synod.member.MemberMetrics;
 import io.synod.member.Metric;
 import io.synod.process.NodeProcess;
@@ -49,16 +50,20 @@ public final class MemberPages implements AutoCloseable
      * @param address as in {@code 127.0.0.1:9190}.
      * @throws ConfigException if it cannot listen there.
      */
-    public static MemberPages open(final int memberId, final String address)
+    public static MemberPages open(final int memberId, final String address, final LogLevel logLevel)
     {
         final InetSocketAddress socket = Addresses.parse("http", address, "127.0.0.1:9190");
         try
         {
             final MemberPages pages = new MemberPages(memberId, socket);
             final boolean isLocal = socket.getAddress().isLoopbackAddress();
-            System.getLogger("io.synod").log(isLocal ? Level.INFO : Level.WARNING, "member " + memberId +
-                ": shows how the cluster is at http://" + socket.getHostString() + ':' + pages.port() + '/' +
-                (isLocal ? "" : ", to everybody who reaches that address"));
+            final Level level = isLocal ? Level.INFO : Level.WARNING;
+            if (logLevel.includes(level))
+            {
+                System.getLogger("io.synod").log(level, "member " + memberId +
+                    ": shows how the cluster is at http://" + socket.getHostString() + ':' + pages.port() + '/' +
+                    (isLocal ? "" : ", to everybody who reaches that address"));
+            }
             return pages;
         }
         catch (final IOException ex)

@@ -9,7 +9,24 @@ import io.synod.server.ClientLimits;
  *
  * @param retention how much of the log is kept.
  * @param clients   how much clients may append.
+ * @param logLevel  which events are logged.
  */
-public record LiveOptions(RetentionConfig retention, ClientLimits clients)
+public record LiveOptions(RetentionConfig retention, ClientLimits clients, LogLevel logLevel)
 {
+    public static final LiveOptions DEFAULT = new LiveOptions(RetentionConfig.all(), ClientLimits.NONE, LogLevel.INFO);
+
+    public LiveOptions withRetention(final RetentionConfig newRetention)
+    {
+        return new LiveOptions(newRetention, clients, logLevel);
+    }
+
+    public LiveOptions withClients(final ClientLimits newClients)
+    {
+        return new LiveOptions(retention, newClients, logLevel);
+    }
+
+    public LiveOptions withLogLevel(final LogLevel newLevel)
+    {
+        return new LiveOptions(retention, clients, newLevel);
+    }
 }

@@ -307,8 +307,7 @@ public final class Member implements AutoCloseable
     /** Uses these options from now on. Any thread may call this that may wait for the disk. */
     public void use(final LiveOptions newOptions)
     {
-        options = new LiveOptions(
-            snapshots.fitted(newOptions.retention(), journal, isMachineHosted), newOptions.clients());
+        options = newOptions.withRetention(snapshots.fitted(newOptions.retention(), journal, isMachineHosted));
         changed.set(options);
     }
 

@@ -263,6 +263,12 @@ public final class MemberDuty
         return state != null && state.role() == Role.LEADER;
     }
 
+    /** The present one. For any thread. */
+    public LogLevel logLevel()
+    {
+        return member.options().logLevel();
+    }
+
     /** Call this when no step follows: releases the threads that wait for this member. */
     public void onClose()
     {

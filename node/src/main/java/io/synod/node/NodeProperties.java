@@ -7,6 +7,7 @@ import java.util.Properties;
 import java.util.Set;
 
 import io.synod.client.ClientTimes;
+import io.synod.member.LogLevel;
 import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
@@ -24,7 +25,7 @@ final class NodeProperties
     /** Options that {@link NodeConfig} has no room for, beside those of retention. */
     private static final Set<String> NEWER = Set.of(
         "join", "autoReplace", "startByMajority", "readLease", "http", "listen", "clients.commandsPerSecond",
-        "clients.bytesPerSecond");
+        "clients.bytesPerSecond", "logLevel");
 
     private NodeProperties()
     {
@@ -74,10 +75,11 @@ final class NodeProperties
         final String listen = reader.text("listen", "");
         final ClientLimits clients =
             new ClientLimits(reader.rates("clients.commandsPerSecond"), reader.rates("clients.bytesPerSecond"));
+        final LogLevel logLevel = reader.choice("logLevel", LogLevel.INFO);
         reader.refuseUnknown();
         return NodeSetup.of(config).withReadLease(Duration.ofNanos(readLeaseNs)).withRetention(retention)
             .withJoining(isJoining).withAutoReplace(isAutoReplace).withStartByMajority(isByMajority).withHttp(http)
-            .withListen(listen).withClients(clients);
+            .withListen(listen).withClients(clients).withLogLevel(logLevel);
     }
 
     private static boolean isNewer(final String name)

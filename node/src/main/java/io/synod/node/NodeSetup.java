@@ -7,6 +7,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.member.LiveOptions;
+import io.synod.member.LogLevel;
 import io.synod.member.StartRules;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
@@ -20,29 +21,26 @@ import io.synod.transport.aeron.ListenAddress;
 public final class NodeSetup
 {
     private final NodeConfig config;
-    private final RetentionConfig retention;
+    private final LiveOptions live;
     final StartRules start;
     private final long readLeaseNs;
     private final String http;
     /** Empty for the address in {@code members}. */
     private final String listen;
-    final ClientLimits clients;
 
     private NodeSetup(
         final NodeConfig config,
-        final RetentionConfig retention,
+        final LiveOptions live,
         final StartRules start,
         final long readLeaseNs,
         final String http,
-        final String listen,
-        final ClientLimits clients)
+        final String listen)
     {
-        this.clients = clients;
         this.http = http;
         this.listen = listen;
         this.readLeaseNs = readLeaseNs;
         this.config = config;
-        this.retention = retention;
+        this.live = live;
         this.start = start;
     }
 
@@ -54,7 +52,7 @@ public final class NodeSetup
      */
     public static NodeSetup of(final NodeConfig config)
     {
-        return new NodeSetup(config, RetentionConfig.all(), StartRules.DEFAULT, 0, "", "", ClientLimits.NONE);
+        return new NodeSetup(config, LiveOptions.DEFAULT, StartRules.DEFAULT, 0, "", "");
     }
 
     /**
@@ -89,7 +87,7 @@ public final class NodeSetup
      */
     public NodeSetup withRetention(final RetentionConfig newRetention)
     {
-        return new NodeSetup(config, newRetention, start, readLeaseNs, http, listen, clients);
+        return withLive(live.withRetention(newRetention));
     }
 
     /**
@@ -101,7 +99,7 @@ public final class NodeSetup
      */
     public NodeSetup withJoining(final boolean joins)
     {
-        return new NodeSetup(config, retention, start.withJoining(joins), readLeaseNs, http, listen, clients);
+        return new NodeSetup(config, live, start.withJoining(joins), readLeaseNs, http, listen);
     }
 
     /**
@@ -114,7 +112,7 @@ public final class NodeSetup
      */
     public NodeSetup withAutoReplace(final boolean replaces)
     {
-        return new NodeSetup(config, retention, start.withAutoReplace(replaces), readLeaseNs, http, listen, clients);
+        return new NodeSetup(config, live, start.withAutoReplace(replaces), readLeaseNs, http, listen);
     }
 
     /**
@@ -130,7 +128,7 @@ public final class NodeSetup
      */
     public NodeSetup withStartByMajority(final boolean isEnough)
     {
-        return new NodeSetup(config, retention, start.withMajority(isEnough), readLeaseNs, http, listen, clients);
+        return new NodeSetup(config, live, start.withMajority(isEnough), readLeaseNs, http, listen);
     }
 
     /**
@@ -151,7 +149,7 @@ public final class NodeSetup
             throw new ConfigException("readLease=" + leaseNs / 1_000_000 + "ms must be in [0ms, " +
                 limitNs / 1_000_000 + "ms], which is timing.leaderTimeout: a new leader waits for as long");
         }
-        return new NodeSetup(config, retention, start, leaseNs, http, listen, clients);
+        return new NodeSetup(config, live, start, leaseNs, http, listen);
     }
 
     /** @deprecated use {@link #withReadLease(Duration)}. */
@@ -183,7 +181,7 @@ public final class NodeSetup
      */
     public NodeSetup withHttp(final String address)
     {
-        return new NodeSetup(config, retention, start, readLeaseNs, address, listen, clients);
+        return new NodeSetup(config, live, start, readLeaseNs, address, listen);
     }
 
     /** Empty if the node serves no HTTP. */
@@ -204,7 +202,7 @@ public final class NodeSetup
      */
     public NodeSetup withListen(final String address)
     {
-        final NodeSetup changed = new NodeSetup(config, retention, start, readLeaseNs, http, address, clients);
+        final NodeSetup changed = new NodeSetup(config, live, start, readLeaseNs, http, address);
         changed.listenAddress();
         return changed;
     }
@@ -223,18 +221,23 @@ public final class NodeSetup
             throw new ConfigException("clients.commandsPerSecond and clients.bytesPerSecond need keys: without " +
                 "them clients have no names. 'synod keys new' makes some");
         }
-        return new NodeSetup(config, retention, start, readLeaseNs, http, listen, limits);
+        return withLive(live.withClients(limits));
     }
 
+    NodeSetup withLogLevel(final LogLevel level)
+    {
+        return withLive(live.withLogLevel(level));
+    }
+
+    /** Those options that may change while a node runs. */
     LiveOptions live()
     {
-        return new LiveOptions(retention, clients);
+        return live;
     }
 
-    /** With those options of another setup that may change while a node runs. */
-    NodeSetup withLive(final NodeSetup other)
+    NodeSetup withLive(final LiveOptions newLive)
     {
-        return new NodeSetup(config, other.retention, start, readLeaseNs, http, listen, other.clients);
+        return new NodeSetup(config, newLive, start, readLeaseNs, http, listen);
     }
 
     ListenAddress listenAddress()
@@ -245,7 +248,7 @@ public final class NodeSetup
     /** For tests: a member that is alone in its list listens for so long before it forms a cluster. */
     NodeSetup withListening(final long listenNs)
     {
-        return new NodeSetup(config, retention, start.withListening(listenNs), readLeaseNs, http, listen, clients);
+        return new NodeSetup(config, live, start.withListening(listenNs), readLeaseNs, http, listen);
     }
 
     public boolean isAutoReplace()
@@ -270,6 +273,6 @@ public final class NodeSetup
 
     public RetentionConfig retention()
     {
-        return retention;
+        return live.retention();
     }
 }

@@ -40,8 +40,9 @@ final class OptionValues
     {
         final Map<String, String> values = new TreeMap<>();
         add(values, "retention.", setup.retention());
-        values.put("clients.commandsPerSecond", rates(setup.clients.commands()));
-        values.put("clients.bytesPerSecond", rates(setup.clients.bytes()));
+        values.put("clients.commandsPerSecond", rates(setup.live().clients().commands()));
+        values.put("clients.bytesPerSecond", rates(setup.live().clients().bytes()));
+        values.put("logLevel", text(setup.live().logLevel()));
         return values;
     }
 

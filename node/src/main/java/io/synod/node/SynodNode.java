@@ -139,7 +139,7 @@ public final class SynodNode extends FutureLog
         JvmFlags.check();
         final NodeConfig config = setup.config();
         final MemberPages pages =
-            setup.http().isEmpty() ? null : MemberPages.open(config.memberId(), setup.http());
+            setup.http().isEmpty() ? null : MemberPages.open(config.memberId(), setup.http(), setup.live().logLevel());
         final SynodNode node;
         try
         {
@@ -428,9 +428,10 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Changes options while the node runs: how much of the log is kept ({@code retention}), and how much clients may
-     * append ({@code clients}). What it does is logged. {@code synod node} calls this at a SIGHUP, with its file of
-     * options read anew; keys and certificates need no call, because changed files are read by themselves.
+     * Changes options while the node runs: how much of the log is kept ({@code retention}), how much clients may
+     * append ({@code clients}), and which events are logged ({@code logLevel}). What it does is logged, whatever that
+     * level is. {@code synod node} calls this at a SIGHUP, with its file of options read anew; keys and certificates
+     * need no call, because changed files are read by themselves.
      *
      * @param changed all options, of which those that may not change count from the next start on.
      * @return the names of these, if their values differ from those with which the node was started; empty if none do.
@@ -443,7 +444,7 @@ public final class SynodNode extends FutureLog
         final Set<String> changeable = OptionValues.changeable(changed).keySet();
         final List<String> waiting = new ArrayList<>();
         process.member().use(changed.live());
-        setup = setup.withLive(changed);
+        setup = setup.withLive(changed.live());
         after.forEach((name, value) ->
         {
             if (!value.equals(before.get(name)))

@@ -282,7 +282,10 @@ final class NodeLog
 
     private void write(final Level level, final String text)
     {
-        calls.add(() -> log(level, text, null));
+        if (duty.logLevel().includes(level))
+        {
+            calls.add(() -> log(level, text, null));
+        }
     }
 
     private void log(final Level level, final String text, final Throwable thrown)

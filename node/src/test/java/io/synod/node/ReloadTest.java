@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -18,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.journal.Durability;
+import io.synod.member.LogLevel;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -33,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ReloadTest
 {
     private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Logger LOGGER = Logger.getLogger("io.synod");
 
     @TempDir
     private Path directory;
@@ -126,6 +131,47 @@ final class ReloadTest
             TestCluster.await("truncated", () -> append(node) && firstSequence(admin) > 1);
             assertEquals(List.of("priority"), node.reload(changed));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "warning, info, false, true", "info, error, true, false" })
+    void theLogHasEventsFromTheLevelThatCountsThen(
+        final String before, final String after, final boolean isStartLogged, final boolean isEndLogged)
+    {
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        final NodeBuilder options = builder().http("127.0.0.1:0").option("logLevel", before);
+        LOGGER.setFilter(line -> !lines.add(line.getMessage()));
+        try
+        {
+            try (SynodNode node = options.start())
+            {
+                assertEquals(List.of(), node.reload(options.option("logLevel", after).setup()));
+            }
+            TestCluster.await("the end is logged", () -> !isEndLogged || has(lines, "ended: stopped in order"));
+            TestCluster.await("the start is logged", () -> !isStartLogged || has(lines, "started, "));
+        }
+        finally
+        {
+            LOGGER.setFilter(null);
+        }
+        assertTrue(has(lines, "logLevel=" + after + " counts from now on, in place of " + before), lines::toString);
+        assertEquals(isStartLogged, has(lines, "started, "), lines::toString);
+        assertEquals(isStartLogged, has(lines, "shows how the cluster is"), lines::toString);
+        assertEquals(isEndLogged, has(lines, "stopping"), lines::toString);
+    }
+
+    private static boolean has(final List<String> lines, final String beginning)
+    {
+        return lines.stream().anyMatch(line -> line.startsWith("member 0: " + beginning));
+    }
+
+    @Test
+    void aLevelOfTheLogIncludesThoseAboveIt()
+    {
+        assertTrue(LogLevel.WARNING.includes(Level.WARNING) && LogLevel.WARNING.includes(Level.ERROR));
+        assertFalse(LogLevel.ERROR.includes(Level.WARNING));
+        assertEquals("logLevel=debug must be one of info, warning, error",
+            assertThrows(ConfigException.class, () -> builder().option("logLevel", "debug").setup()).getMessage());
     }
 
     private static boolean append(final SynodNode node)

@@ -37,14 +37,15 @@ final class ClusterCommandsTest
     private Processes processes;
 
     @BeforeEach
-    void start()
+    void start() throws IOException
     {
+        Files.createFile(options());
         processes = new Processes(directory);
         addresses = Processes.addresses(3);
         for (int id = 0; id < 3; id++)
         {
             members.add(processes.start(logOf(id), null, "node", "--id", Integer.toString(id), "--members", all(),
-                "--dir", dirOf(id)));
+                "--dir", dirOf(id), "--config", options().toString()));
         }
         Processes.await("no leader", () -> IntStream.range(0, 3).allMatch(id -> processes.log(logOf(id))
             .contains(" ballot ")));
@@ -54,6 +55,11 @@ final class ClusterCommandsTest
     void end()
     {
         processes.close();
+    }
+
+    private Path options()
+    {
+        return directory.resolve("options");
     }
 
     private String all()
@@ -78,6 +84,7 @@ final class ClusterCommandsTest
         looksAtHealthyMembers();
         refusesWhatIsTaken();
         goesOnWhenItsTerminalIsClosed();
+        readsItsOptionsAnew();
         endsWithItsReader();
         tellsThatItsOutputIsLost();
         endsInOrderWhenAsked();
@@ -178,6 +185,20 @@ final class ClusterCommandsTest
         Processes.await("it says nothing", () -> processes.log(logOf(0)).contains("goes on after SIGHUP"));
         Processes.await("it reads its options", () -> processes.log(logOf(0)).contains("none has changed"));
         assertTrue(members.get(0).isAlive());
+    }
+
+    private void readsItsOptionsAnew() throws IOException, InterruptedException
+    {
+        hangUpWith("logLevel=error", "logLevel=error counts from now on, in place of info");
+        hangUpWith("logLevel=loud", "keeps the options that it has: logLevel=loud must be one of");
+        hangUpWith("", "logLevel=info counts from now on, in place of error");
+    }
+
+    private void hangUpWith(final String option, final String line) throws IOException, InterruptedException
+    {
+        Files.writeString(options(), option);
+        assertEquals(0, new ProcessBuilder("kill", "-HUP", Long.toString(members.get(0).pid())).start().waitFor());
+        Processes.await("it does not say: " + line, () -> processes.log(logOf(0)).contains(line));
     }
 
     /** As in {@code synod tail --follow | head -1}. */
