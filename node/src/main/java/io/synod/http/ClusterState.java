@@ -64,7 +64,8 @@ final class ClusterState
         member.put("address", answer.address().endpoint());
         if (status == null)
         {
-            member.put("why", StatusWords.why(answer));
+            // The findings say why: they know more than this answer does.
+            member.put("why", "does not answer");
             return member;
         }
         member.put("role", StatusWords.role(answer));

@@ -1,72 +1,115 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.synod.node.MemberPagesTest.tells;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.synod.testkit.JavaProcess.isDone;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** The page as a browser shows it. Needs Chromium on the PATH. */
+/** The page as a browser shows it, with pictures in {@code target/page}. Needs Chromium on the PATH. */
 @Tag("once")
-@Timeout(value = 2, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Timeout(value = 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class PageTest
 {
+    private static final Path PICTURES = Path.of("target", "page");
+
     @TempDir
     private Path directory;
+    private Browser browser;
 
-    /** What the page has become after a second, and what the browser has refused. */
-    private String shown(final Path browser, final SynodNode node) throws Exception
+    @BeforeEach
+    void startBrowser() throws IOException
     {
-        final List<String> command = new ArrayList<>(List.of(browser.toString(), "--headless", "--disable-gpu",
-            "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update",
-            "--disable-sync", "--user-data-dir=" + directory.resolve("browser"), "--enable-logging=stderr",
-            "--virtual-time-budget=1000", "--dump-dom", "http://127.0.0.1:" + node.httpPort() + "/"));
-        if ("root".equals(System.getProperty("user.name")))
+        assumeTrue(Browser.find().isPresent(), "there is no chromium on the PATH");
+        Files.createDirectories(PICTURES);
+        browser = new Browser(Browser.find().orElseThrow(), Files.createDirectory(directory.resolve("browser")));
+    }
+
+    @AfterEach
+    void endBrowser() throws IOException
+    {
+        if (browser != null)
         {
-            command.add(1, "--no-sandbox");
+            browser.close();
+            assertEquals(List.of(), browser.complaints());
         }
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        return new String(process.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    private TestCluster startCluster()
+    {
+        return new TestCluster(directory, 3, null, config -> NodeSetup.of(config).withHttp("127.0.0.1:0"));
+    }
+
+    private void openPageOf(final SynodNode node)
+    {
+        browser.open("http://127.0.0.1:" + node.httpPort() + "/");
+    }
+
+    private void takePicture(final String name) throws IOException
+    {
+        browser.takePicture(PICTURES.resolve(name + ".png"), 1100, 900, "light");
+    }
+
+    /** The page is loaded once. */
+    @Test
+    void showsMembersThatGoAndComeBack() throws Exception
+    {
+        try (TestCluster cluster = startCluster())
+        {
+            openPageOf(cluster.node(0));
+            cluster.node(0).append(new byte[1]).get(30, TimeUnit.SECONDS);
+            browser.await(" leads, healthy");
+            takePicture("healthy");
+            browser.takePicture(PICTURES.resolve("healthy-dark.png"), 1100, 900, "dark");
+
+            cluster.stop(2);
+            browser.await(" does not answer: no process listens there", "\\tdoes not answer");
+            takePicture("member-dead");
+            browser.takePicture(PICTURES.resolve("member-dead-phone.png"), 360, 1800, "dark");
+
+            cluster.start(2);
+            browser.await(" leads, healthy");
+            takePicture("member-back");
+
+            cluster.stop(1);
+            cluster.stop(2);
+            browser.await("no member leads, ", " does not answer: no process listens there");
+            takePicture("no-leader");
+        }
     }
 
     @Test
-    void showsWhoLeadsAndWhatIsWrong() throws Exception
+    void showsAFullDisk() throws Exception
     {
-        final Optional<Path> browser = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .flatMap(path -> Stream.of("chromium", "chromium-browser", "google-chrome").map(Path.of(path)::resolve))
-            .filter(Files::isExecutable).findFirst();
-        assumeTrue(browser.isPresent(), "there is no chromium on the PATH");
-        try (TestCluster cluster = new TestCluster(
-            directory, 3, null, config -> NodeSetup.of(config).withHttp("127.0.0.1:0")))
+        // Room for two files of the journal, which the commands more than fill.
+        final String disk = Files.createDirectory(directory.resolve("member2")).toString();
+        assumeTrue(isDone("mount", "-t", "tmpfs", "-o", "size=12m", "tmpfs", disk), "needs root");
+        try (TestCluster cluster = startCluster())
         {
-            final SynodNode node = cluster.node(0);
-            assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
-            TestCluster.await("all are well", () -> tells(node, "\"findings\":[]"));
-            final String healthy = shown(browser.get(), node);
-            assertTrue(healthy.contains(">member " + node.leaderMemberId() + " leads, healthy<"), healthy);
-            assertFalse(healthy.contains("Refused to"), healthy);
-            cluster.stop(1);
-            cluster.stop(2);
-            TestCluster.await("nobody leads", () -> tells(node, "no member leads"));
-            final String alone = shown(browser.get(), node);
-            assertTrue(alone.contains(">no member leads, "), alone);
-            assertTrue(alone.contains(" does not answer: no process listens there<"), alone);
+            openPageOf(cluster.node(0));
+            for (int i = 0; i < 20; i++)
+            {
+                cluster.node(0).append(new byte[500_000]).get(30, TimeUnit.SECONDS);
+            }
+            browser.await("member 2 has a full disk", "\\tfull\\t");
+            takePicture("full-disk");
+            browser.takePicture(PICTURES.resolve("full-disk-phone.png"), 360, 1800, "light");
+        }
+        finally
+        {
+            isDone("umount", "-l", disk);
         }
     }
 }
