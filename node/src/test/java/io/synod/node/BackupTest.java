@@ -107,6 +107,11 @@ final class BackupTest
         }
     }
 
+    private static double backupTime(final SynodNode node)
+    {
+        return MemberPagesTest.sampleOf(node.metrics(), "synod_backup_timestamp_seconds");
+    }
+
     private Path restore(final String name, final int member, final long through) throws IOException
     {
         final Path restored = directory.resolve(name).resolve("member" + member);
@@ -125,6 +130,8 @@ final class BackupTest
             append(cluster.node(0), 40_000);
             changeMembers(cluster);
             final int follower = (cluster.leader() + 1) % 3;
+            assertEquals(-1, backupTime(cluster.node(follower)));
+            final long startSeconds = System.currentTimeMillis() / 1000;
             backup = backUp(cluster.members(), follower, 4 << 20, () ->
             {
                 try
@@ -139,6 +146,8 @@ final class BackupTest
             append(cluster.node(0), 1);
             assertTrue(backup.lastSequence() >= 40_000 && backup.lastSequence() < appended);
             assertTrue(backup.firstSequence() > 1, "the log was cut");
+            TestCluster.await("the metrics have the backup", () -> backupTime(cluster.node(follower)) >= startSeconds);
+            assertTrue(backupTime(cluster.node(follower)) <= System.currentTimeMillis() / 1000.0);
             assertNull(cluster.node(follower).fault());
         }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Filter;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,11 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import static io.synod.node.MemberPagesTest.sampleOf;
+
 /** The log says why each leader was elected, and why the last one leads no longer. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class ElectionCausesTest
 {
     private static final Logger LOGGER = Logger.getLogger("io.synod");
+    private static final String HANDED_OVER = "synod_elections_total{cause=\"handed_over\"}";
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
@@ -66,6 +70,8 @@ final class ElectionCausesTest
             await("member \\d: this member leads, ballot \\S+: member " + first + " has handed over to it");
             await("member \\d: member \\d leads, ballot \\S+: member " + first + ", which led before, .*");
             await("member " + first + ": leads no longer, ballot \\S+: it has handed over to member \\d");
+            TestCluster.await("the election is counted by its cause", () -> IntStream.of(1, 2).anyMatch(
+                i -> sampleOf(cluster.node((first + i) % 3).metrics(), HANDED_OVER) == 1));
         }
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Appender;
 import io.synod.journal.Durability;
+import io.synod.testkit.JavaProcess;
 
 import static io.synod.testkit.JavaProcess.isDone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,6 +30,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 final class FullMemoryTest
 {
     private static final int MAX_CLIENTS = 40;
+    /** For a shell with mounts of its own: the rest of the command follows. */
+    private static final String SMALL_MEMORY = "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$0\" \"$@\"";
 
     @TempDir
     private Path directory;
@@ -46,6 +49,32 @@ final class FullMemoryTest
         {
             assertTrue(isDone("umount", memory.toString()));
         }
+    }
+
+    /** As in a container, whose engine gives it 64 MiB. */
+    @Test
+    void aMemberWithLittleSharedMemoryHasItsBuffersInTheTemporaryDirectory() throws Exception
+    {
+        assumeTrue(isDone("unshare", "-m", "sh", "-c", SMALL_MEMORY, "true"), "needs root");
+        final Path temporary = Files.createDirectory(directory.resolve("tmp"));
+        final String members = TestCluster.membersOn(TestCluster.freePorts(1));
+        final JavaProcess member = new JavaProcess("the member", directory.resolve("log"));
+        member.start(JavaProcess.smallWithin(List.of("unshare", "-m", "sh", "-c", SMALL_MEMORY),
+            List.of("-Djava.io.tmpdir=" + temporary), NodeChild.class,
+            "0", members, directory.resolve("member").toString(), "WRITTEN", Integer.toString(4 << 20), "60"));
+        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+            Appender appender = client.newAppender())
+        {
+            TestCluster.append(appender, 1, 10, TestCluster.NOBODY);
+            assertEquals(1, temporary.toFile().list((parent, name) -> name.startsWith("synod-")).length);
+        }
+        finally
+        {
+            member.process().getOutputStream().close();
+            member.awaitEnd(30);
+        }
+        assertEquals(0, member.process().waitFor(), member::toString);
+        assertEquals(List.of(), List.of(temporary.toFile().list()));
     }
 
     private void fill(final Path memory) throws Exception

@@ -14,8 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +45,8 @@ final class MemberPagesTest
 {
     private static final String ANY_PORT = "127.0.0.1:0";
     private static final int COMMANDS = 200;
+    private static final double QUICK_MS = 100;
+    private static final int ATTEMPTS = 10;
 
     @TempDir
     private Path directory;
@@ -52,12 +58,55 @@ final class MemberPagesTest
             HttpResponse.BodyHandlers.ofString());
     }
 
+    /**
+     * Fails unless each path has a median below 100 ms, over one connection. On a machine with other work it is enough
+     * that one of some attempts has that.
+     */
+    static void assertQuickReplies(final SynodNode node, final String when) throws Exception
+    {
+        final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        final Map<String, Double> mediansMs = new TreeMap<>();
+        for (final String path : List.of("/livez", "/readyz", "/metrics", "/", "/cluster.json"))
+        {
+            final HttpRequest request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + path)).build();
+            double medianMs = medianMs(client, request);
+            for (int attempt = 1; attempt < ATTEMPTS && medianMs >= QUICK_MS; attempt++)
+            {
+                medianMs = medianMs(client, request);
+            }
+            mediansMs.put(path, medianMs);
+        }
+        final String figures = "ms for a reply " + when + ": " + mediansMs;
+        System.out.println(figures);
+        assertTrue(Collections.max(mediansMs.values()) < QUICK_MS, figures);
+    }
+
+    private static double medianMs(final HttpClient client, final HttpRequest request) throws Exception
+    {
+        final long[] timesNs = new long[5];
+        for (int i = 0; i < timesNs.length; i++)
+        {
+            final long startNs = System.nanoTime();
+            client.send(request, HttpResponse.BodyHandlers.discarding());
+            timesNs[i] = System.nanoTime() - startNs;
+        }
+        Arrays.sort(timesNs);
+        return TimeUnit.NANOSECONDS.toMicros(timesNs[timesNs.length / 2]) / 1000.0;
+    }
+
+    /** -1 if the metrics have no such sample. */
+    static double sampleOf(final String metrics, final String sample)
+    {
+        return metrics.lines().filter(line -> line.startsWith(sample + ' '))
+            .mapToDouble(line -> Double.parseDouble(line.substring(sample.length()))).findFirst().orElse(-1);
+    }
+
     private static double value(final SynodNode node, final String sample)
     {
         try
         {
-            return get(node, "/metrics").body().lines().filter(line -> line.startsWith(sample + ' '))
-                .mapToDouble(line -> Double.parseDouble(line.substring(sample.length()))).findFirst().orElse(-1);
+            return sampleOf(get(node, "/metrics").body(), sample);
         }
         catch (final Exception ex)
         {
@@ -195,7 +244,7 @@ final class MemberPagesTest
     }
 
     /** Whether the page has a text now. */
-    static boolean tells(final SynodNode node, final String text)
+    private static boolean tells(final SynodNode node, final String text)
     {
         try
         {
@@ -217,6 +266,7 @@ final class MemberPagesTest
             assertEquals("the member waits for members 1\n", get(node, "/readyz").body());
             assertEquals(200, get(node, "/livez").statusCode());
             PrometheusRules.check(get(node, "/metrics").body());
+            assertQuickReplies(node, "without a leader");
             assertEquals(404, get(node, "/etc/passwd").statusCode());
         }
         assertThrows(ConnectException.class, () -> get(node, "/livez"));

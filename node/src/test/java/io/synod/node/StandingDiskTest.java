@@ -97,7 +97,14 @@ final class StandingDiskTest
                     append = append == null && reply.contains("\"members\"") ? node.append(new byte[1]) : append;
                 }
             }
-            freezer.getOutputStream().close();
+            try
+            {
+                MemberPagesTest.assertQuickReplies(node, "with a disk that stands still");
+            }
+            finally
+            {
+                freezer.getOutputStream().close();
+            }
             assertEquals(0, freezer.waitFor());
             assertTrue(longest.compareTo(LONGEST_REPLY) < 0, "a reply has taken " + longest);
             assertTrue(replies.contains("the member stands still\n"), "/readyz has not said so");
