@@ -58,22 +58,21 @@ final class FullMemoryTest
         assumeTrue(isDone("unshare", "-m", "sh", "-c", SMALL_MEMORY, "true"), "needs root");
         final Path temporary = Files.createDirectory(directory.resolve("tmp"));
         final String members = TestCluster.membersOn(TestCluster.freePorts(1));
-        final JavaProcess member = new JavaProcess("the member", directory.resolve("log"));
-        member.start(JavaProcess.smallWithin(List.of("unshare", "-m", "sh", "-c", SMALL_MEMORY),
+        final Process member = JavaProcess.smallWithin(List.of("unshare", "-m", "sh", "-c", SMALL_MEMORY),
             List.of("-Djava.io.tmpdir=" + temporary), NodeChild.class,
-            "0", members, directory.resolve("member").toString(), "WRITTEN", Integer.toString(4 << 20), "60"));
-        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
-            Appender appender = client.newAppender())
+            "0", members, directory.resolve("member").toString(), "WRITTEN", Integer.toString(4 << 20), "60")
+            .redirectErrorStream(true).start();
+        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
         {
-            TestCluster.append(appender, 1, 10, TestCluster.NOBODY);
+            assertTrue(member.inputReader().lines().anyMatch(NodeChild.SEATED::equals), "the member has ended");
             assertEquals(1, temporary.toFile().list((parent, name) -> name.startsWith("synod-")).length);
+            assertEquals(1, client.append(new byte[1]).get(30, TimeUnit.SECONDS));
         }
         finally
         {
-            member.process().getOutputStream().close();
-            member.awaitEnd(30);
+            member.getOutputStream().close();
         }
-        assertEquals(0, member.process().waitFor(), member::toString);
+        assertEquals(0, member.waitFor());
         assertEquals(List.of(), List.of(temporary.toFile().list()));
     }
 
