@@ -93,16 +93,13 @@ final class PageTest
     @Test
     void showsAFullDisk() throws Exception
     {
-        // Room for two files of the journal, which the commands more than fill.
+        // Room for two files of the journal: the member wants a third one to be ready.
         final String disk = Files.createDirectory(directory.resolve("member2")).toString();
         assumeTrue(isDone("mount", "-t", "tmpfs", "-o", "size=12m", "tmpfs", disk), "needs root");
         try (TestCluster cluster = startCluster())
         {
             openPageOf(cluster.node(0));
-            for (int i = 0; i < 20; i++)
-            {
-                cluster.node(0).append(new byte[500_000]).get(30, TimeUnit.SECONDS);
-            }
+            cluster.node(0).append(new byte[1]).get(30, TimeUnit.SECONDS);
             browser.await("member 2 has a full disk", "\\tfull\\t");
             takePicture("full-disk");
             browser.takePicture(PICTURES.resolve("full-disk-phone.png"), 360, 1800, "light");
