@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import io.synod.http.Json;
@@ -25,8 +24,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** One tab of a headless Chromium, driven through its DevTools pipe: JSON messages that end with a zero byte. */
 final class Browser implements AutoCloseable
 {
-    private static final long BETWEEN_LOOKS_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private final Path log;
     private final Process process;
     private final List<String> complaints = new ArrayList<>();
@@ -79,7 +76,6 @@ final class Browser implements AutoCloseable
         while (!Stream.of(parts).allMatch(text::contains))
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "the page lacks one of " + List.of(parts) + ": " + text);
-            LockSupport.parkNanos(BETWEEN_LOOKS_NS);
             text = evaluate("document.body?.innerText");
         }
     }
