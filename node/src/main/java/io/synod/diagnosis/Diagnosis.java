@@ -137,8 +137,8 @@ public final class Diagnosis
         if (answering < quorum)
         {
             return new Symptom(found,
-                "only " + answering + " members take part, and it takes " + quorum +
-                    "; before a cluster's first election all its members have to meet",
+                "only " + answering + (answering == 1 ? " member takes" : " members take") + " part, and it takes " +
+                    quorum + "; before a cluster's first election all its members have to meet",
                 "start all members; each says for whom it waits");
         }
         final long campaigns = campaignsOf(now) - campaignsOf(before);

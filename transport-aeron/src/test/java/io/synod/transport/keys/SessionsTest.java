@@ -236,7 +236,9 @@ final class SessionsTest
 
     private static String body(final ByteBuffer sealed)
     {
-        return HexFormat.of().formatHex(sealed.array(), Session.HEAD_LENGTH, sealed.limit() - Aead.TAG_LENGTH);
+        final byte[] body = new byte[sealed.limit() - Session.OVERHEAD];
+        sealed.get(Session.HEAD_LENGTH, body);
+        return HexFormat.of().formatHex(body);
     }
 
     @Test
