@@ -295,7 +295,7 @@ public final class ApplierMailbox implements ReplySink
         return queries.controlledRead(handler);
     }
 
-    /** Passes on what the machine answers to a query. Call this only if {@link #hasRoom}. */
+    /** Passes on what the machine answers to a query. Call this only if {@link #makeRoom}. */
     void putAnswer(
         final long connectionId,
         final long nonce,
