@@ -167,10 +167,10 @@ final class NodeLogTest
         {
             assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
 
-            admin.change(MemberChange.REMOVE, 0, Duration.ofSeconds(30));
-            lines.await("INFO member 0: audit: change of members: ");
             admin.takeSnapshot(0, Duration.ofSeconds(30));
             lines.await("INFO member 0: audit: snapshot, asked for by ann administer");
+            admin.change(MemberChange.PROMOTE, 0, Duration.ofSeconds(30));
+            lines.await("INFO member 0: audit: change of members: ");
         }
     }
 
