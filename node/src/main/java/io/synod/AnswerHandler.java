@@ -10,22 +10,22 @@ public interface AnswerHandler
     /**
      * The state machine has answered.
      *
-     * @param questionId that {@link Querier#ask} gave.
+     * @param queryId that {@link Querier#ask} gave.
      * @param sequence   of the last command that the state had; 0 if it had none.
      * @param buffer     holds the answer; valid only during the call.
      * @param offset     of the answer in the buffer.
      * @param length     of the answer; 0 if the machine gave none.
      */
-    void onAnswer(long questionId, long sequence, DirectBuffer buffer, int offset, int length);
+    void onAnswer(long queryId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
      * There will be no answer.
      *
-     * @param questionId that {@link Querier#ask} gave.
+     * @param queryId that {@link Querier#ask} gave.
      * @param reason     {@link Appender#NO_STATE_MACHINE}, {@link Appender#QUERY_FAILED} or
      *                   {@link Appender#CONNECTION_LIMIT}; {@link Appender#describe} explains it.
      */
-    default void onRefused(final long questionId, final long reason)
+    default void onRefused(final long queryId, final long reason)
     {
         // For programs that know that all members host a state machine, and that it throws nothing.
     }

@@ -46,9 +46,9 @@ public class QueryRoundBenchmark
 {
     private static final int MANY = 256;
 
-    private final UnsafeBuffer question = new UnsafeBuffer(new byte[BatchAppender.COMMAND_LENGTH]);
+    private final UnsafeBuffer query = new UnsafeBuffer(new byte[BatchAppender.COMMAND_LENGTH]);
     private final AnswerHandler handler =
-        (questionId, sequence, buffer, offset, length) -> this.answered++;
+        (queryId, sequence, buffer, offset, length) -> this.answered++;
     private BenchDirectory directory;
     private SynodNode node;
     private Querier querier;
@@ -115,7 +115,7 @@ public class QueryRoundBenchmark
     {
         for (int i = 0; i < count; i++)
         {
-            while (querier.ask(question, 0, question.capacity(), Consistency.LINEARIZABLE) < 0)
+            while (querier.ask(query, 0, query.capacity(), Consistency.LINEARIZABLE) < 0)
             {
                 poll();
             }
@@ -151,6 +151,6 @@ public class QueryRoundBenchmark
     @Benchmark
     public byte[] future() throws Exception
     {
-        return node.query(question.byteArray(), Consistency.LINEARIZABLE).get();
+        return node.query(query.byteArray(), Consistency.LINEARIZABLE).get();
     }
 }

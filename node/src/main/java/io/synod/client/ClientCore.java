@@ -28,9 +28,9 @@ public final class ClientCore extends MemberCore
     private final Outcomes outcomes = new Outcomes();
     private final SessionRequest sessionRequest;
     private final RequestSender sender;
-    private final AnswerWindow answers;
+    private final ReplyWindow answers;
     private final QueryCore queries;
-    private final LongAnswers longAnswers = new LongAnswers();
+    private final LongReplies longReplies = new LongReplies();
     private boolean isSessionWanted;
     private long resultThrough;
     private long knownChanges;
@@ -63,7 +63,7 @@ public final class ClientCore extends MemberCore
         window = new RequestWindow(maxRequests, maxBytes);
         sessionRequest = new SessionRequest(seed, times.retryIntervalNs());
         sender = new RequestSender(window, members, links, times.retryIntervalNs());
-        answers = new AnswerWindow(maxRequests, times.retryIntervalNs(), sender);
+        answers = new ReplyWindow(maxRequests, times.retryIntervalNs(), sender);
         queries = new QueryCore(members, links, times, nearest);
     }
 
@@ -74,7 +74,7 @@ public final class ClientCore extends MemberCore
     }
 
     /** Opens a session for {@link #submit}. */
-    public void wantAnswers()
+    public void wantReplies()
     {
         wantSession();
         answers.want(window.nextRequestId() - 1);
@@ -100,7 +100,7 @@ public final class ClientCore extends MemberCore
     /** As {@link #offer}. The handler gets one answer of the state machine, whatever fails. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
-        wantAnswers();
+        wantReplies();
         final long requestId = add(buffer, offset, length);
         if (requestId > 0)
         {
@@ -259,7 +259,6 @@ public final class ClientCore extends MemberCore
     }
 
     /**
-
      * The longest command that can be offered now, in bytes.
      *
      * @return the least of the leader's limit, the payload of a frame, and the room for waiting requests.
@@ -288,9 +287,9 @@ public final class ClientCore extends MemberCore
     }
 
     @Override
-    public void onSessionOpened(final int memberId, final long answeredNonce, final long result)
+    public void onSessionOpened(final int memberId, final long repliedNonce, final long result)
     {
-        if (sessionId() == 0 && sessionRequest.onAnswer(answeredNonce, result))
+        if (sessionId() == 0 && sessionRequest.onAnswer(repliedNonce, result))
         {
             sender.begin(result, nowNs);
         }
@@ -403,11 +402,11 @@ public final class ClientCore extends MemberCore
     public void onAnswerPart(final int memberId, final AnswerPart part)
     {
         members.onAnswerPart(memberId);
-        if (part.requestId() != AnswerPart.QUESTION)
+        if (part.requestId() != AnswerPart.QUERY)
         {
             answers.onPart(nowNs);
         }
-        longAnswers.add(memberId, part, this);
+        longReplies.add(memberId, part, this);
     }
 
     @Override

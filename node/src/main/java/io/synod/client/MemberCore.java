@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.ReplyInbox;
 
 /** What keeps connections with all members, and asks one of them for something. */
-abstract class MemberCore implements AnswerInbox
+abstract class MemberCore implements ReplyInbox
 {
     final MemberLinks links;
     final ClientTimes times;

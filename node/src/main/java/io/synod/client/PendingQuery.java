@@ -4,7 +4,7 @@ package io.synod.client;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /** A query of a client that has no answer yet. Used again for others when it is neither waiting nor due. */
 final class PendingQuery
@@ -55,7 +55,7 @@ final class PendingQuery
 
     boolean isForLeader()
     {
-        return leastSequence == MachineAnswers.LATEST;
+        return leastSequence == MachineReplies.LATEST;
     }
 
     /** Frees what only a long text needs. */

@@ -124,9 +124,9 @@ public final class PositionCore extends MemberCore
 
     @Override
     public void onSavedPosition(
-        final int memberId, final long answeredNonce, final SavedPosition position, final long result)
+        final int memberId, final long repliedNonce, final SavedPosition position, final long result)
     {
-        if (answeredNonce != nonce || !isWaiting())
+        if (repliedNonce != nonce || !isWaiting())
         {
             return;
         }

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.protocol.MemberSet;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /**
  * The queries of a client to the state machine. Asks the leader, or any member if that will do, and again until there
@@ -19,7 +19,7 @@ import io.synod.transport.client.MachineAnswers;
  */
 public final class QueryCore
 {
-    private static final int MOST = 1 << PendingQuery.PLACE_BITS;
+    private static final int MAX_WAITING = 1 << PendingQuery.PLACE_BITS;
 
     private static final long ALL = -1;
 
@@ -39,7 +39,7 @@ public final class QueryCore
     private final ArrayDeque<PendingQuery> forLeader = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> forReader = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> spare = new ArrayDeque<>();
-    private final AnswerLengths lengths = AnswerLengths.ofQueries();
+    private final ReplyLengths lengths = ReplyLengths.ofQueries();
     private long lastId;
     private long knownChanges;
     private long sweptNs;
@@ -84,7 +84,7 @@ public final class QueryCore
      */
     public long ask(final long leastSequence, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (spare.isEmpty() && queries.size() == MOST)
+        if (spare.isEmpty() && queries.size() == MAX_WAITING)
         {
             return Appender.BACK_PRESSURED;
         }
@@ -273,7 +273,7 @@ public final class QueryCore
         return reader;
     }
 
-    /** The machine has answered a query, or a member has refused it with a code of {@link MachineAnswers}. */
+    /** The machine has answered a query, or a member has refused it with a code of {@link MachineReplies}. */
     void onAnswer(
         final long nonce,
         final long result,
@@ -281,14 +281,14 @@ public final class QueryCore
         final int offset,
         final int length)
     {
-        final int place = (int)nonce & MOST - 1;
+        final int place = (int)nonce & MAX_WAITING - 1;
         final PendingQuery query = place < queries.size() ? queries.get(place) : null;
         if (query == null || !query.isWaiting || query.nonce() != nonce)
         {
             // It was answered before.
             return;
         }
-        if (result == MachineAnswers.AGAIN)
+        if (result == MachineReplies.AGAIN)
         {
             askAgain(query);
             return;
@@ -305,14 +305,14 @@ public final class QueryCore
         else
         {
             handler.onRefused(id,
-                result == MachineAnswers.NO_MACHINE ? Appender.NO_STATE_MACHINE : Appender.QUERY_FAILED);
+                result == MachineReplies.NO_MACHINE ? Appender.NO_STATE_MACHINE : Appender.QUERY_FAILED);
         }
     }
 
     /** Answers were suddenly long, and so many that the member had no room for this one. */
     private void askAgain(final PendingQuery query)
     {
-        lengths.add(MachineAnswers.MAX_LENGTH);
+        lengths.add(MachineReplies.MAX_LENGTH);
         if (!query.isDue)
         {
             query.sentTo = Members.NOBODY;

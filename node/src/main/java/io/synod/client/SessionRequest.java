@@ -57,13 +57,13 @@ final class SessionRequest
     /**
      * Takes the answer of a leader.
      *
-     * @param answeredNonce number of the request that it answers.
+     * @param repliedNonce number of the request that it answers.
      * @param result        a session id, or a code of {@link Proposal}.
      * @return true if the session is open and belongs to this client.
      */
-    boolean onAnswer(final long answeredNonce, final long result)
+    boolean onAnswer(final long repliedNonce, final long result)
     {
-        if (answeredNonce != nonce)
+        if (repliedNonce != nonce)
         {
             return false;
         }

@@ -19,7 +19,7 @@ import io.synod.StateLimit;
 import io.synod.machine.ReplySink;
 import io.synod.transport.StateDigests;
 import io.synod.transport.aeron.Sleeper;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /**
  * Passes messages between the applier's thread and the replica's: two ring buffers and two volatile fields, each with
@@ -36,13 +36,13 @@ public final class ApplierMailbox implements ReplySink
     static final int HEADER_LENGTH = 24;
 
     /** The longest message in the ring. */
-    static final int MAX_MESSAGE = HEADER_LENGTH + MachineAnswers.MAX_PART_LENGTH;
+    static final int MAX_MESSAGE = HEADER_LENGTH + MachineReplies.MAX_PART_LENGTH;
 
     static final int RESULT = 1;
     static final int DIGESTS = 2;
     static final int ANSWERED = 3;
 
-    /** Added to the type of a message whose answer is the next one of {@link #longAnswer}. */
+    /** Added to the type of a message whose answer is the next one of {@link #longReply}. */
     static final int LONG = 16;
 
     /** To the applier, beside digests, whose type is one more than the id of the member that they are from. */
@@ -59,8 +59,8 @@ public final class ApplierMailbox implements ReplySink
     {
     }
 
-    private static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineAnswers.MAX_PART_LENGTH);
-    private static final int LONG_ANSWERS = 4;
+    private static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
+    private static final int LONG_REPLIES = 4;
 
     private final OneToOneRingBuffer toReplica;
     private final OneToOneRingBuffer toApplier;
@@ -68,7 +68,7 @@ public final class ApplierMailbox implements ReplySink
     /** Longer answers do not go into the ring. */
     private final int maxInRing;
     private final UnsafeBuffer peers = new UnsafeBuffer(new byte[8 + 8 * StateDigests.MAX_DIGESTS]);
-    private final Queue<DirectBuffer> longAnswers = new OneToOneConcurrentArrayQueue<>(LONG_ANSWERS);
+    private final Queue<DirectBuffer> longReplies = new OneToOneConcurrentArrayQueue<>(LONG_REPLIES);
     private final UnsafeBuffer waiting = new UnsafeBuffer(new byte[MAX_MESSAGE]);
     private final Consumer<Throwable> reports;
     private final HostedMailbox snapshots = new HostedMailbox();
@@ -86,9 +86,9 @@ public final class ApplierMailbox implements ReplySink
     private int waitingType;
     private int waitingLength;
     /** A long answer that waits for room in its queue before the message does; else null. */
-    private DirectBuffer waitingAnswer;
+    private DirectBuffer waitingReply;
     private volatile long awaitedTimeNs = NEVER;
-    private volatile long answeredFrom = NEVER;
+    private volatile long repliedFrom = NEVER;
     private volatile int memberCount = 1;
 
     /**
@@ -175,11 +175,11 @@ public final class ApplierMailbox implements ReplySink
 
     private boolean pass()
     {
-        if (waitingAnswer != null && longAnswers.offer(waitingAnswer))
+        if (waitingReply != null && longReplies.offer(waitingReply))
         {
-            waitingAnswer = null;
+            waitingReply = null;
         }
-        if (waitingAnswer == null && toReplica.write(waitingType, waiting, 0, waitingLength))
+        if (waitingReply == null && toReplica.write(waitingType, waiting, 0, waitingLength))
         {
             waitingLength = 0;
             hasNews = true;
@@ -210,7 +210,7 @@ public final class ApplierMailbox implements ReplySink
         {
             final byte[] copy = new byte[length];
             buffer.getBytes(offset, copy);
-            waitingAnswer = new UnsafeBuffer(copy);
+            waitingReply = new UnsafeBuffer(copy);
             waitingType = type + LONG;
             waitingLength = HEADER_LENGTH;
         }
@@ -236,7 +236,7 @@ public final class ApplierMailbox implements ReplySink
         final int offset,
         final int length)
     {
-        if (sequence >= answeredFrom)
+        if (sequence >= repliedFrom)
         {
             onResultAgain(sessionId, requestId, sequence, buffer, offset, length);
         }
@@ -252,7 +252,7 @@ public final class ApplierMailbox implements ReplySink
         final int offset,
         final int length)
     {
-        if (answeredFrom != NEVER)
+        if (repliedFrom != NEVER)
         {
             put(RESULT, sessionId, requestId, sequence, buffer, offset, length);
         }
@@ -290,13 +290,13 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /** Hands over queries until one may not be answered yet. */
-    int readQuestions(final ControlledMessageHandler handler)
+    int readQueries(final ControlledMessageHandler handler)
     {
         return queries.controlledRead(handler);
     }
 
     /** Passes on what the machine answers to a query. Call this only if {@link #makeRoom}. */
-    void putAnswer(
+    void putReply(
         final long connectionId,
         final long nonce,
         final long result,
@@ -316,9 +316,9 @@ public final class ApplierMailbox implements ReplySink
     // Called by the replica's thread.
 
     /** Sets the first command whose reply this member sends; {@link #NEVER} while it does not lead. */
-    void answerFrom(final long sequence)
+    void replyFrom(final long sequence)
     {
-        answeredFrom = sequence;
+        repliedFrom = sequence;
     }
 
     void memberCount(final int count)
@@ -392,23 +392,23 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /** The answer that belongs to a {@link #LONG} message. It is not changed any more. */
-    DirectBuffer longAnswer()
+    DirectBuffer longReply()
     {
-        return longAnswers.peek();
+        return longReplies.peek();
     }
 
-    /** Call this when the message of {@link #longAnswer} is taken. */
-    void removeLongAnswer()
+    /** Call this when the message of {@link #longReply} is taken. */
+    void removeLongReply()
     {
-        longAnswers.remove();
+        longReplies.remove();
         // It may have waited for room.
         applier.wake();
     }
 
-    /** Whether an answer is that of {@link #longAnswer}, and not in the ring, which is written anew. */
-    boolean isLong(final int answerLength)
+    /** Whether an answer is that of {@link #longReply}, and not in the ring, which is written anew. */
+    boolean isLong(final int replyLength)
     {
-        return answerLength > maxInRing;
+        return replyLength > maxInRing;
     }
 
     long awaitedTimeNs()

@@ -39,7 +39,7 @@ public final class MachineHost
      * First command whose reply this member may send. Earlier ones were decided before it started, and an earlier
      * leader has sent their replies.
      */
-    private final long firstAnswered;
+    private final long firstReplied;
     private final PendingQueries queries;
     private int toldEpoch;
     private long tickedNs;
@@ -64,7 +64,7 @@ public final class MachineHost
         this.mailbox = mailbox;
         this.replica = replica;
         this.service = service;
-        firstAnswered = replica.decidedSequence() + 1;
+        firstReplied = replica.decidedSequence() + 1;
         this.group = group;
         memberId = identity.memberId();
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), this::onAnswer, clock);
@@ -76,7 +76,7 @@ public final class MachineHost
     /**
      * Asks the machine. The answer goes to {@link ClientService#onMachineAnswer}.
      *
-     * @param leastSequence last command that the state must have at least, or a code of {@code MachineAnswers}.
+     * @param leastSequence last command that the state must have at least, or a code of {@code MachineReplies}.
      * @param text          copied.
      */
     public void ask(
@@ -95,7 +95,7 @@ public final class MachineHost
      *
      * @return number of queries that the machine's thread has got since the last call.
      */
-    public int passQuestions(final long nowNs)
+    public int passQueries(final long nowNs)
     {
         return queries.work(nowNs);
     }
@@ -109,7 +109,7 @@ public final class MachineHost
     /** Call this before entries that were decided under this role are published to the applier. */
     public void onRole(final Role role)
     {
-        mailbox.answerFrom(role == Role.LEADER ? firstAnswered : ApplierMailbox.NEVER);
+        mailbox.replyFrom(role == Role.LEADER ? firstReplied : ApplierMailbox.NEVER);
     }
 
     /** Sends what the machine has answered, and has timers called that are due. Call this before the replica works. */
@@ -161,11 +161,11 @@ public final class MachineHost
     {
         if (type > ApplierMailbox.LONG)
         {
-            final DirectBuffer answer = mailbox.longAnswer();
+            final DirectBuffer answer = mailbox.longReply();
             final boolean isTaken = onAnswer(type - ApplierMailbox.LONG, buffer, index, answer, 0, answer.capacity());
             if (isTaken)
             {
-                mailbox.removeLongAnswer();
+                mailbox.removeLongReply();
             }
             return isTaken ? ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
         }

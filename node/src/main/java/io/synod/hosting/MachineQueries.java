@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.machine.Applier;
 import io.synod.machine.MachineQuery;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /** The applier thread's part of queries: asks the state machine when it has applied enough of the log. */
 final class MachineQueries
@@ -35,8 +35,8 @@ final class MachineQueries
 
     private final ApplierMailbox mailbox;
     private final Applier applier;
-    private final MachineQuery questioner;
-    private final ControlledMessageHandler onQuestion = this::onQuestion;
+    private final MachineQuery machine;
+    private final ControlledMessageHandler onQuery = this::onQuery;
     private final ReplicatedStateMachine.Reply reply = this::reply;
     private final NanoClock clock;
     private final List<Waiting> waiting = new ArrayList<>();
@@ -48,18 +48,18 @@ final class MachineQueries
     private boolean isAnswered;
 
     MachineQueries(
-        final ApplierMailbox mailbox, final Applier applier, final MachineQuery questioner, final NanoClock clock)
+        final ApplierMailbox mailbox, final Applier applier, final MachineQuery machine, final NanoClock clock)
     {
         this.clock = clock;
         this.mailbox = mailbox;
         this.applier = applier;
-        this.questioner = questioner;
+        this.machine = machine;
     }
 
     /** Call this only when commands may be applied: a snapshot that is being written may share things with answers. */
     int work()
     {
-        return mailbox.readQuestions(onQuestion) + (waiting.isEmpty() ? 0 : askAgain());
+        return mailbox.readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
     }
 
     /** Whether a change of the state may be news for somebody. */
@@ -68,7 +68,7 @@ final class MachineQueries
         return !waiting.isEmpty();
     }
 
-    private ControlledMessageHandler.Action onQuestion(
+    private ControlledMessageHandler.Action onQuery(
         final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
         if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.makeRoom())
@@ -141,9 +141,9 @@ final class MachineQueries
         {
             if (!mayWait)
             {
-                questioner.ask(text, offset, length, reply);
+                machine.ask(text, offset, length, reply);
             }
-            else if (!questioner.askOrWait(text, offset, length, reply) && !isAnswered)
+            else if (!machine.askOrWait(text, offset, length, reply) && !isAnswered)
             {
                 return false;
             }
@@ -157,7 +157,7 @@ final class MachineQueries
             mailbox.report(new IllegalStateException("the state machine threw " + ex + " when it was asked", ex));
             if (!isAnswered)
             {
-                mailbox.putAnswer(connectionId, nonce, MachineAnswers.FAILED, NOTHING, 0, 0);
+                mailbox.putReply(connectionId, nonce, MachineReplies.FAILED, NOTHING, 0, 0);
             }
         }
         return true;
@@ -170,7 +170,7 @@ final class MachineQueries
             throw new IllegalArgumentException("an answer of " + length + " bytes must be the only one, and have " +
                 "from 0 to " + ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
-        mailbox.putAnswer(connectionId, nonce, questioner.sequence(), buffer, offset, length);
+        mailbox.putReply(connectionId, nonce, machine.sequence(), buffer, offset, length);
         isAnswered = true;
     }
 }

@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /**
  * Queries to the state machine that wait for the slot up to which it must have applied the log. Runs on the replica's
@@ -92,7 +92,7 @@ final class PendingQueries
         final PendingQuery query = spare.isEmpty() ? new PendingQuery() : spare.removeLast();
         query.take(connectionId, nonce, text, offset, length);
         query.leastSequence = leastSequence;
-        if (leastSequence == MachineAnswers.LATEST)
+        if (leastSequence == MachineReplies.LATEST)
         {
             latest.add(query);
         }
@@ -311,7 +311,7 @@ final class PendingQueries
     private void free(final PendingQuery query)
     {
         waitingBytes -= query.bytes.capacity();
-        heldBytes -= query.forgetAnswer();
+        heldBytes -= query.forgetReply();
         if (query.isSpare() && spare.size() < MAX_SPARE)
         {
             spare.add(query);

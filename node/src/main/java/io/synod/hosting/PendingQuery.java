@@ -12,7 +12,7 @@ final class PendingQuery
 
     private static final int SPARE_LENGTH = 256;
     /** Longer arrays for answers are not kept for other queries. */
-    private static final int SPARE_ANSWER_LENGTH = 1 << 10;
+    private static final int SPARE_REPLY_LENGTH = 1 << 10;
 
     /** As the applier gets it. */
     final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
@@ -23,8 +23,8 @@ final class PendingQuery
     boolean isEarly;
     boolean isLost;
     private byte[] array = new byte[SPARE_LENGTH];
-    private final UnsafeBuffer shortAnswer = new UnsafeBuffer(0, 0);
-    private byte[] answerArray = new byte[SPARE_LENGTH];
+    private final UnsafeBuffer shortReply = new UnsafeBuffer(0, 0);
+    private byte[] replyArray = new byte[SPARE_LENGTH];
     private DirectBuffer answer;
     private long result;
 
@@ -73,13 +73,13 @@ final class PendingQuery
             answer = buffer;
             return;
         }
-        if (answerArray.length < length)
+        if (replyArray.length < length)
         {
-            answerArray = new byte[Math.max(length, SPARE_ANSWER_LENGTH)];
+            replyArray = new byte[Math.max(length, SPARE_REPLY_LENGTH)];
         }
-        shortAnswer.wrap(answerArray, 0, length);
-        shortAnswer.putBytes(0, buffer, offset, length);
-        answer = shortAnswer;
+        shortReply.wrap(replyArray, 0, length);
+        shortReply.putBytes(0, buffer, offset, length);
+        answer = shortReply;
     }
 
     boolean isAnswered()
@@ -93,7 +93,7 @@ final class PendingQuery
     }
 
     /** Returns the length of the answer that it has kept. */
-    int forgetAnswer()
+    int forgetReply()
     {
         final int length = answer == null ? 0 : answer.capacity();
         answer = null;
@@ -103,6 +103,6 @@ final class PendingQuery
     /** Whether it is short enough to be kept for others. */
     boolean isSpare()
     {
-        return array.length == SPARE_LENGTH && answerArray.length <= SPARE_ANSWER_LENGTH;
+        return array.length == SPARE_LENGTH && replyArray.length <= SPARE_REPLY_LENGTH;
     }
 }

@@ -35,12 +35,12 @@ record HostPart(
 {
     private static final int FORMAT = 0x53594e53;
     private static final int VERSION = 3;
-    private static final int VERSION_WITH_SHORT_ANSWERS = 2;
+    private static final int VERSION_WITH_SHORT_REPLIES = 2;
 
     void write(final DataOutputStream out) throws IOException
     {
         out.writeInt(FORMAT);
-        out.writeInt(KeptReplies.hasLongAnswer(answers) ? VERSION : VERSION_WITH_SHORT_ANSWERS);
+        out.writeInt(KeptReplies.hasLongReply(answers) ? VERSION : VERSION_WITH_SHORT_REPLIES);
         out.writeLong(appliedThrough);
         out.writeLong(lastSequence);
         out.writeLong(timeNs);

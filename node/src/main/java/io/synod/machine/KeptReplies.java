@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Long answers would take too much memory, so there is a limit of bytes for each session, too. An answer is dropped
  * when it and the later ones have more: that depends on the log alone, so all members do the same, whatever they have
  * heard of the client. It is never reached by answers up to {@link #SHORT_LENGTH}. Clients see how long answers are,
- * and have fewer requests under way when they are long ({@code AnswerLengths}). But nobody knows an answer before its
+ * and have fewer requests under way when they are long ({@code ReplyLengths}). But nobody knows an answer before its
  * command is in the log, so a client may be surprised: if it lacks an answer that was dropped, it is told so.
  */
 public final class KeptReplies
@@ -281,7 +281,7 @@ public final class KeptReplies
     }
 
     /** Whether there is an answer that members of earlier releases could not give. */
-    static boolean hasLongAnswer(final DirectBuffer copy)
+    static boolean hasLongReply(final DirectBuffer copy)
     {
         int at = Integer.BYTES;
         for (int left = copy.capacity() == 0 ? 0 : copy.getInt(0); left > 0; left--)

@@ -21,10 +21,10 @@ import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.ResponseLink;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
-import io.synod.transport.client.AnswerEncoder;
-import io.synod.transport.client.AnswerOutbox;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsEncoder;
+import io.synod.transport.client.ReplyEncoder;
+import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestInbox;
 
 /**
@@ -59,14 +59,14 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     }
 
     /** The stream of answers to one process, for all connections that name the same channel and stream. */
-    private static final class SharedAnswers
+    private static final class SharedReplies
     {
         private final String key;
         private final ResponseLink stream;
         private final long openedNs;
         private int connections;
 
-        private SharedAnswers(final String key, final ResponseLink stream, final long openedNs)
+        private SharedReplies(final String key, final ResponseLink stream, final long openedNs)
         {
             this.key = key;
             this.stream = stream;
@@ -77,13 +77,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /** The streams of one connection. */
     private static final class Link
     {
-        private final SharedAnswers answers;
+        private final SharedReplies answers;
         private final String channel;
         private final int commandsStreamId;
         private ResponseLink commands;
         private CommandsEncoder commandsOutbox;
 
-        private Link(final SharedAnswers answers, final String channel, final int commandsStreamId)
+        private Link(final SharedReplies answers, final String channel, final int commandsStreamId)
         {
             this.answers = answers;
             this.channel = channel;
@@ -101,7 +101,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     private final ClientIdentity identity;
     private final int memberId;
     private final Long2ObjectHashMap<Link> links = new Long2ObjectHashMap<>();
-    private final Map<String, SharedAnswers> answersByKey = new HashMap<>();
+    private final Map<String, SharedReplies> repliesByKey = new HashMap<>();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<ResponseLink> leaving = new ArrayList<>();
     private final List<Order> late = new ArrayList<>();
@@ -149,23 +149,23 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     }
 
     @Override
-    public AnswerOutbox open(
-        final long connectionId, final int answersStreamId, final int commandsStreamId, final String channel)
+    public ReplyOutbox open(
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
     {
-        final SharedAnswers answers = answersTo(channel, answersStreamId);
+        final SharedReplies answers = answersTo(channel, repliesStreamId);
         if (answers == null)
         {
             return null;
         }
         answers.connections++;
         links.put(connectionId, new Link(answers, channel, commandsStreamId));
-        return new AnswerEncoder(identity, memberId, connectionId, answers.stream);
+        return new ReplyEncoder(identity, memberId, connectionId, answers.stream);
     }
 
-    private SharedAnswers answersTo(final String channel, final int streamId)
+    private SharedReplies answersTo(final String channel, final int streamId)
     {
         final String key = streamId + " " + channel;
-        final SharedAnswers known = answersByKey.get(key);
+        final SharedReplies known = repliesByKey.get(key);
         final long nowNs = clock.nanoTime();
         if (known != null && !(known.stream.isFailed() && nowNs - known.openedNs >= REOPEN_AFTER_NS))
         {
@@ -177,17 +177,17 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
             return null;
         }
         // Connections that use a failed one keep it until they connect again.
-        final SharedAnswers opened = new SharedAnswers(key, stream, nowNs);
-        answersByKey.put(key, opened);
+        final SharedReplies opened = new SharedReplies(key, stream, nowNs);
+        repliesByKey.put(key, opened);
         return opened;
     }
 
-    private void leave(final SharedAnswers answers)
+    private void leave(final SharedReplies answers)
     {
         answers.connections--;
         if (answers.connections == 0)
         {
-            answersByKey.remove(answers.key, answers);
+            repliesByKey.remove(answers.key, answers);
             answers.stream.close();
         }
     }

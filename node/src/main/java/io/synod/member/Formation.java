@@ -42,7 +42,7 @@ final class Formation implements Beginning
     private final long[] heardNs = new long[PeerIdentity.DIGESTS_LENGTH];
     private final StartRules rules;
     private boolean isFormed;
-    private long answersDue;
+    private long repliesDue;
     private long helloNs = Long.MIN_VALUE / 2;
     private long nowNs;
     /** Since when a majority could go on without the others, or a lonely member listens. */
@@ -148,10 +148,10 @@ final class Formation implements Beginning
         if (!isFormed && nowNs - helloNs >= HELLO_INTERVAL_NS)
         {
             helloNs = nowNs;
-            answersDue = peers;
+            repliesDue = peers;
         }
         int sent = 0;
-        for (int to = MemberSet.first(answersDue); to != MemberSet.NOBODY; to = MemberSet.next(answersDue, to))
+        for (int to = MemberSet.first(repliesDue); to != MemberSet.NOBODY; to = MemberSet.next(repliesDue, to))
         {
             if (voice.sendHello(to, !isFormed, digests))
             {
@@ -159,7 +159,7 @@ final class Formation implements Beginning
             }
         }
         // Hellos that found no room are not repeated: the other member asks again.
-        answersDue = 0;
+        repliesDue = 0;
         return sent;
     }
 
@@ -173,7 +173,7 @@ final class Formation implements Beginning
     {
         if (wantsAnswer)
         {
-            answersDue = MemberSet.with(answersDue, from);
+            repliesDue = MemberSet.with(repliesDue, from);
         }
         if (isFormed || !MemberSet.contains(peers, from))
         {
@@ -257,7 +257,7 @@ final class Formation implements Beginning
             }
             file.write(digests);
             isFormed = true;
-            answersDue = peers;
+            repliesDue = peers;
         }
     }
 

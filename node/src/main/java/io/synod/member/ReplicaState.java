@@ -32,7 +32,7 @@ import io.synod.transport.SnapshotAdapter;
 import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.ClusterMembers;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestAdapter;
@@ -66,7 +66,7 @@ final class ReplicaState
     private final CaughtUp caughtUp;
     private final IntToLongFunction ackedThrough;
     private long durablePosition;
-    private boolean hasPassedQuestions;
+    private boolean hasPassedQueries;
     private long publishedThrough;
     private Role role = Role.FOLLOWER;
     private long campaigns;
@@ -175,7 +175,7 @@ final class ReplicaState
 
     int work(final long nowNs, final long timeNs)
     {
-        final boolean isAsked = hasPassedQuestions;
+        final boolean isAsked = hasPassedQueries;
         final LiveOptions options = changedOptions.get();
         if (options != null)
         {
@@ -186,7 +186,7 @@ final class ReplicaState
         membership.work(nowNs);
         final int hosted = host == null ? 0 : host.work(nowNs);
         final int done = hosted + replica.doWork(nowNs, timeNs);
-        final int passed = host == null ? 0 : host.passQuestions(nowNs);
+        final int passed = host == null ? 0 : host.passQueries(nowNs);
         final int kept = keeper.work(nowNs);
         final boolean isNews = replica.decidedThrough() != publishedThrough;
         publishRole();
@@ -203,7 +203,7 @@ final class ReplicaState
             publish();
         }
         // The applier is woken one step later, so that the driver first asks the peers whether this member still leads.
-        hasPassedQuestions = passed > 0;
+        hasPassedQueries = passed > 0;
         if (mailbox != null && (isLeft || isAsked))
         {
             mailbox.applier().wake();
@@ -384,7 +384,7 @@ final class ReplicaState
         }
 
         @Override
-        public void onAnswersTaken(final long sessionId, final long throughRequest)
+        public void onRepliesTaken(final long sessionId, final long throughRequest)
         {
             if (mailbox != null)
             {
@@ -393,11 +393,11 @@ final class ReplicaState
         }
 
         @Override
-        public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
+        public void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
         {
             if (mailbox == null)
             {
-                service.onMachineAnswer(connectionId, sessionId, MachineAnswers.NO_MACHINE, NOTHING, 0, 0);
+                service.onMachineAnswer(connectionId, sessionId, MachineReplies.NO_MACHINE, NOTHING, 0, 0);
             }
             else
             {
@@ -406,10 +406,10 @@ final class ReplicaState
         }
 
         @Override
-        public void onAnswerRefused()
+        public void onReplyRefused()
         {
             mailbox.report(new IllegalStateException("the state machine has given an answer longer than " +
-                MachineAnswers.MAX_PART_LENGTH + " bytes to a client whose release of Synod takes no longer ones: " +
+                MachineReplies.MAX_PART_LENGTH + " bytes to a client whose release of Synod takes no longer ones: " +
                 "the client gets none. Upgrade it"));
         }
 
@@ -425,7 +425,7 @@ final class ReplicaState
             if (host == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
             {
                 service.onMachineAnswer(connectionId, nonce,
-                    host == null ? MachineAnswers.NO_MACHINE : MachineAnswers.FAILED, NOTHING, 0, 0);
+                    host == null ? MachineReplies.NO_MACHINE : MachineReplies.FAILED, NOTHING, 0, 0);
             }
             else
             {

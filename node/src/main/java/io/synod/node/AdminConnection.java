@@ -19,11 +19,11 @@ import io.synod.protocol.Role;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.Alarm;
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.ReplyInbox;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SnapshotAnswer;
@@ -271,7 +271,7 @@ final class AdminConnection implements AutoCloseable
         }
         try
         {
-            return connection.work() + connection.pollAnswers();
+            return connection.work() + connection.pollReplies();
         }
         catch (final AgentTerminationException ex)
         {
@@ -380,11 +380,11 @@ final class AdminConnection implements AutoCloseable
     }
 
     /** Takes replies, and who leads. */
-    private final class Inbox implements AnswerInbox
+    private final class Inbox implements ReplyInbox
     {
-        private void reply(final int memberId, final long answeredNonce, final Object reply)
+        private void reply(final int memberId, final long repliedNonce, final Object reply)
         {
-            if (memberOf[memberId] != null && answeredNonce == nonce)
+            if (memberOf[memberId] != null && repliedNonce == nonce)
             {
                 memberOf[memberId].reply = reply;
                 memberOf[memberId].heardNs = System.nanoTime();
@@ -407,10 +407,10 @@ final class AdminConnection implements AutoCloseable
         }
 
         @Override
-        public void onStatus(final int memberId, final long answeredNonce, final MemberStatus status)
+        public void onStatus(final int memberId, final long repliedNonce, final MemberStatus status)
         {
             final Member member = memberOf[memberId];
-            if (member != null && answeredNonce == nonce)
+            if (member != null && repliedNonce == nonce)
             {
                 status.members = member.addresses;
                 status.log = member.log;
@@ -420,12 +420,12 @@ final class AdminConnection implements AutoCloseable
                     status.voters = member.cluster.voters();
                     status.epoch = member.cluster.epoch();
                 }
-                reply(memberId, answeredNonce, status);
+                reply(memberId, repliedNonce, status);
             }
         }
 
         @Override
-        public void onMemberList(final int memberId, final long answeredNonce, final String addresses)
+        public void onMemberList(final int memberId, final long repliedNonce, final String addresses)
         {
             if (memberOf[memberId] != null)
             {
@@ -434,18 +434,18 @@ final class AdminConnection implements AutoCloseable
         }
 
         @Override
-        public void onLogStatus(final int memberId, final long answeredNonce, final LogStatus log)
+        public void onLogStatus(final int memberId, final long repliedNonce, final LogStatus log)
         {
-            if (memberOf[memberId] != null && answeredNonce == nonce)
+            if (memberOf[memberId] != null && repliedNonce == nonce)
             {
                 memberOf[memberId].log = log;
             }
         }
 
         @Override
-        public void onAlarm(final int memberId, final long answeredNonce, final Alarm alarm)
+        public void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
         {
-            if (memberOf[memberId] != null && answeredNonce == nonce)
+            if (memberOf[memberId] != null && repliedNonce == nonce)
             {
                 // A query that was repeated is answered twice.
                 memberOf[memberId].alarms.removeIf(other -> other.cause().equals(alarm.cause()));
@@ -464,26 +464,26 @@ final class AdminConnection implements AutoCloseable
 
         @Override
         public void onMemberChanged(
-            final int memberId, final long answeredNonce, final long result, final boolean isDecided)
+            final int memberId, final long repliedNonce, final long result, final boolean isDecided)
         {
-            reply(memberId, answeredNonce, new Changed(result, isDecided));
+            reply(memberId, repliedNonce, new Changed(result, isDecided));
         }
 
         @Override
-        public void onSnapshotTaken(final int memberId, final long answeredNonce, final SnapshotAnswer answer)
+        public void onSnapshotTaken(final int memberId, final long repliedNonce, final SnapshotAnswer answer)
         {
-            reply(memberId, answeredNonce, answer);
+            reply(memberId, repliedNonce, answer);
         }
 
         @Override
         public void onSavedPosition(
-            final int memberId, final long answeredNonce, final SavedPosition position, final long result)
+            final int memberId, final long repliedNonce, final SavedPosition position, final long result)
         {
             // A journal that is full now may have room later: the request comes again. With a member that knows no
             // positions, there are none.
             if (result == 0 || result == Proposal.OLDER_MEMBER)
             {
-                reply(memberId, answeredNonce, position);
+                reply(memberId, repliedNonce, position);
             }
         }
     }

@@ -21,7 +21,7 @@ import io.synod.role.Timing;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /**
  * The configuration of a node. {@link NodeSetup} has this and all newer options.
@@ -92,7 +92,7 @@ public record NodeConfig(
         checkFrame("transport.requestTermLength", transport.requestTermLength(), "limits.maxCommandLength",
             limits.maxCommandLength());
         checkFrame("transport.answersTermLength", transport.answersTermLength(),
-            "a part of a state machine's answer", MachineAnswers.MAX_PART_LENGTH);
+            "a part of a state machine's answer", MachineReplies.MAX_PART_LENGTH);
         checkFrame("transport.commandsTermLength", transport.commandsTermLength(), "a part of a batch",
             MemberConfig.MAX_PART_LENGTH);
         // The constructors of these records check the values, so that mistakes are found before anything is opened.

@@ -11,7 +11,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.server.PendingProposal.Kind;
 import io.synod.transport.client.AnswerPart;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.Refusals;
@@ -138,13 +138,13 @@ public final class ClientService implements RequestInbox
     @Override
     public void onConnect(
         final long connectionId,
-        final int answersStreamId,
+        final int repliesStreamId,
         final int commandsStreamId,
         final String responseChannel,
         final int version)
     {
         connections.connect(
-            connectionId, answersStreamId, commandsStreamId, responseChannel, version, config.maxConnections());
+            connectionId, repliesStreamId, commandsStreamId, responseChannel, version, config.maxConnections());
     }
 
     @Override
@@ -172,7 +172,7 @@ public final class ClientService implements RequestInbox
             {
                 connections.use(connection, sessionId);
                 connection.isClosedDue |= replies.isClosed(sessionId);
-                services.onAnswersTaken(sessionId, ackedThrough);
+                services.onRepliesTaken(sessionId, ackedThrough);
             }
             connections.wake(connection);
         }
@@ -417,7 +417,7 @@ public final class ClientService implements RequestInbox
         if (connection != null)
         {
             connections.use(connection, sessionId);
-            services.onAnswersAsked(connectionId, sessionId, requestId);
+            services.onRepliesAsked(connectionId, sessionId, requestId);
         }
     }
 
@@ -426,7 +426,7 @@ public final class ClientService implements RequestInbox
      *
      * @param sequence  of the command; 0 if the replies up to this request are lost.
      * @param buffer    copied before the call returns, unless the reply is longer than
-     *                  {@link io.synod.transport.client.MachineAnswers#MAX_PART_LENGTH}: then it must never change.
+     *                  {@link io.synod.transport.client.MachineReplies#MAX_PART_LENGTH}: then it must never change.
      * @param length    of the reply; may be 0.
      * @return false if too many replies wait for this client: the caller must offer the same one again before it
      * applies the next command.
@@ -448,7 +448,7 @@ public final class ClientService implements RequestInbox
      * answer is lost: the client asks again.
      *
      * @param result       the last command that the state has; or a code of
-     *                     {@link io.synod.transport.client.MachineAnswers}.
+     *                     {@link io.synod.transport.client.MachineReplies}.
      * @param buffer       with the answer; as that of {@link ClientService#onResult}.
      */
     public void onMachineAnswer(
@@ -460,11 +460,11 @@ public final class ClientService implements RequestInbox
         final int length)
     {
         final Connection connection = connections.find(connectionId);
-        if (!answer(connection, nonce, AnswerPart.QUESTION, result, buffer, offset, length) &&
-            connection.version >= MachineAnswers.PARTS_SINCE_VERSION)
+        if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length) &&
+            connection.version >= MachineReplies.PARTS_SINCE_VERSION)
         {
             // This comes behind the answers that have taken the room.
-            answer(connection, nonce, AnswerPart.QUESTION, MachineAnswers.AGAIN, buffer, offset, 0);
+            answer(connection, nonce, AnswerPart.QUERY, MachineReplies.AGAIN, buffer, offset, 0);
         }
     }
 
@@ -485,19 +485,19 @@ public final class ClientService implements RequestInbox
         {
             return true;
         }
-        final boolean isTooLong = length > MachineAnswers.MAX_PART_LENGTH;
-        final boolean isLost = requestId != AnswerPart.QUESTION && result == WaitingReplies.LOST;
-        if (connection.version >= MachineAnswers.PARTS_SINCE_VERSION || !isTooLong && !isLost)
+        final boolean isTooLong = length > MachineReplies.MAX_PART_LENGTH;
+        final boolean isLost = requestId != AnswerPart.QUERY && result == WaitingReplies.LOST;
+        if (connection.version >= MachineReplies.PARTS_SINCE_VERSION || !isTooLong && !isLost)
         {
             return connections.answer(connection, source, requestId, result, buffer, offset, length);
         }
         if (isTooLong)
         {
-            services.onAnswerRefused();
+            services.onReplyRefused();
         }
-        final long code = requestId == AnswerPart.QUESTION ? MachineAnswers.FAILED : MachineAnswers.NO_MACHINE;
+        final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
         // The first version has no word for it, and its clients wait for no answers.
         return connection.version == 0 ||
-            connections.answer(connection, source, AnswerPart.QUESTION, code, buffer, offset, 0);
+            connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
     }
 }

@@ -6,9 +6,9 @@ import java.util.function.LongPredicate;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.replica.Replica;
-import io.synod.transport.client.AnswerOutbox;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.ReplyOutbox;
 
 /** The state of the connection to one client, with the answers that are due to it. */
 final class Connection
@@ -16,7 +16,7 @@ final class Connection
     final long connectionId;
     /** The process that it belongs to: connections of one process share a channel and a stream for answers. */
     final String client;
-    final AnswerOutbox answers;
+    final ReplyOutbox answers;
     final WaitingReplies results;
     final int refusal;
     /** Of the schema that the client speaks. */
@@ -49,7 +49,7 @@ final class Connection
     Connection(
         final long connectionId,
         final String client,
-        final AnswerOutbox answers,
+        final ReplyOutbox answers,
         final int refusal,
         final int version)
     {

@@ -9,9 +9,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.Object2ObjectHashMap;
 
-import io.synod.transport.client.AnswerOutbox;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.ReplyOutbox;
 
 /** The connections to clients, and the list of those with answers due. */
 final class ConnectionTable
@@ -95,7 +95,7 @@ final class ConnectionTable
     /** Serves a client that connects, or tells it that there is no room. */
     void connect(
         final long connectionId,
-        final int answersStreamId,
+        final int repliesStreamId,
         final int commandsStreamId,
         final String responseChannel,
         final int version,
@@ -103,7 +103,7 @@ final class ConnectionTable
     {
         final Connection previous = connecting(connectionId);
         final boolean isServed = previous != null && previous.refusal == Refusals.NONE;
-        final String client = answersStreamId + " " + responseChannel;
+        final String client = repliesStreamId + " " + responseChannel;
         final boolean hasRoom = isServed || makeRoom(client, maxConnections);
         // Look it up again: making room drops connections that were refused.
         final Connection known = heard(connectionId);
@@ -122,8 +122,8 @@ final class ConnectionTable
         {
             return;
         }
-        final AnswerOutbox outbox =
-            links.open(connectionId, answersStreamId, commandsStreamId, responseChannel);
+        final ReplyOutbox outbox =
+            links.open(connectionId, repliesStreamId, commandsStreamId, responseChannel);
         if (outbox == null)
         {
             return;

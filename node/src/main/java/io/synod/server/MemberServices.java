@@ -82,7 +82,7 @@ public interface MemberServices
      *
      * @param throughRequest the last of them.
      */
-    default void onAnswersTaken(final long sessionId, final long throughRequest)
+    default void onRepliesTaken(final long sessionId, final long throughRequest)
     {
         // Without a state machine none are kept.
     }
@@ -92,7 +92,7 @@ public interface MemberServices
      *
      * @param fromRequest the first one whose answer it lacks.
      */
-    default void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
+    default void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
         // Without a state machine nobody answers.
     }
@@ -101,7 +101,7 @@ public interface MemberServices
      * An answer of the state machine was too long for a client of an earlier release, which was told that there is
      * none.
      */
-    default void onAnswerRefused()
+    default void onReplyRefused()
     {
         // Nobody writes a log.
     }

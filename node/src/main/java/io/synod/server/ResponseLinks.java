@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
-import io.synod.transport.client.AnswerOutbox;
+import io.synod.transport.client.ReplyOutbox;
 
 /** The response channels to clients. */
 public interface ResponseLinks
@@ -9,12 +9,12 @@ public interface ResponseLinks
     /**
      * Opens a response channel. Does not wait: nothing can be sent until the channel is connected.
      *
-     * @param answersStreamId  stream on which the client reads answers.
+     * @param repliesStreamId  stream on which the client reads answers.
      * @param commandsStreamId stream on which the client reads commands.
      * @param responseChannel  channel that the client has named.
      * @return null if the client's channel is malformed.
      */
-    AnswerOutbox open(long connectionId, int answersStreamId, int commandsStreamId, String responseChannel);
+    ReplyOutbox open(long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel);
 
     /**
      * Whether a response channel could not be opened, or was lost.

@@ -137,12 +137,12 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onConnect(
         final long connectionId,
-        final int answersStreamId,
+        final int repliesStreamId,
         final int commandsStreamId,
         final String responseChannel,
         final int version)
     {
-        next.onConnect(connectionId, answersStreamId, commandsStreamId, responseChannel, version);
+        next.onConnect(connectionId, repliesStreamId, commandsStreamId, responseChannel, version);
     }
 
     @Override

@@ -10,8 +10,8 @@ import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.transport.client.AnswerOutbox;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.ReplyOutbox;
 
 /**
  * Answers of the state machine that wait until one client has room, in order. Takes memory only while some wait. Long
@@ -31,7 +31,7 @@ final class WaitingReplies
     /** Memory that is kept while no result waits. */
     private static final int IDLE_BYTES = 1 << 16;
 
-    private final AnswerOutbox answers;
+    private final ReplyOutbox answers;
     /** Of each answer source, request id (0 for a query), result, and the bytes or the length of a long one. */
     private final ExpandableRingBuffer ring = new ExpandableRingBuffer(0, MAX_BYTES, false);
     private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
@@ -45,7 +45,7 @@ final class WaitingReplies
     private boolean isFull;
     private boolean wasUsed;
 
-    WaitingReplies(final AnswerOutbox answers)
+    WaitingReplies(final ReplyOutbox answers)
     {
         this.answers = answers;
     }
@@ -74,7 +74,7 @@ final class WaitingReplies
      * Sends an answer, or keeps it behind those that wait. A long one is not copied: its bytes must never change.
      *
      * @param source    session of the command, or nonce of the query.
-     * @param requestId of the command; {@link AnswerPart#QUESTION} for a query.
+     * @param requestId of the command; {@link AnswerPart#QUERY} for a query.
      * @param result    sequence of the command, or {@link #LOST}; or the result of a query.
      */
     boolean add(
@@ -85,7 +85,7 @@ final class WaitingReplies
         final int offset,
         final int length)
     {
-        final boolean isLong = length > answers.maxWholeAnswer();
+        final boolean isLong = length > answers.maxWholeReply();
         if (!isLong && ring.isEmpty() && sendWhole(source, requestId, result, buffer, offset, length))
         {
             return true;
@@ -98,7 +98,7 @@ final class WaitingReplies
         if (ring.size() + 2 * recordLength + longBytes + (isLong ? length : 0) > MAX_BYTES)
         {
             // What a query finds out is asked for again, so nobody waits for this client.
-            isFull |= requestId != AnswerPart.QUESTION;
+            isFull |= requestId != AnswerPart.QUERY;
             return false;
         }
         wasUsed = true;
@@ -159,7 +159,7 @@ final class WaitingReplies
         final int offset,
         final int length)
     {
-        if (requestId == AnswerPart.QUESTION)
+        if (requestId == AnswerPart.QUERY)
         {
             return answers.sendMachineAnswer(source, result, buffer, offset, length);
         }
@@ -172,7 +172,7 @@ final class WaitingReplies
     {
         final DirectBuffer answer = longOnes.peek();
         final int total = answer.capacity();
-        final int partLength = Math.max(answers.maxWholeAnswer(), (total + MAX_PARTS - 1) / MAX_PARTS);
+        final int partLength = Math.max(answers.maxWholeReply(), (total + MAX_PARTS - 1) / MAX_PARTS);
         while (sentLength < total)
         {
             final int length = Math.min(partLength, total - sentLength);

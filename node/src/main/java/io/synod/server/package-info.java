@@ -8,7 +8,7 @@
  *       |    \---&gt; SessionWatch ---&gt; Replica (expiry)
  *       |     \--&gt; PendingProposal (sessions, positions, changes of members) ---&gt; Replica
  *       v
- *   DueReplies (from what is decided) ---&gt; AnswerOutbox of each Connection
+ *   DueReplies (from what is decided) ---&gt; ReplyOutbox of each Connection
  * </pre>
  *
  * May import: replica, session, protocol, the transport's messages for clients.

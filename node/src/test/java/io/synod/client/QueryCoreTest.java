@@ -14,7 +14,7 @@ import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.AnswerPart;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberState;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -93,9 +93,9 @@ final class QueryCoreTest
     }
 
     @Test
-    void questionWithoutAnAnswerIsAskedAgain()
+    void queryWithoutAnAnswerIsAskedAgain()
     {
-        assertEquals(1, core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8));
+        assertEquals(1, core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8));
         core.work();
         final long nonce = nonce();
         assertEquals(List.of("0: ask -1"), asked());
@@ -121,16 +121,16 @@ final class QueryCoreTest
     @Test
     void queryIsNotTakenForASessionWithTheSameNumber()
     {
-        core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8);
-        core.onMachineAnswer(0, nonce() & Long.MAX_VALUE, MachineAnswers.NO_MACHINE, TEXT, 0, 0);
+        core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8);
+        core.onMachineAnswer(0, nonce() & Long.MAX_VALUE, MachineReplies.NO_MACHINE, TEXT, 0, 0);
         assertEquals(List.of(), answers);
-        core.onMachineAnswer(0, nonce(), MachineAnswers.NO_MACHINE, TEXT, 0, 0);
+        core.onMachineAnswer(0, nonce(), MachineReplies.NO_MACHINE, TEXT, 0, 0);
         assertEquals(List.of("1 refused " + Appender.NO_STATE_MACHINE), answers);
     }
 
     /** It may wait for days. */
     @Test
-    void questionForACommandToComeIsAskedOnceUntilThereIsOne()
+    void queryForACommandToComeIsAskedOnceUntilThereIsOne()
     {
         // given
         core.queries().ask(11, TEXT, 0, 1000);
@@ -149,7 +149,7 @@ final class QueryCoreTest
 
     /** Answers may be long, so few are asked for at first; but these have none yet. */
     @Test
-    void manyQuestionsMayWaitForNews()
+    void manyQueriesMayWaitForNews()
     {
         for (int i = 0; i < 1000; i++)
         {
@@ -165,7 +165,7 @@ final class QueryCoreTest
     {
         for (int i = 0; i < 20; i++)
         {
-            core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8);
+            core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8);
         }
         core.work();
         assertEquals(7, said.words.size());
@@ -178,14 +178,14 @@ final class QueryCoreTest
     @Test
     void nothingIsAskedAgainWhileALongAnswerComes()
     {
-        core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8);
+        core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8);
         core.work();
         said.take();
         for (int i = 0; i < 4; i++)
         {
             pass(TIMES.keepAliveIntervalNs(), 10);
             core.onAnswerPart(
-                0, new AnswerPart().answers(99, AnswerPart.QUESTION, 10).at(8 * i, 1 << 20).bytes(TEXT, 0, 8));
+                0, new AnswerPart().answers(99, AnswerPart.QUERY, 10).at(8 * i, 1 << 20).bytes(TEXT, 0, 8));
         }
         assertEquals(List.of(), asked());
 
@@ -197,11 +197,11 @@ final class QueryCoreTest
     @Test
     void memberThatWantsToBeAskedAgainIs()
     {
-        core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8);
+        core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8);
         core.work();
         final long nonce = nonce();
         said.take();
-        core.onMachineAnswer(0, nonce, MachineAnswers.AGAIN, TEXT, 0, 0);
+        core.onMachineAnswer(0, nonce, MachineReplies.AGAIN, TEXT, 0, 0);
         core.work();
         assertEquals(List.of("0: ask -1"), asked());
 
@@ -225,11 +225,11 @@ final class QueryCoreTest
 
     /** Its ballots begin at 1 again. */
     @Test
-    void questionForACommandOfAClusterThatWasReplacedIsRefused()
+    void queryForACommandOfAClusterThatWasReplacedIsRefused()
     {
         core.queries().ask(0, TEXT, 0, 8);
         core.queries().ask(17, TEXT, 0, 8);
-        core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8);
+        core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8);
         core.work();
         formation++;
         hear(3);
@@ -241,7 +241,7 @@ final class QueryCoreTest
     @Test
     void leaderOfARestoredClusterIsAsked()
     {
-        core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8);
+        core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8);
         core.work();
         said.take();
         core.onMemberState(1, new MemberState().leader(Ballot.pack(1, 1), true).limits(1, 64, 4)
@@ -251,11 +251,11 @@ final class QueryCoreTest
     }
 
     @Test
-    void placesOfAnsweredQuestionsAreUsedAgain()
+    void placesOfAnsweredQueriesAreUsedAgain()
     {
         for (int i = 1; i <= 3 * 4096; i++)
         {
-            assertEquals(i, core.queries().ask(MachineAnswers.LATEST, TEXT, 0, 8));
+            assertEquals(i, core.queries().ask(MachineReplies.LATEST, TEXT, 0, 8));
             core.work();
             core.onMachineAnswer(0, nonce(), 10, TEXT, 0, 8);
             said.words.clear();

@@ -87,7 +87,7 @@ final class Said implements MemberLinks
         }
 
         @Override
-        public boolean sendConnect(final int answersStreamId, final int commandsStreamId, final String responseChannel)
+        public boolean sendConnect(final int repliesStreamId, final int commandsStreamId, final String responseChannel)
         {
             return true;
         }

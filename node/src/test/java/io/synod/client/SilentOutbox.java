@@ -10,7 +10,7 @@ import io.synod.transport.client.RequestOutbox;
 class SilentOutbox implements RequestOutbox
 {
     @Override
-    public boolean sendConnect(final int answersStreamId, final int commandsStreamId, final String responseChannel)
+    public boolean sendConnect(final int repliesStreamId, final int commandsStreamId, final String responseChannel)
     {
         return true;
     }

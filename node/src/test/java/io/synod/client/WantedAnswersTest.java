@@ -60,7 +60,7 @@ final class WantedAnswersTest
     @BeforeEach
     void open()
     {
-        core.wantAnswers();
+        core.wantReplies();
         pass(1);
         leads(0, 1);
         pass(1);

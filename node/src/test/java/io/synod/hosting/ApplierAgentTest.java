@@ -140,7 +140,7 @@ final class ApplierAgentTest
     }
 
     @Test
-    void wakesTheApplierForQuestionsThatWaitForAChange()
+    void wakesTheApplierForQueriesThatWaitForAChange()
     {
         machine.waitsForChange = true;
         ask();

@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.transport.aeron.Sleeper;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +20,7 @@ final class ApplierMailboxTest
 {
     private static final int ANSWERS = 500;
     private static final UnsafeBuffer ANSWER =
-        new UnsafeBuffer(new byte[MachineAnswers.MAX_PART_LENGTH]);
+        new UnsafeBuffer(new byte[MachineReplies.MAX_PART_LENGTH]);
 
     private final List<Long> read = new ArrayList<>();
     private final ApplierMailbox mailbox = new ApplierMailbox(problem ->
@@ -56,7 +56,7 @@ final class ApplierMailboxTest
     @Test
     void anAnswerWithoutRoomWaitsAndNoneIsLost()
     {
-        mailbox.answerFrom(1);
+        mailbox.replyFrom(1);
         int waits = 0;
         for (long sequence = 1; sequence <= ANSWERS; sequence++)
         {
@@ -77,11 +77,11 @@ final class ApplierMailboxTest
     @Test
     void longAnswersPassBesideTheRingInTheSameOrder()
     {
-        mailbox.answerFrom(1);
+        mailbox.replyFrom(1);
         int waits = 0;
         for (int sequence = 1; sequence <= 20; sequence++)
         {
-            final UnsafeBuffer answer = new UnsafeBuffer(new byte[MachineAnswers.MAX_LENGTH / (1 + sequence % 2 * 99)]);
+            final UnsafeBuffer answer = new UnsafeBuffer(new byte[MachineReplies.MAX_LENGTH / (1 + sequence % 2 * 99)]);
             answer.putLong(0, sequence);
             mailbox.onResult(1, sequence, sequence, answer, 0, answer.capacity());
             if (!mailbox.makeRoom())
@@ -102,10 +102,10 @@ final class ApplierMailboxTest
         mailbox.readToReplica((type, buffer, index, length) ->
         {
             final boolean isLong = type > ApplierMailbox.LONG;
-            read.add(isLong ? mailbox.longAnswer().getLong(0) : buffer.getLong(index + ApplierMailbox.HEADER_LENGTH));
+            read.add(isLong ? mailbox.longReply().getLong(0) : buffer.getLong(index + ApplierMailbox.HEADER_LENGTH));
             if (isLong)
             {
-                mailbox.removeLongAnswer();
+                mailbox.removeLongReply();
             }
             return ControlledMessageHandler.Action.CONTINUE;
         });
@@ -115,10 +115,10 @@ final class ApplierMailboxTest
     void whatWasDecidedBeforeTheStartOrUnderAnotherLeaderIsNotAnswered()
     {
         answer(1);
-        mailbox.answerFrom(3);
+        mailbox.replyFrom(3);
         answer(2);
         answer(3);
-        mailbox.answerFrom(ApplierMailbox.NEVER);
+        mailbox.replyFrom(ApplierMailbox.NEVER);
         answer(4);
         readAll();
 

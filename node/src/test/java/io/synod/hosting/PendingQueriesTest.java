@@ -17,7 +17,7 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.aeron.Sleeper;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -85,7 +85,7 @@ final class PendingQueriesTest
     private List<Long> taken()
     {
         final List<Long> nonces = new ArrayList<>();
-        mailbox.readQuestions((type, buffer, index, length) ->
+        mailbox.readQueries((type, buffer, index, length) ->
         {
             nonces.add(buffer.getLong(index + 16));
             return ControlledMessageHandler.Action.CONTINUE;
@@ -95,7 +95,7 @@ final class PendingQueriesTest
 
     /** That is how a client waits for news: asking again and again would cost both sides. */
     @Test
-    void questionWaitsForItsCommandForAsLongAsItTakes()
+    void queryWaitsForItsCommandForAsLongAsItTakes()
     {
         // given
         ask(1, 2, 8);
@@ -116,7 +116,7 @@ final class PendingQueriesTest
     }
 
     @Test
-    void questionOfAClientThatHasLeftIsForgotten()
+    void queryOfAClientThatHasLeftIsForgotten()
     {
         ask(1, 1, 8);
         isClientThere = false;
@@ -127,15 +127,15 @@ final class PendingQueriesTest
     }
 
     @Test
-    void withALeaseALinearizableQuestionWaitsForNobody()
+    void withALeaseALinearizableQueryWaitsForNobody()
     {
         // given: the first query asks for a lease
-        ask(1, MachineAnswers.LATEST, 8);
+        ask(1, MachineReplies.LATEST, 8);
         run(SECOND_NS / 10);
         assertEquals(List.of(1L), taken());
 
         // when
-        ask(2, MachineAnswers.LATEST, 8);
+        ask(2, MachineReplies.LATEST, 8);
         queries.begin();
 
         // then
@@ -152,7 +152,7 @@ final class PendingQueriesTest
     void theMachineIsAskedWhileTheOthersConfirmTheLeaderAndItsAnswerIsHeldBack(final int length)
     {
         // given
-        ask(1, MachineAnswers.LATEST, 8);
+        ask(1, MachineReplies.LATEST, 8);
         queries.begin();
         assertEquals(List.of(1L), taken());
 
@@ -170,7 +170,7 @@ final class PendingQueriesTest
     @Test
     void anAnswerThatComesLaterIsSentAtOnce()
     {
-        ask(1, MachineAnswers.LATEST, 8);
+        ask(1, MachineReplies.LATEST, 8);
         run(SECOND_NS / 10);
         assertEquals(List.of(), sent);
         answer(1, 7, 3);
@@ -183,7 +183,7 @@ final class PendingQueriesTest
     {
         // given
         cluster.cut(leader.memberId());
-        ask(1, MachineAnswers.LATEST, 8);
+        ask(1, MachineReplies.LATEST, 8);
         queries.begin();
         assertEquals(List.of(1L), taken());
 
@@ -214,7 +214,7 @@ final class PendingQueriesTest
     void whoLeadsAgainDoesNotSendWhatItHadAnsweredBefore()
     {
         // given
-        ask(1, MachineAnswers.LATEST, 8);
+        ask(1, MachineReplies.LATEST, 8);
         queries.begin();
         answer(1, 7, 3);
 
@@ -237,7 +237,7 @@ final class PendingQueriesTest
         final int count = 20;
         for (int nonce = 1; nonce <= count; nonce++)
         {
-            ask(nonce, MachineAnswers.LATEST, 8);
+            ask(nonce, MachineReplies.LATEST, 8);
         }
         queries.begin();
         assertEquals(count, taken().size());

@@ -95,12 +95,12 @@ final class KeptRepliesTest
         addAll(3);
         final UnsafeBuffer answer = new UnsafeBuffer(new byte[KeptReplies.SHORT_LENGTH + 1]);
         answers.add(7, 4, 104, answer, 0, KeptReplies.SHORT_LENGTH);
-        assertFalse(KeptReplies.hasLongAnswer(answers.copy()));
-        assertFalse(KeptReplies.hasLongAnswer(new UnsafeBuffer(new byte[0])));
+        assertFalse(KeptReplies.hasLongReply(answers.copy()));
+        assertFalse(KeptReplies.hasLongReply(new UnsafeBuffer(new byte[0])));
 
         answers.open(8);
         answers.add(8, 1, 105, answer, 0, answer.capacity());
-        assertTrue(KeptReplies.hasLongAnswer(answers.copy()));
+        assertTrue(KeptReplies.hasLongReply(answers.copy()));
     }
 
     @Test

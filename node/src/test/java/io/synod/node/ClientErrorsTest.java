@@ -58,7 +58,7 @@ final class ClientErrorsTest
                 {
                     driver.doWork();
                     channels.advance();
-                    channels.pollAnswers((buffer, offset, length) -> complaints.clear(), 1);
+                    channels.pollReplies((buffer, offset, length) -> complaints.clear(), 1);
                     return client.sendConnect(1000, 1001, channel);
                 });
             }

@@ -43,7 +43,7 @@ final class HeldUpCommandsTest
     }
 
     @Test
-    void keepAlivesAndQuestionsDoNotWaitBehindCommands()
+    void keepAlivesAndQueriesDoNotWaitBehindCommands()
     {
         try (TransportDriver driver = TransportDriver.launch(CONFIG, HeldUpCommandsTest::fail);
             PeerChannels peers = new PeerChannels(driver, CONFIG, members, own);

@@ -155,7 +155,7 @@ final class LentBuffersTest
             while (replies.calls < 2)
             {
                 appender.poll(handler);
-                querier.poll((questionId, sequence, buffer, offset, length) -> replies.read(buffer, offset, length));
+                querier.poll((queryId, sequence, buffer, offset, length) -> replies.read(buffer, offset, length));
             }
         }
         replies.check("an answer", 2);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -74,10 +74,10 @@ final class LongRepliesTest
         return bytes;
     }
 
-    private static byte[] wish(final int answerLength, final int length)
+    private static byte[] wish(final int replyLength, final int length)
     {
         final UnsafeBuffer wish = new UnsafeBuffer(new byte[length]);
-        wish.putInt(0, answerLength);
+        wish.putInt(0, replyLength);
         return wish.byteArray();
     }
 
@@ -89,7 +89,7 @@ final class LongRepliesTest
     @Test
     void answersAreAsLongAsCommandsMayBe() throws Exception
     {
-        assertEquals(MachineAnswers.MAX_LENGTH, LONGEST);
+        assertEquals(MachineReplies.MAX_LENGTH, LONGEST);
         try (TestCluster cluster = new TestCluster(directory, 3, i -> new Wordy());
             SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
         {

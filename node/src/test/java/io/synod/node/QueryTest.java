@@ -124,16 +124,16 @@ final class QueryTest
 
     /** So a program learns what has changed without asking again and again. */
     @Test
-    void questionWaitsForACommandToCome() throws Exception
+    void queryWaitsForACommandToCome() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, i -> new Bank());
             Querier querier = cluster.node(0).newQuerier())
         {
             transfer(cluster.node(0), 1);
             final long[] seen = new long[1];
-            final AnswerHandler handler = (questionId, sequence, buffer, offset, length) ->
+            final AnswerHandler handler = (queryId, sequence, buffer, offset, length) ->
             {
-                assertEquals(1, questionId);
+                assertEquals(1, queryId);
                 seen[0] = sequence;
             };
             final UnsafeBuffer query = new UnsafeBuffer(new byte[Integer.BYTES]);

@@ -13,7 +13,7 @@ import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -58,7 +58,7 @@ final class ClientServiceTest
         }
 
         @Override
-        public void onAnswerRefused()
+        public void onReplyRefused()
         {
             refused++;
         }
@@ -316,7 +316,7 @@ final class ClientServiceTest
     @Test
     void whoAsksTooMuchAtOnceIsToldToAskAgainWhenThereIsRoom()
     {
-        final UnsafeBuffer longest = new UnsafeBuffer(new byte[MachineAnswers.MAX_LENGTH]);
+        final UnsafeBuffer longest = new UnsafeBuffer(new byte[MachineReplies.MAX_LENGTH]);
         told.room = 0;
         for (int nonce = 1; nonce <= 17; nonce++)
         {

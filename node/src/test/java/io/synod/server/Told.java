@@ -7,14 +7,14 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 import io.synod.transport.client.AckRuns;
-import io.synod.transport.client.AnswerOutbox;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.SavedPosition;
 
 /** What a client is told, in words; has room for so many. */
-final class Told implements AnswerOutbox
+final class Told implements ReplyOutbox
 {
     final List<String> words = new ArrayList<>();
     int room = Integer.MAX_VALUE;

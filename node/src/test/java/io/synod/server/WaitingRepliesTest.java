@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.transport.client.AnswerPart;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,8 +16,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Answers that wait for a client. */
 final class WaitingRepliesTest
 {
-    private static final UnsafeBuffer ANSWER = new UnsafeBuffer(new byte[MachineAnswers.MAX_PART_LENGTH]);
-    private static final UnsafeBuffer LONG_ANSWER = new UnsafeBuffer(new byte[MachineAnswers.MAX_LENGTH]);
+    private static final UnsafeBuffer ANSWER = new UnsafeBuffer(new byte[MachineReplies.MAX_PART_LENGTH]);
+    private static final UnsafeBuffer LONG_ANSWER = new UnsafeBuffer(new byte[MachineReplies.MAX_LENGTH]);
 
     private final Told told = new Told();
     private final WaitingReplies results = new WaitingReplies(told);
@@ -108,10 +108,10 @@ final class WaitingRepliesTest
 
     /** A client that does not read what it asks holds up nobody. */
     @Test
-    void answersToQuestionsAreDroppedWithoutRoom()
+    void answersToQueriesAreDroppedWithoutRoom()
     {
         told.room = 0;
-        while (results.add(99, AnswerPart.QUESTION, 5, LONG_ANSWER, 0, LONG_ANSWER.capacity()))
+        while (results.add(99, AnswerPart.QUERY, 5, LONG_ANSWER, 0, LONG_ANSWER.capacity()))
         {
             requests++;
         }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
-import io.synod.transport.client.AnswerOutbox;
+import io.synod.transport.client.ReplyOutbox;
 
 /** The response channels to clients; there are no subscriptions. */
 final class Wires implements ResponseLinks, Feeds
@@ -13,16 +13,16 @@ final class Wires implements ResponseLinks, Feeds
     final List<Long> closed = new ArrayList<>();
     int opened;
     boolean areFailed;
-    private final LongFunction<AnswerOutbox> clients;
+    private final LongFunction<ReplyOutbox> clients;
 
-    Wires(final LongFunction<AnswerOutbox> clients)
+    Wires(final LongFunction<ReplyOutbox> clients)
     {
         this.clients = clients;
     }
 
     @Override
-    public AnswerOutbox open(
-        final long connectionId, final int answersStreamId, final int commandsStreamId, final String channel)
+    public ReplyOutbox open(
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
     {
         opened++;
         return clients.apply(connectionId);

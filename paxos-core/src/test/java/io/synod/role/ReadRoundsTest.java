@@ -153,7 +153,7 @@ final class ReadRoundsTest
 
     /** A sixteenth less than the others hold back, because clocks differ. */
     @Test
-    void leaseCountsFromTheQuestionAndNotFromTheAnswer()
+    void leaseCountsFromTheQueryAndNotFromTheAnswer()
     {
         final long askedNs = nowNs;
         rounds.start();

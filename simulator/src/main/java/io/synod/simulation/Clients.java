@@ -41,7 +41,7 @@ final class Clients
             this.knownBefore = knownBefore;
         }
 
-        private boolean isQuestion()
+        private boolean isQuery()
         {
             return consistency != null;
         }
@@ -133,7 +133,7 @@ final class Clients
         return order.get((int)sequence - 1);
     }
 
-    void onQuestionAnswered(final ByteBuffer query, final long sequence, final ByteBuffer answer)
+    void onQueryAnswered(final ByteBuffer query, final long sequence, final ByteBuffer answer)
     {
         answered.add(new Answered(query, sequence, answer));
     }
@@ -167,7 +167,7 @@ final class Clients
         asked.put(name, new Asked(command, null, known));
     }
 
-    void onQuestion(final Name name, final byte[] query, final Consistency consistency)
+    void onQuery(final Name name, final byte[] query, final Consistency consistency)
     {
         asked.put(name, new Asked(query, consistency, Math.max(known, order.size())));
     }
@@ -195,7 +195,7 @@ final class Clients
         {
             return;
         }
-        if (query.isQuestion())
+        if (query.isQuery())
         {
             check(sequence >= query.leastSequence(), "a query is answered from an old state", name);
             check(answered.contains(new Answered(query.bytes, sequence, ByteBuffer.wrap(answer))),
@@ -216,7 +216,7 @@ final class Clients
     void checkEnd()
     {
         asked.forEach((name, command) -> check(
-            command.sequence == 0 || command.isQuestion() || command.isLost ||
+            command.sequence == 0 || command.isQuery() || command.isLost ||
                 command.sequence <= order.size() && name.equals(at(command.sequence)),
             "a command that was acknowledged is not where it was said to be", name));
     }
@@ -224,14 +224,14 @@ final class Clients
     /** As in "command 3 of client 1 (...)". */
     String describe(final Name name)
     {
-        return (asked.get(name).isQuestion() ? "query " : "command ") + name.number() + " of " +
+        return (asked.get(name).isQuery() ? "query " : "command ") + name.number() + " of " +
             workload.who(name.client()) + " (" + textOf(name) + ")";
     }
 
     String textOf(final Name name)
     {
         final Asked what = asked.get(name);
-        return what.isQuestion() ? Texts.ofBytes(what.bytes.array()) : workload.text().apply(what.bytes.array());
+        return what.isQuery() ? Texts.ofBytes(what.bytes.array()) : workload.text().apply(what.bytes.array());
     }
 
     private void check(final boolean holds, final String what, final Name name)

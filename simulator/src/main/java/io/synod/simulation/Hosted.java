@@ -101,7 +101,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
                 judge.reference().checkUnchanged(index, subject);
             }
             judge.reference().check(index, query, ByteBuffer.wrap(bytes), reaction);
-            judge.onQuestion(ByteBuffer.wrap(bytes), query.sequence(), reaction);
+            judge.onQuery(ByteBuffer.wrap(bytes), query.sequence(), reaction);
         }
         catch (final Throwable thrown)
         {

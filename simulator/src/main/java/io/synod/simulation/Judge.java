@@ -130,11 +130,11 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         clients.onRefusal(refusal);
     }
 
-    void onQuestion(final ByteBuffer query, final long sequence, final Reaction reaction)
+    void onQuery(final ByteBuffer query, final long sequence, final Reaction reaction)
     {
         if (reaction.answer() != null)
         {
-            clients.onQuestionAnswered(query, sequence, reaction.answer());
+            clients.onQueryAnswered(query, sequence, reaction.answer());
         }
     }
 
@@ -248,11 +248,11 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     }
 
     @Override
-    public void onQuestion(
+    public void onQuery(
         final int client, final int number, final byte[] query, final Consistency consistency)
     {
         final Name name = new Name(client, number);
-        clients.onQuestion(name, query, consistency);
+        clients.onQuery(name, query, consistency);
         onAsked(name, query, " asks query ");
     }
 

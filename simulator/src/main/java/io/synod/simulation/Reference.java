@@ -23,7 +23,7 @@ final class Reference<M extends ReplicatedStateMachine>
     private static final int BYTES_LOOKED_AT = 1 << 12;
 
     /** A query to the state behind so many commands and timers. */
-    private record Question(int index, ByteBuffer text, Asking.Delay delay)
+    private record QueryKey(int index, ByteBuffer text, Asking.Delay delay)
     {
     }
 
@@ -32,7 +32,7 @@ final class Reference<M extends ReplicatedStateMachine>
     private final Subject<M> second;
     private final List<Event> events = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
-    private final Map<Question, Reaction> reactions = new HashMap<>();
+    private final Map<QueryKey, Reaction> reactions = new HashMap<>();
     private final Outcome start;
     private Subject<M> restored;
     private int restoredAt;
@@ -107,17 +107,17 @@ final class Reference<M extends ReplicatedStateMachine>
      * Compares what a member's machine did when it was asked with what others did in the same state.
      *
      * @param index    number of commands and timers that the member's machine has.
-     * @param question a copy.
+     * @param text a copy.
      */
     void check(
-        final int index, final ReplicatedStateMachine.Query query, final ByteBuffer question, final Reaction reaction)
+        final int index, final ReplicatedStateMachine.Query query, final ByteBuffer text, final Reaction reaction)
     {
         if (query.sequence() != sequenceAt(index))
         {
             throw new Failure("Synod is wrong: a state is said to be another one", ": " + query.sequence() +
                 ", and is " + behind(index), null);
         }
-        final Reaction before = reactions.putIfAbsent(new Question(index, question, reaction.delay()), reaction);
+        final Reaction before = reactions.putIfAbsent(new QueryKey(index, text, reaction.delay()), reaction);
         compare(reaction, before == null ? reaction : before);
         if (index == events.size())
         {

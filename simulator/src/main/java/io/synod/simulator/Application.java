@@ -59,7 +59,7 @@ public interface Application extends ClientListener
      * @param query    its bytes.
      * @param consistency how new the state must be that answers.
      */
-    void onQuestion(int client, int number, byte[] query, Consistency consistency);
+    void onQuery(int client, int number, byte[] query, Consistency consistency);
 
     /**
      * The last command that any client knows to be in the log.

@@ -8,25 +8,25 @@ import io.synod.Consistency;
 /** A client that asks a hosted state machine, one query after the other. */
 final class SimAsker extends SimUser
 {
-    private final List<byte[]> questions;
+    private final List<byte[]> queries;
     private final boolean hasAnyConsistency;
     private int asked;
 
     /**
      * A client that begins soon.
      *
-     * @param questions         in their order; null for one that is left out.
+     * @param queries         in their order; null for one that is left out.
      * @param hasAnyConsistency whether some may be answered from a state that is behind.
      */
     SimAsker(
         final int client,
         final SimClients clients,
         final Application application,
-        final List<byte[]> questions,
+        final List<byte[]> queries,
         final boolean hasAnyConsistency)
     {
-        super(client, clients, application, questions.size());
-        this.questions = questions;
+        super(client, clients, application, queries.size());
+        this.queries = queries;
         this.hasAnyConsistency = hasAnyConsistency;
         appear();
     }
@@ -42,9 +42,9 @@ final class SimAsker extends SimUser
     void poll(final long nowNs)
     {
         session.poll(nowNs);
-        while (!session.isAsking() && asked < questions.size() && tryBegin())
+        while (!session.isAsking() && asked < queries.size() && tryBegin())
         {
-            ask(questions.get(asked));
+            ask(queries.get(asked));
         }
     }
 
@@ -54,7 +54,7 @@ final class SimAsker extends SimUser
         if (query != null)
         {
             final Consistency consistency = hasAnyConsistency ? anyConsistency() : Consistency.LINEARIZABLE;
-            application.onQuestion(client, asked, query, consistency);
+            application.onQuery(client, asked, query, consistency);
             session.ask(asked, query, consistency);
         }
     }
@@ -73,6 +73,6 @@ final class SimAsker extends SimUser
     @Override
     boolean isAtEnd()
     {
-        return asked == questions.size() && !session.isAsking();
+        return asked == queries.size() && !session.isAsking();
     }
 }

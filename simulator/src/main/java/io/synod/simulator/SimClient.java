@@ -14,7 +14,7 @@ import io.synod.Appender;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.AnswerAdapter;
+import io.synod.transport.client.ReplyAdapter;
 
 /**
  * A client that appends: the production core of one, polled now and then; a few requests at once. It closes its session
@@ -35,7 +35,7 @@ final class SimClient extends SimPolled implements AckHandler
     private final Deque<Request> requests = new ArrayDeque<>();
     final List<long[]> acknowledged = new ArrayList<>();
     private ClientCore core;
-    private AnswerAdapter answers;
+    private ReplyAdapter answers;
     private long sessionBefore;
     private long sessionsLost;
     private long commands;
@@ -93,7 +93,7 @@ final class SimClient extends SimPolled implements AckHandler
     void poll(final long nowNs)
     {
         core.onTime(nowNs, this, SimSession.NO_QUERIES);
-        links.pollAnswers(answers);
+        links.pollReplies(answers);
         if (random.chance(0.5))
         {
             core.flush();

@@ -20,10 +20,10 @@ import io.synod.server.Feeds;
 import io.synod.server.ResponseLinks;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.testkit.MemoryRecord;
-import io.synod.transport.client.AnswerEncoder;
-import io.synod.transport.client.AnswerOutbox;
 import io.synod.transport.client.CommandsEncoder;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
+import io.synod.transport.client.ReplyEncoder;
+import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
 
 /**
@@ -49,7 +49,7 @@ final class SimClientService implements ResponseLinks, Feeds
     private final Application application;
     private final SimRandom random;
     /** In every fourth run almost every answer of a state machine is long, and cut into parts. */
-    private final int maxWholeAnswer;
+    private final int maxWholeReply;
     /** Null without a state machine. */
     private SimHost host;
 
@@ -65,8 +65,8 @@ final class SimClientService implements ResponseLinks, Feeds
         this.memberId = memberId;
         this.application = application;
         random = new SimRandom(options.seed(), "host" + memberId);
-        maxWholeAnswer = new SimRandom(options.seed(), "answers").pick(
-            3, 64, MachineAnswers.MAX_PART_LENGTH, MachineAnswers.MAX_PART_LENGTH);
+        maxWholeReply = new SimRandom(options.seed(), "answers").pick(
+            3, 64, MachineReplies.MAX_PART_LENGTH, MachineReplies.MAX_PART_LENGTH);
         this.options = options;
         this.wake = wake;
         config = new DeskConfig(
@@ -91,7 +91,7 @@ final class SimClientService implements ResponseLinks, Feeds
         entries = new Entries(journal, replica);
         host = application == null ? null :
             new SimHost(application.newMachine(memberId), replica, entries, store, options, random, clock,
-                maxWholeAnswer);
+                maxWholeReply);
         expiry = new ExpiryWatch(memberId, options.clients().sessionTimeoutNs());
         service = new ClientService(replica, config, this, this, host == null ? status -> status.sessions = 0 : host);
         service.formation(formation);
@@ -235,8 +235,8 @@ final class SimClientService implements ResponseLinks, Feeds
     }
 
     @Override
-    public AnswerOutbox open(
-        final long connectionId, final int answersStreamId, final int commandsStreamId, final String responseChannel)
+    public ReplyOutbox open(
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String responseChannel)
     {
         for (final SimLink link : links)
         {
@@ -247,8 +247,8 @@ final class SimClientService implements ResponseLinks, Feeds
                     new CommandsEncoder(SimLink.IDENTITY, memberId, connectionId, way::sendCommands);
                 ways.put(connectionId, way);
                 outboxes.put(connectionId, commands);
-                return new AnswerEncoder(
-                    SimLink.IDENTITY, memberId, connectionId, way::sendAnswer, maxWholeAnswer);
+                return new ReplyEncoder(
+                    SimLink.IDENTITY, memberId, connectionId, way::sendAnswer, maxWholeReply);
             }
         }
         return null;

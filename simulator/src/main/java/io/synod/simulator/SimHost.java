@@ -29,7 +29,7 @@ final class SimHost implements MemberServices
     private static final double IS_SHORT_TRIED = 0.5;
     /** Enough for digests. */
     private static final int RING_LENGTH = 1 << 13;
-    private static final int QUESTIONS_LENGTH = 1 << 16;
+    private static final int QUERIES_LENGTH = 1 << 16;
 
     private final Replica replica;
     private final SimRandom random;
@@ -43,7 +43,7 @@ final class SimHost implements MemberServices
     /**
      * Starts a machine behind the newest snapshot.
      *
-     * @param maxAnswer the longest answer that the service does not keep as it is.
+     * @param maxReply the longest answer that the service does not keep as it is.
      */
     SimHost(
         final ReplicatedStateMachine machine,
@@ -53,13 +53,13 @@ final class SimHost implements MemberServices
         final SimOptions options,
         final SimRandom random,
         final SimClock clock,
-        final int maxAnswer)
+        final int maxReply)
     {
         this.replica = replica;
         this.random = random;
         // The machine's own exceptions are known to whoever watches it.
         mailbox = new ApplierMailbox(problem -> {}, new Sleeper(),
-            new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUESTIONS_LENGTH, maxAnswer));
+            new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
         mailbox.limit(machine.limit());
         applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, SimHost::diverged,
             replica.memberId(), options.limits().rememberedRequests(), SkipList.empty(), store, clock::localNs);
@@ -92,7 +92,7 @@ final class SimHost implements MemberServices
     /** After the replica has done its work, and before clients hear of it. */
     void work(final long nowNs)
     {
-        host.passQuestions(nowNs);
+        host.passQueries(nowNs);
         if (replica.role() != role)
         {
             role = replica.role();
@@ -140,13 +140,13 @@ final class SimHost implements MemberServices
     }
 
     @Override
-    public void onAnswersTaken(final long sessionId, final long throughRequest)
+    public void onRepliesTaken(final long sessionId, final long throughRequest)
     {
         mailbox.putTaken(sessionId, throughRequest);
     }
 
     @Override
-    public void onAnswersAsked(final long connectionId, final long sessionId, final long fromRequest)
+    public void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
         mailbox.putAsked(sessionId, fromRequest);
     }

@@ -9,9 +9,9 @@ import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.simulator.check.ClientChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.FrameError;
-import io.synod.transport.client.AnswerAdapter;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
+import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestAdapter;
 
 /**
@@ -133,7 +133,7 @@ final class SimLink extends SimPart
     }
 
     /** Hands over what has come for the client. */
-    void pollAnswers(final AnswerAdapter adapter)
+    void pollReplies(final ReplyAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
         {

@@ -7,10 +7,10 @@ import java.util.List;
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
 import io.synod.simulator.check.ClientChecker;
-import io.synod.transport.client.AnswerAdapter;
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.CommandsInbox;
+import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.ReplyInbox;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
 
@@ -82,9 +82,9 @@ final class SimLinks implements MemberLinks
         return outboxes.get(memberId).sendConnect((int)connectionId, 1, "aeron:udp?endpoint=localhost:1");
     }
 
-    AnswerAdapter answersTo(final AnswerInbox inbox)
+    ReplyAdapter answersTo(final ReplyInbox inbox)
     {
-        return new AnswerAdapter(SimLink.IDENTITY, connectionId, inbox);
+        return new ReplyAdapter(SimLink.IDENTITY, connectionId, inbox);
     }
 
     CommandsAdapter commandsTo(final CommandsInbox inbox)
@@ -97,11 +97,11 @@ final class SimLinks implements MemberLinks
         return links.get(memberId);
     }
 
-    void pollAnswers(final AnswerAdapter adapter)
+    void pollReplies(final ReplyAdapter adapter)
     {
         for (int i = 0; i < memberIds.length; i++)
         {
-            links.get(i).pollAnswers(adapter);
+            links.get(i).pollReplies(adapter);
         }
     }
 

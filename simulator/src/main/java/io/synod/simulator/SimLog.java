@@ -99,7 +99,7 @@ final class SimLog implements ProgramLog, ClientListener
         {
             connect();
             final int number = numbers.getAsInt();
-            application.onQuestion(client, number, query.clone(), consistency);
+            application.onQuery(client, number, query.clone(), consistency);
             answers.put(number, future);
             session.ask(number, query, consistency);
         }

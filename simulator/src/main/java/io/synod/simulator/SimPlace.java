@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import io.synod.client.PositionCore;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.AnswerAdapter;
+import io.synod.transport.client.ReplyAdapter;
 
 /**
  * The position of a named subscriber: the production core that finds and saves it, with a connection of its own. What a
@@ -18,7 +18,7 @@ final class SimPlace
     private final SimRandom random;
     private SimLinks links;
     private PositionCore core;
-    private AnswerAdapter answers;
+    private ReplyAdapter answers;
     private long asked;
     /** The greatest position that was told. */
     private long told;
@@ -66,7 +66,7 @@ final class SimPlace
     {
         core.onTime(localNs);
         final boolean wasWaiting = core.isWaiting();
-        links.pollAnswers(answers);
+        links.pollReplies(answers);
         if (wasWaiting && !core.isWaiting())
         {
             check(position());

@@ -18,7 +18,7 @@ import io.synod.UnknownOutcomeException;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.AnswerAdapter;
+import io.synod.transport.client.ReplyAdapter;
 
 /**
  * What a client sends its commands and queries with: the production core, session after session until the client ends.
@@ -58,7 +58,7 @@ final class SimSession implements AckHandler
     private final SimLinks links;
     private final ClientListener listener;
     private final ClientCore core;
-    private final AnswerAdapter answers;
+    private final ReplyAdapter answers;
     /** By request id. */
     private final List<Request> requests = new ArrayList<>();
     /** The numbers of the queries that have no answer, by their ids. */
@@ -108,7 +108,7 @@ final class SimSession implements AckHandler
     void poll(final long nowNs)
     {
         core.onTime(nowNs, this, queryHandler);
-        links.pollAnswers(answers);
+        links.pollReplies(answers);
         if (core.sessionId() != sessionBefore)
         {
             sessionBefore = core.sessionId();
@@ -127,9 +127,9 @@ final class SimSession implements AckHandler
     }
 
     /** Opens a session for {@link #submit} before there is a command. */
-    void wantAnswers()
+    void wantReplies()
     {
-        core.wantAnswers();
+        core.wantReplies();
     }
 
     /** Takes a command whose sequence is wanted, unless there is no session, or no room. */

@@ -3,7 +3,6 @@ package io.synod.simulator;
 
 import java.util.List;
 
-
 /** A client that submits commands to a hosted state machine, and waits for each answer. */
 final class SimSubmitter extends SimUser
 {
@@ -33,7 +32,7 @@ final class SimSubmitter extends SimUser
         connect();
         window = random.pick(1, 2, SimSession.WINDOW_REQUESTS, SimSession.WINDOW_REQUESTS);
         session = new SimSession(client, clients, links, random.nextLong(), application);
-        session.wantAnswers();
+        session.wantReplies();
     }
 
     @Override

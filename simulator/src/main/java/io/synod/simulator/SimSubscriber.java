@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import io.synod.CommandHandler;
 import io.synod.client.SubscriberCore;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.AnswerAdapter;
 import io.synod.transport.client.CommandsAdapter;
+import io.synod.transport.client.ReplyAdapter;
 
 /**
  * A client that reads: the production core of one, polled now and then. It begins at the start, or ahead; takes much or
@@ -25,7 +25,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     private final SimPlace place;
     /** Null until a named one has found its place. */
     private SubscriberCore core;
-    private AnswerAdapter answers;
+    private ReplyAdapter answers;
     private CommandsAdapter commands;
     private long expected;
 
@@ -105,7 +105,6 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     }
 
     @Override
-
     public void finish()
     {
         super.finish();
@@ -157,7 +156,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
             appear(first);
         }
         core.onTime(nowNs, isDone ? LAST_ROOM : random.between(0, maxRoom));
-        links.pollAnswers(answers);
+        links.pollReplies(answers);
         links.pollCommands(commands);
         core.work();
         Violation.check(core.nextSequence() == expected, "I9", "a subscriber counts otherwise", subscriberId,

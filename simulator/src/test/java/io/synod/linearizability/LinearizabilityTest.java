@@ -230,7 +230,7 @@ class LinearizabilityTest
     }
 
     @Test
-    void refusesAnAnswerBeforeTheQuestion()
+    void refusesAnAnswerBeforeTheQuery()
     {
         final IllegalArgumentException refused =
             assertThrows(IllegalArgumentException.class, () -> add(7, 5, 4, Register.read(), 1));

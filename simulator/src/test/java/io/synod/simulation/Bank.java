@@ -36,7 +36,7 @@ class Bank implements ReplicatedStateMachine
             (byte)random.nextInt(ACCOUNTS), (byte)random.nextInt(ACCOUNTS), (byte)(1 + random.nextInt(100)) };
     }
 
-    static byte[] randomQuestion(final Random random)
+    static byte[] randomQuery(final Random random)
     {
         return new byte[]{ (byte)random.nextInt(ACCOUNTS) };
     }

@@ -34,7 +34,7 @@ public final class HostedSeeds
     {
         final Workload workload = new Workload(
             Crowd.draw(List.of(new Crowd(3, Bank::randomTransfer)), seed, EACH),
-            Crowd.draw(List.of(new Crowd(2, Bank::randomQuestion)), -seed, EACH),
+            Crowd.draw(List.of(new Crowd(2, Bank::randomQuery)), -seed, EACH),
             List.of(),
             Bank::text);
         final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true), SlowBank::new,

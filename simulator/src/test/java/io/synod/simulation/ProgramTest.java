@@ -201,7 +201,7 @@ class ProgramTest
     }
 
     @Test
-    void questionsSeeWhatTheyMust()
+    void queriesSeeWhatTheyMust()
     {
         simulationOf(() -> host ->
         {
@@ -228,7 +228,7 @@ class ProgramTest
     }
 
     @Test
-    void questionsMayWaitForAChange()
+    void queriesMayWaitForAChange()
     {
         final List<String> lines = new ArrayList<>();
         simulationOf(() -> host -> host.number() == 1 ? watch(host, 0) : count(host, 0, 10)).withoutFaults()

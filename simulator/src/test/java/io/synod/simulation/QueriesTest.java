@@ -70,7 +70,7 @@ class QueriesTest
 
     private static <B extends Bank> Simulation<B> asked(final Simulation<B> simulation)
     {
-        return simulation.clients(2, Bank::randomTransfer).questions(2, Bank::randomQuestion);
+        return simulation.clients(2, Bank::randomTransfer).questions(2, Bank::randomQuery);
     }
 
     private static void assertFound(final Simulation<?> simulation, final String... parts)
@@ -83,7 +83,7 @@ class QueriesTest
     }
 
     @Test
-    void allKindsOfQuestionsAreAnswered()
+    void allKindsOfQueriesAreAnswered()
     {
         asked(Simulation.of(Bank::new)).anyConsistency().run(Seeds.first(SEEDS));
     }
@@ -124,7 +124,7 @@ class QueriesTest
             // Only queries matter here.
         };
         final String message = assertThrows(IllegalStateException.class, () -> Simulation.of(() -> silent)
-            .clients(1, Bank::randomTransfer).questions(1, Bank::randomQuestion).run(Seeds.first(1))).getMessage();
+            .clients(1, Bank::randomTransfer).questions(1, Bank::randomQuery).run(Seeds.first(1))).getMessage();
         assertTrue(message.contains("answers none: implement onQuery"), message);
     }
 }

@@ -21,7 +21,7 @@ class SimulationTest
     {
         return Simulation.of(banks)
             .clients(4, Bank::randomTransfer)
-            .questions(1, Bank::randomQuestion)
+            .questions(1, Bank::randomQuery)
             .commands(60)
             .text(Bank::text);
     }
@@ -153,7 +153,7 @@ class SimulationTest
     }
 
     @Test
-    void aQuestionThatChangesTheStateIsFound()
+    void aQueryThatChangesTheStateIsFound()
     {
         assertHas(messageOf(simulationOf(Mistakes.Curious::new)), "a query has changed the state");
     }

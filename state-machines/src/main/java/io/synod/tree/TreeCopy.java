@@ -124,12 +124,12 @@ public final class TreeCopy implements AutoCloseable
     }
 
     /** Asks, and hands over the answer unless it comes too late. */
-    private <T> void call(final Supplier<CompletableFuture<T>> question, final BiConsumer<T, Throwable> next)
+    private <T> void call(final Supplier<CompletableFuture<T>> query, final BiConsumer<T, Throwable> next)
     {
         CompletableFuture<T> answer;
         try
         {
-            answer = question.get();
+            answer = query.get();
         }
         catch (final RuntimeException ex)
         {

@@ -140,7 +140,7 @@ class MachineLogTest
             final UnsafeBuffer query = new UnsafeBuffer(Requests.balance(1));
             assertEquals(Appender.TOO_LONG, querier.ask(query, 0, Integer.MAX_VALUE, Consistency.LINEARIZABLE));
             assertEquals(1, querier.ask(query, 0, query.capacity(), Consistency.LINEARIZABLE));
-            await(() -> querier.poll((questionId, sequence, buffer, offset, length) ->
+            await(() -> querier.poll((queryId, sequence, buffer, offset, length) ->
                 answer[0] = buffer.getLong(offset)) >= 0 && answer[0] >= 0);
             assertEquals(0, querier.waiting());
         }

@@ -60,7 +60,7 @@ class MachinesAllocationTest implements ReplicatedStateMachine.Timers
     }
 
     @Test
-    void commandsQuestionsAndTimersAllocateNothing()
+    void commandsQueriesAndTimersAllocateNothing()
     {
         final MachineName[] names = {MachineName.of("one"), MachineName.of("two"), MachineName.of("three")};
         machines.onStart(this);

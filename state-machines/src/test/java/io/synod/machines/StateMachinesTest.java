@@ -53,7 +53,7 @@ class StateMachinesTest
     }
 
     @Test
-    void eachMachineGetsItsOwnCommandsAndQuestions()
+    void eachMachineGetsItsOwnCommandsAndQueries()
     {
         final TestHost host = new TestHost(all());
         assertEquals(70, number(host.apply(BANK.address(Requests.transfer(0, 1, 30)), 0)));

@@ -28,7 +28,7 @@ class CopiedTreeTest implements TreeFollower
     private final TreeHost member = new TreeHost(new TreeMachine(MANY, LITTLE));
     private final List<Applied> seen = new ArrayList<>();
     private int replaced;
-    private int answerLength;
+    private int replyLength;
     private final CopiedTree copy = new CopiedTree();
 
     @BeforeEach
@@ -52,7 +52,7 @@ class CopiedTreeTest implements TreeFollower
     private int ask(final TreeHost host)
     {
         final byte[] answer = host.ask(copy.query());
-        answerLength = answer.length;
+        replyLength = answer.length;
         return copy.take(answer);
     }
 
@@ -248,7 +248,7 @@ class CopiedTreeTest implements TreeFollower
         catchUp(host);
         host.create(client, "/long/child", Lifetime.PERSISTENT);
         ask(host);
-        assertTrue(answerLength < 1_000, () -> answerLength + " bytes");
+        assertTrue(replyLength < 1_000, () -> replyLength + " bytes");
         assertEquals(10_000, seen.get(0).view().find("/long").data().length);
     }
 

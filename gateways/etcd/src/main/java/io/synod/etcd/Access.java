@@ -59,7 +59,7 @@ final class Access implements ServerInterceptor
     private static final Caller NOBODY = new Caller(null, null, "");
     private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", NOBODY);
 
-    /** What the leader has said of the users, in reply to a question that was asked at a time. */
+    /** What the leader has said of the users, in reply to a query that was asked at a time. */
     private record Known(Users users, long askedNs)
     {
         boolean isTrusted(final long forNs)

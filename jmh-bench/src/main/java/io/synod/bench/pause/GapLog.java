@@ -14,7 +14,7 @@ import org.agrona.collections.LongArrayList;
 public final class GapLog
 {
     /** Shorter ones are not kept: they are usual. */
-    public static final long LEAST_NS = 5_000_000L;
+    public static final long MIN_NS = 5_000_000L;
 
     /** Made with room for more than a long run has, so that nothing is allocated while it runs. */
     private final LongArrayList ends = new LongArrayList(1 << 16, 0);
@@ -26,7 +26,7 @@ public final class GapLog
      */
     public void add(final long fromNs, final long toNs)
     {
-        if (toNs - fromNs >= LEAST_NS)
+        if (toNs - fromNs >= MIN_NS)
         {
             ends.addLong(fromNs);
             ends.addLong(toNs);

@@ -56,9 +56,9 @@ final class PausesCommand extends SynodCommand
     @Override
     Load load()
     {
-        if (limitMs * NANOS_PER_MILLI < GapLog.LEAST_NS)
+        if (limitMs * NANOS_PER_MILLI < GapLog.MIN_NS)
         {
-            throw new ConfigException("--limit=" + limitMs + " must be >= " + GapLog.LEAST_NS / NANOS_PER_MILLI +
+            throw new ConfigException("--limit=" + limitMs + " must be >= " + GapLog.MIN_NS / NANOS_PER_MILLI +
                 " ms: shorter pauses are not kept");
         }
         return new Load(Load.Kind.OPEN, payload, Load.MAX_WINDOW, rate, warmUpSeconds, seconds);

@@ -147,8 +147,8 @@ public final class AnswersMain
             case "query-linearizable" -> new Requests.OfFutures(() -> log.query(text, Consistency.LINEARIZABLE));
             case "query-local" -> new Requests.OfFutures(() -> log.query(text, Consistency.LOCAL));
             case "polled-append" -> PolledRequests.ofCommands(log, text);
-            case "polled-query-linearizable" -> PolledRequests.ofQuestions(log, text, Consistency.LINEARIZABLE);
-            case "polled-query-local" -> PolledRequests.ofQuestions(log, text, Consistency.LOCAL);
+            case "polled-query-linearizable" -> PolledRequests.ofQueries(log, text, Consistency.LINEARIZABLE);
+            case "polled-query-local" -> PolledRequests.ofQueries(log, text, Consistency.LOCAL);
             case "put" -> new Requests.OfFutures(() -> store.put("bench", text));
             case "get" -> new Requests.OfFutures(() -> store.get("bench"));
             case "lock-and-release" -> new Requests.OfFutures(new Locking(store));

@@ -84,7 +84,7 @@ abstract class PolledRequests implements Requests
         };
     }
 
-    static Requests ofQuestions(final OrderedLog log, final byte[] query, final Consistency consistency)
+    static Requests ofQueries(final OrderedLog log, final byte[] query, final Consistency consistency)
     {
         final Querier querier = log.newQuerier();
         return new PolledRequests(querier, query)
@@ -98,7 +98,7 @@ abstract class PolledRequests implements Requests
             @Override
             int poll()
             {
-                return querier.poll((questionId, sequence, buffer, offset, length) -> onAnswer());
+                return querier.poll((queryId, sequence, buffer, offset, length) -> onAnswer());
             }
         };
     }

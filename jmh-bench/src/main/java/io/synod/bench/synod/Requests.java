@@ -27,10 +27,10 @@ interface Requests extends AutoCloseable
     /** Of any thread, with futures. */
     final class OfFutures implements Requests
     {
-        private static final int MOST = 1 << 20;
+        private static final int CAPACITY = 1 << 20;
 
         private final Sender sender;
-        private final Semaphore room = new Semaphore(MOST);
+        private final Semaphore room = new Semaphore(CAPACITY);
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
         private int taken;
 
@@ -48,7 +48,7 @@ interface Requests extends AutoCloseable
                 return;
             }
             // Permits beyond the window are taken once, and given back at the end.
-            final int beyond = MOST - window - taken;
+            final int beyond = CAPACITY - window - taken;
             room.acquire(beyond + 1);
             taken += beyond;
             last = sender.send().whenComplete((value, failure) -> room.release());
@@ -57,8 +57,8 @@ interface Requests extends AutoCloseable
         @Override
         public void await() throws InterruptedException, ExecutionException
         {
-            room.acquire(MOST - taken);
-            room.release(MOST);
+            room.acquire(CAPACITY - taken);
+            room.release(CAPACITY);
             taken = 0;
             last.get();
         }

@@ -20,12 +20,12 @@ final class LogsTest
     void longGapsAreReadBackAndShortOnesAreNotKept() throws IOException
     {
         final GapLog log = new GapLog();
-        log.add(5, 5 + GapLog.LEAST_NS);
-        log.add(5, 4 + GapLog.LEAST_NS);
+        log.add(5, 5 + GapLog.MIN_NS);
+        log.add(5, 4 + GapLog.MIN_NS);
 
         log.write(directory.resolve("gaps"));
 
-        assertEquals(List.of(new Span(5, 5 + GapLog.LEAST_NS)), GapLog.read(directory.resolve("gaps")));
+        assertEquals(List.of(new Span(5, 5 + GapLog.MIN_NS)), GapLog.read(directory.resolve("gaps")));
     }
 
     @Test

@@ -59,7 +59,7 @@ final class SynodCommandsTest
     }
 
     @Test
-    void answersAndQuestionsAreTimed() throws IOException
+    void answersAndQueriesAreTimed() throws IOException
     {
         onlyInLongForm();
         final String report = report("answers", "--seconds", "1", "--warm-up", "0", "--state", "1");

@@ -108,6 +108,6 @@ public final class AeronMemberLinks implements MemberLinks
     public boolean sendConnect(final int memberId)
     {
         final String channel = shared.link(memberId).responseChannel();
-        return channel != null && outboxes[memberId].sendConnect(shared.answersStreamId(), commandsStreamId, channel);
+        return channel != null && outboxes[memberId].sendConnect(shared.repliesStreamId(), commandsStreamId, channel);
     }
 }

@@ -12,10 +12,10 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.backup.BackupDamage;
 import io.synod.backup.BackupWriter;
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.ReplyInbox;
 import io.synod.transport.client.RequestOutbox;
 
 /** Gets a backup of a member's log. One thread, which does all the work while it waits. */
@@ -79,7 +79,7 @@ public final class BackupClient implements AutoCloseable
             {
                 refusal = "has sent nothing for " + SILENCE_NS / 1_000_000_000L + " s";
             }
-            idle.idle(connection.work() + connection.pollAnswers() + takeParts(nowNs) + say(nowNs, leastSlot));
+            idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + say(nowNs, leastSlot));
         }
         if (connection.links().isUp(memberId))
         {
@@ -218,7 +218,7 @@ public final class BackupClient implements AutoCloseable
     }
 
     /** Notices that the member knows this client. There is no session. */
-    private final class Answers implements AnswerInbox
+    private final class Answers implements ReplyInbox
     {
         @Override
         public void onMemberState(final int from, final MemberState state)

@@ -12,11 +12,11 @@ import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.FrameTaker;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
-import io.synod.transport.client.AnswerAdapter;
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.CommandsInbox;
+import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.ReplyInbox;
 
 /**
  * The connection of one appender or subscription to all members. Its own are a connection id, the answers that wait for
@@ -28,7 +28,7 @@ public final class ClientConnection implements AutoCloseable
      * Room for the answers to all requests that a session may have in flight, if nobody polls. What finds none is lost,
      * as with a connection that breaks: the client asks again.
      */
-    private static final int MAX_ANSWERS_LENGTH = 32 << 20;
+    private static final int MAX_REPLIES_LENGTH = 32 << 20;
 
     /** What has no room stays in its stream, and the member waits. */
     private static final int MAX_COMMANDS_LENGTH = 256 << 10;
@@ -39,10 +39,10 @@ public final class ClientConnection implements AutoCloseable
     private final ClientIdentity identity;
     private final AeronMemberLinks links;
     private final long seed = newConnectionId();
-    private final FrameInbox answers = new FrameInbox(MAX_ANSWERS_LENGTH);
-    private FrameTaker answersTaker;
+    private final FrameInbox answers = new FrameInbox(MAX_REPLIES_LENGTH);
+    private FrameTaker repliesTaker;
     private FrameTaker commandsTaker;
-    private AnswerInbox answersInbox;
+    private ReplyInbox repliesInbox;
     private CommandsInbox commandsInbox;
     private long openings;
 
@@ -87,9 +87,9 @@ public final class ClientConnection implements AutoCloseable
      *
      * @param newCommandsInbox takes commands; null without subscriptions.
      */
-    public void hear(final AnswerInbox newAnswersInbox, final CommandsInbox newCommandsInbox)
+    public void hear(final ReplyInbox newRepliesInbox, final CommandsInbox newCommandsInbox)
     {
-        answersInbox = newAnswersInbox;
+        repliesInbox = newRepliesInbox;
         commandsInbox = newCommandsInbox;
         if (commandsInbox != null && commands == null)
         {
@@ -104,10 +104,10 @@ public final class ClientConnection implements AutoCloseable
         openings = shared.openings();
         final long id = connectionId;
         links.use(shared.members(), id, commandsStreamId);
-        final AnswerAdapter answersAdapter = new AnswerAdapter(identity, id, answersInbox);
-        answersTaker = (buffer, offset, length) ->
+        final ReplyAdapter repliesAdapter = new ReplyAdapter(identity, id, repliesInbox);
+        repliesTaker = (buffer, offset, length) ->
         {
-            answersAdapter.onFrame(buffer, offset, length);
+            repliesAdapter.onFrame(buffer, offset, length);
             return true;
         };
         commandsTaker = commandsInbox == null ? null : new CommandsAdapter(identity, id, commandsInbox)::onFrame;
@@ -164,9 +164,9 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /** Hands the answers of members to the inbox. */
-    public int pollAnswers()
+    public int pollReplies()
     {
-        return answers.poll(answersTaker);
+        return answers.poll(repliesTaker);
     }
 
     /** Hands the commands and backups of members to the inbox. */

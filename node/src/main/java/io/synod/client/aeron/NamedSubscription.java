@@ -133,7 +133,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         }
         workedNs = nowNs;
         core.onTime(nowNs);
-        return connection.work() + connection.pollAnswers() + core.work();
+        return connection.work() + connection.pollReplies() + core.work();
     }
 
     private void explainRefusal()
@@ -313,7 +313,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
             clock.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
             core.onTime(clock.nanoTime());
-            idle.idle(connection.workOut() + connection.pollAnswers() + core.work());
+            idle.idle(connection.workOut() + connection.pollReplies() + core.work());
         }
         core.members().disconnect();
         connection.workOut();

@@ -19,7 +19,7 @@ import io.synod.transport.aeron.TransportDriver;
 
 /**
  * An Aeron client, perhaps with its media driver, and its channels; can be closed and opened again. One thread at a
- * time. Only {@link #link} and {@link #answersStreamId} are for any thread: others may send at any time, so the lock
+ * time. Only {@link #link} and {@link #repliesStreamId} are for any thread: others may send at any time, so the lock
  * for that is held here whenever a stream may be closed.
  */
 final class OpenChannels
@@ -42,7 +42,7 @@ final class OpenChannels
     /** Both null while it is closed. */
     private TransportDriver driver;
     private ClientChannels channels;
-    private volatile int answersStreamId;
+    private volatile int repliesStreamId;
 
     OpenChannels(
         final TransportConfig config,
@@ -82,7 +82,7 @@ final class OpenChannels
         try
         {
             channels = way.open(launched, members);
-            answersStreamId = channels.answersStreamId();
+            repliesStreamId = channels.repliesStreamId();
             members.forEach(member -> links[member.memberId()].use(
                 channels.link(member.memberId()), channels.promptLink(member.memberId())));
             driver = launched;
@@ -170,17 +170,17 @@ final class OpenChannels
             links[id].tell(channels.isConnected(id) ? channels.maxWholeLength(id) : 0);
             if (links[id].responseChannel() == null)
             {
-                links[id].answerAt(channels.responseChannel(id));
+                links[id].replyAt(channels.responseChannel(id));
             }
         }
     }
 
-    int pollAnswers(final FrameHandler handler, final int fragmentLimit)
+    int pollReplies(final FrameHandler handler, final int fragmentLimit)
     {
-        final int count = channels.pollAnswers(handler, fragmentLimit);
+        final int count = channels.pollReplies(handler, fragmentLimit);
         if (count > 0)
         {
-            threads.onAnswers();
+            threads.onReplies();
         }
         if (count >= MANY_FRAGMENTS)
         {
@@ -196,8 +196,8 @@ final class OpenChannels
     }
 
     /** The stream on which all members answer. */
-    int answersStreamId()
+    int repliesStreamId()
     {
-        return answersStreamId;
+        return repliesStreamId;
     }
 }

@@ -103,7 +103,7 @@ public final class PollingThreads
     }
 
     /** There are answers, perhaps for another connection than the one that was polled. */
-    void onAnswers()
+    void onReplies()
     {
         pollers.wakeAll();
     }

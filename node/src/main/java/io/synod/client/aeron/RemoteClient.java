@@ -45,7 +45,7 @@ public final class RemoteClient extends UsedHandle implements Appender
 
     private static final Request COMMAND =
         (core, leastSequence, buffer, offset, length) -> core.offer(buffer, offset, length);
-    private static final Request COMMAND_WITH_ANSWER =
+    private static final Request COMMAND_WITH_REPLY =
         (core, leastSequence, buffer, offset, length) -> core.submit(buffer, offset, length);
     private static final Request QUERY =
         (core, leastSequence, buffer, offset, length) -> core.queries().ask(leastSequence, buffer, offset, length);
@@ -120,8 +120,8 @@ public final class RemoteClient extends UsedHandle implements Appender
     /** As {@link #asAppender}. {@link #offer} does what {@link #submit} does. */
     public RemoteClient asSubmitter()
     {
-        core.wantAnswers();
-        offered = COMMAND_WITH_ANSWER;
+        core.wantReplies();
+        offered = COMMAND_WITH_REPLY;
         return this;
     }
 
@@ -134,7 +134,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     /** As {@link #offer}, and the handler gets one answer of the state machine. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
-        return take(COMMAND_WITH_ANSWER, buffer, offset, length, 0);
+        return take(COMMAND_WITH_REPLY, buffer, offset, length, 0);
     }
 
     /** As {@link io.synod.Querier#ask}. */
@@ -209,7 +209,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private int hear(final AckHandler handler, final AnswerHandler answerHandler)
     {
         core.onTime(clock.nanoTime(), handler, answerHandler);
-        return connection.pollAnswers();
+        return connection.pollReplies();
     }
 
     @Override
@@ -261,7 +261,6 @@ public final class RemoteClient extends UsedHandle implements Appender
     }
 
     @Override
-
     public void prepareClose()
     {
         if (!use.tryUse())

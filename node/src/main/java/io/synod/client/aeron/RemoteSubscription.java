@@ -57,7 +57,7 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
             final long before = core.nextSequence();
             core.onTime(clock.nanoTime(), limit);
             connection.work();
-            connection.pollAnswers();
+            connection.pollReplies();
             if (limit > 0)
             {
                 connection.pollCommands();

@@ -17,8 +17,8 @@ import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
-import io.synod.transport.client.AnswerAdapter;
 import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestEncoder;
 
 /**
@@ -271,13 +271,13 @@ public final class SharedChannels
 
     private int step(final ClientConnection connection)
     {
-        return channels.work(members) + channels.pollAnswers(answers, FRAGMENT_LIMIT) +
+        return channels.work(members) + channels.pollReplies(answers, FRAGMENT_LIMIT) +
             subscribers.receive(connection, FRAGMENT_LIMIT);
     }
 
     private void onAnswer(final DirectBuffer buffer, final int offset, final int length)
     {
-        final ClientConnection connection = connections.get(AnswerAdapter.connectionId(buffer, offset, length));
+        final ClientConnection connection = connections.get(ReplyAdapter.connectionId(buffer, offset, length));
         if (connection != null)
         {
             connection.onAnswer(buffer, offset, length);
@@ -382,9 +382,9 @@ public final class SharedChannels
         return connectionCount;
     }
 
-    int answersStreamId()
+    int repliesStreamId()
     {
-        return channels.answersStreamId();
+        return channels.repliesStreamId();
     }
 
     boolean isDrivenByPolls()

@@ -123,7 +123,7 @@ final class SharedLink implements LinkSink
         }
     }
 
-    void answerAt(final String channel)
+    void replyAt(final String channel)
     {
         responseChannel = channel;
     }

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * The test of the simulator itself: it must find each mistake of {@link Mutants}, {@link RetentionMutants},
- * {@link FullDiskMutants}, {@link MembershipMutants}, {@link ReadMutants} and {@link AnswerMutants}, and soon. All of
+ * {@link FullDiskMutants}, {@link MembershipMutants}, {@link ReadMutants} and {@link ReplyMutants}, and soon. All of
  * them with {@code -Dsynod.long=true}, which a change of protocol or simulator takes; else every sixteenth, in short
  * form none.
  */
@@ -83,7 +83,7 @@ class MutantTest
     void findsEveryMistakeWithAnswers() throws InterruptedException
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
-        assertAllFound(AnswerMutants.ALL, new MutantRunner(HostedSeeds.class), MEDIAN_LIMIT);
+        assertAllFound(ReplyMutants.ALL, new MutantRunner(HostedSeeds.class), MEDIAN_LIMIT);
     }
 
     @Test
@@ -122,7 +122,7 @@ class MutantTest
     void everyMutantNamesLinesThatAreThere()
     {
         Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL, ReadMutants.ALL,
-            ReadMutants.LEASES, AnswerMutants.ALL).flatMap(List::stream).forEach(runner::checkLines);
+            ReadMutants.LEASES, ReplyMutants.ALL).flatMap(List::stream).forEach(runner::checkLines);
     }
 
     @Test

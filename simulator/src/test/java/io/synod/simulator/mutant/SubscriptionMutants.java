@@ -29,7 +29,7 @@ final class SubscriptionMutants
             "if (replica.role() != Role.LEADER || replica.leaderBallot() != ballot)",
             "if (kind != Kind.POSITION && (replica.role() != Role.LEADER || replica.leaderBallot() != ballot))"),
         Mutant.of("The answer to an earlier request counts for the next", "I15", "client/PositionCore.java",
-            "answeredNonce != nonce || ",
+            "repliedNonce != nonce || ",
             ""));
 
     private SubscriptionMutants()

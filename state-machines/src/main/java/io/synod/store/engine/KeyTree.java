@@ -20,8 +20,8 @@ public final class KeyTree<T extends KeyTree.Item>
     }
 
     /** A node with fewer items is joined with its neighbour if both together leave room for more. */
-    private static final int FEW = TreeNode.MOST / 4;
-    private static final int MAX_JOINED = TreeNode.MOST * 3 / 4;
+    private static final int FEW = TreeNode.CAPACITY / 4;
+    private static final int MAX_JOINED = TreeNode.CAPACITY * 3 / 4;
 
     private Object edition = new Object();
     private TreeNode root;

@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 final class TreeNode
 {
-    static final int MOST = 64;
+    static final int CAPACITY = 64;
 
     private final Object edition;
     final boolean isLeaf;
@@ -21,8 +21,8 @@ final class TreeNode
     {
         this.edition = edition;
         this.isLeaf = isLeaf;
-        keys = new byte[MOST][];
-        items = new Object[MOST];
+        keys = new byte[CAPACITY][];
+        items = new Object[CAPACITY];
     }
 
     /** This node if it belongs to an edition, and may be changed therefore; else a copy that does. */
@@ -91,7 +91,7 @@ final class TreeNode
      */
     TreeNode insert(final int index, final byte[] key, final Object item)
     {
-        if (count < MOST)
+        if (count < CAPACITY)
         {
             System.arraycopy(keys, index, keys, index + 1, count - index);
             System.arraycopy(items, index, items, index + 1, count - index);
@@ -101,13 +101,13 @@ final class TreeNode
             return null;
         }
         // Keys that come in their order leave full nodes behind.
-        final int kept = index == MOST ? MOST : MOST / 2;
+        final int kept = index == CAPACITY ? CAPACITY : CAPACITY / 2;
         final TreeNode upper = new TreeNode(edition, isLeaf);
         upper.append(this, kept);
-        Arrays.fill(keys, kept, MOST, null);
-        Arrays.fill(items, kept, MOST, null);
+        Arrays.fill(keys, kept, CAPACITY, null);
+        Arrays.fill(items, kept, CAPACITY, null);
         count = kept;
-        if (index > kept || index == MOST)
+        if (index > kept || index == CAPACITY)
         {
             upper.insert(index - kept, key, item);
         }

@@ -36,12 +36,12 @@ public final class ClientChannels implements AutoCloseable
     private final OutgoingStream[] members;
     private final long ipcMembers;
     private final String responseHost;
-    private final int answersStreamId;
+    private final int repliesStreamId;
     private final Aeron aeron;
 
     /** Null if all members share the driver. */
     private final String udpChannel;
-    private final FrameSubscription udpAnswers;
+    private final FrameSubscription udpReplies;
     private final FrameSubscriptions answers;
     private int lastStreamId;
     private final FrameTaker handing = this::hand;
@@ -106,8 +106,8 @@ public final class ClientChannels implements AutoCloseable
         ipcMembers = Arrays.stream(ipcMemberIds).mapToLong(id -> MemberSet.of(addresses.address(id).memberId()))
             .reduce(0, (left, right) -> left | right);
         // Random ids: a member may still be sending to a client that had the same port before.
-        answersStreamId = Channels.clientsStreamId(new SecureRandom().nextInt());
-        lastStreamId = answersStreamId;
+        repliesStreamId = Channels.clientsStreamId(new SecureRandom().nextInt());
+        lastStreamId = repliesStreamId;
         aeron = driver.aeron();
         final boolean hasUdp = addresses.members() != ipcMembers;
         final String address = hasUdp ? names.addressOf(responseHost, responseOption()) : null;
@@ -115,8 +115,8 @@ public final class ClientChannels implements AutoCloseable
             Channels.ephemeralSubscription(address, aeron.nextCorrelationId()) :
             Channels.subscription(address, own.port());
         responseChannel = own == null ? null : Channels.udp(own.told().endpoint());
-        udpAnswers = udpSubscription(answersStreamId);
-        answers = new FrameSubscriptions(udpAnswers, ipcSubscription(answersStreamId));
+        udpReplies = udpSubscription(repliesStreamId);
+        answers = new FrameSubscriptions(udpReplies, ipcSubscription(repliesStreamId));
         addresses.forEach(member -> addStreams(names, config, member));
         members = Stream.of(streams, promptStreams).flatMap(Arrays::stream).filter(Objects::nonNull)
             .toArray(OutgoingStream[]::new);
@@ -255,7 +255,7 @@ public final class ClientChannels implements AutoCloseable
         }
         if (responseChannel == null)
         {
-            final String endpoint = udpAnswers.resolvedEndpoint();
+            final String endpoint = udpReplies.resolvedEndpoint();
             if (endpoint != null)
             {
                 final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
@@ -270,9 +270,9 @@ public final class ClientChannels implements AutoCloseable
      *
      * @return the same for all members.
      */
-    public int answersStreamId()
+    public int repliesStreamId()
     {
-        return answersStreamId;
+        return repliesStreamId;
     }
 
     /**
@@ -300,7 +300,7 @@ public final class ClientChannels implements AutoCloseable
      *
      * @return number of fragments that were read.
      */
-    public int pollAnswers(final FrameHandler newHandler, final int fragmentLimit)
+    public int pollReplies(final FrameHandler newHandler, final int fragmentLimit)
     {
         handler = newHandler;
         return answers.poll(handing, fragmentLimit);

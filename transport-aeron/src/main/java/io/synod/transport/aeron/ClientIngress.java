@@ -153,7 +153,7 @@ public final class ClientIngress implements AutoCloseable
         // Those without keys have no session. A client inside a peer is answered in that peer's.
         final boolean isForSession = client != null && client.id() != 0 && !toPeer.test(target);
         final ResponseLink link = new ResponseLink(this, aeron, names, target, streamId,
-            isForSession ? driver.sealed.answerIn(client, streamId, target.port()) : null);
+            isForSession ? driver.sealed.replyIn(client, streamId, target.port()) : null);
         opening.add(link);
         return link;
     }

@@ -36,7 +36,7 @@ public final class Probe
 
     static final int LENGTH = 512;
     static final int MAGIC = 0x53594E4F;
-    static final int QUESTION = '?' << 24;
+    static final int QUERY = '?' << 24;
 
     private static final int REPLY = '!' << 24;
     private static final int MAX_NAME_LENGTH = 100;
@@ -148,7 +148,7 @@ public final class Probe
     {
         final long nonce = ThreadLocalRandom.current().nextLong();
         final ByteBuffer plain = ByteBuffer.allocate(LENGTH)
-            .putInt(MAGIC).putInt(QUESTION).putLong(nonce).putInt(asker).clear();
+            .putInt(MAGIC).putInt(QUERY).putLong(nonce).putInt(asker).clear();
         try (DatagramSocket socket = new DatagramSocket())
         {
             // Only a connected socket is told that nobody listens.

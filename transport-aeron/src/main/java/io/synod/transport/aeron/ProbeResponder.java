@@ -70,12 +70,12 @@ public final class ProbeResponder
     {
         // Aeron's buffer is little-endian, and stands behind the datagram.
         if (datagram.position() != Probe.LENGTH || datagram.get(0) != (byte)(Probe.MAGIC >>> 24) ||
-            datagram.get(4) != (byte)(Probe.QUESTION >>> 24))
+            datagram.get(4) != (byte)(Probe.QUERY >>> 24))
         {
             return false;
         }
         final ByteBuffer query = datagram.duplicate().flip();
-        final boolean isQuery = query.getInt(0) == Probe.MAGIC && query.getInt(Integer.BYTES) == Probe.QUESTION;
+        final boolean isQuery = query.getInt(0) == Probe.MAGIC && query.getInt(Integer.BYTES) == Probe.QUERY;
         final ByteBuffer reply = isQuery ? replyTo(query) : null;
         if (reply != null)
         {
@@ -87,7 +87,7 @@ public final class ProbeResponder
     /** The reply to a query; null if there is none, or it is no query. */
     ByteBuffer replyTo(final ByteBuffer query)
     {
-        if (query.remaining() != Probe.LENGTH || query.getInt() != Probe.MAGIC || query.getInt() != Probe.QUESTION)
+        if (query.remaining() != Probe.LENGTH || query.getInt() != Probe.MAGIC || query.getInt() != Probe.QUERY)
         {
             return null;
         }

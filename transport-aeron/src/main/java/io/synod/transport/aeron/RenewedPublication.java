@@ -95,7 +95,7 @@ final class RenewedPublication implements AutoCloseable
             wasConnected = false;
             askAtNs = nowNs + renewAfterNs;
         }
-        return request == null ? ask(nowNs) : takeAnswer(nowNs);
+        return request == null ? ask(nowNs) : takeReply(nowNs);
     }
 
     private int ask(final long nowNs)
@@ -108,7 +108,7 @@ final class RenewedPublication implements AutoCloseable
         return 1;
     }
 
-    private int takeAnswer(final long nowNs)
+    private int takeReply(final long nowNs)
     {
         final ExclusivePublication answer = request.poll();
         if (answer != null)

@@ -51,7 +51,7 @@ final class SealedSockets
      *
      * @return ends this.
      */
-    Runnable answerIn(final Session session, final int streamId, final int port)
+    Runnable replyIn(final Session session, final int streamId, final int port)
     {
         final Long key = key(streamId, port);
         final Supplier<Session> claim = () -> session;

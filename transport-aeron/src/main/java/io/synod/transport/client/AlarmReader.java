@@ -11,9 +11,9 @@ import io.synod.transport.FrameLayout;
 final class AlarmReader
 {
     private final AlarmDecoder decoder = new AlarmDecoder();
-    private final AnswerInbox inbox;
+    private final ReplyInbox inbox;
 
-    AlarmReader(final AnswerInbox inbox)
+    AlarmReader(final ReplyInbox inbox)
     {
         this.inbox = inbox;
     }

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 public final class AnswerPart
 {
     /** In place of a request id: the answer is one to a query. */
-    public static final long QUESTION = 0;
+    public static final long QUERY = 0;
 
     private long source;
     private long requestId;
@@ -22,7 +22,7 @@ public final class AnswerPart
      * Sets what is answered.
      *
      * @param newSource    session of the command, or nonce of the query.
-     * @param newRequestId of the command; {@link #QUESTION} for a query.
+     * @param newRequestId of the command; {@link #QUERY} for a query.
      * @param newResult    sequence of the command, or of the last command that the state had.
      */
     public AnswerPart answers(final long newSource, final long newRequestId, final long newResult)

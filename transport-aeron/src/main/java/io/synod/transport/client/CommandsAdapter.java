@@ -11,7 +11,7 @@ import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
 /**
- * Decodes the commands that members send to a subscribed client, with the same checks as {@link AnswerAdapter}. Does
+ * Decodes the commands that members send to a subscribed client, with the same checks as {@link ReplyAdapter}. Does
  * not allocate. Not thread-safe.
  */
 public final class CommandsAdapter extends CountedFrames

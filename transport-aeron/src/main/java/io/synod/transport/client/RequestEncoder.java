@@ -70,11 +70,11 @@ public final class RequestEncoder implements RequestOutbox
     }
 
     @Override
-    public boolean sendConnect(final int answersStreamId, final int commandsStreamId, final String responseChannel)
+    public boolean sendConnect(final int repliesStreamId, final int commandsStreamId, final String responseChannel)
     {
         requireChannel(responseChannel);
         connect.wrap(buffer, ClientHead.BLOCK)
-            .answersStreamId(answersStreamId)
+            .answersStreamId(repliesStreamId)
             .commandsStreamId(commandsStreamId);
         buffer.putInt(connect.limit(), responseChannel.length(), ConnectEncoder.BYTE_ORDER);
         final int from = connect.limit() + ClientHead.BODY_HEADER_LENGTH;

@@ -18,13 +18,13 @@ public interface RequestInbox
     /**
      * Takes the wish of a client to be answered.
      *
-     * @param answersStreamId  stream of the response channel on which it reads answers.
+     * @param repliesStreamId  stream of the response channel on which it reads answers.
      * @param commandsStreamId stream of the response channel on which it reads commands.
      * @param responseChannel  ASCII, at most {@link #MAX_CHANNEL_LENGTH}.
      * @param version          of the schema that the client speaks: it must not be sent what is newer.
      */
     void onConnect(
-        long connectionId, int answersStreamId, int commandsStreamId, String responseChannel, int version);
+        long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
 
     void onDisconnect(long connectionId);
 

@@ -14,11 +14,11 @@ public interface RequestOutbox
      * Connects to the member and tells it where to send answers. To be repeated until an answer comes; repeating it has
      * no other effect.
      *
-     * @param answersStreamId  stream of the response channel on which answers are read.
+     * @param repliesStreamId  stream of the response channel on which answers are read.
      * @param commandsStreamId stream of the response channel on which commands are read.
      * @param responseChannel  Aeron channel of the client, ASCII, at most {@link RequestInbox#MAX_CHANNEL_LENGTH}.
      */
-    boolean sendConnect(int answersStreamId, int commandsStreamId, String responseChannel);
+    boolean sendConnect(int repliesStreamId, int commandsStreamId, String responseChannel);
 
     /** Ends the connection. */
     boolean sendDisconnect();
@@ -115,7 +115,7 @@ public interface RequestOutbox
     /**
      * Asks the state machine of a member.
      *
-     * @param leastSequence the state must have this command; 0 for any state, {@link MachineAnswers#LATEST}.
+     * @param leastSequence the state must have this command; 0 for any state, {@link MachineReplies#LATEST}.
      * @param query      with the query.
      */
     boolean sendAskMachine(long nonce, long leastSequence, DirectBuffer query, int offset, int length);

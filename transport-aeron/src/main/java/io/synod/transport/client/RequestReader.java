@@ -188,7 +188,7 @@ final class RequestReader
         final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
     {
         askMachine.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        if (askMachine.leastSequence() < MachineAnswers.LATEST)
+        if (askMachine.leastSequence() < MachineReplies.LATEST)
         {
             return FrameError.SEQUENCE;
         }

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   client   RequestOutbox --- frames, requests stream --&gt; RequestInbox    member
- *            AnswerInbox   &lt;-- frames, answers stream ---- AnswerOutbox
+ *            ReplyInbox   &lt;-- frames, answers stream ---- ReplyOutbox
  *            CommandsInbox &lt;-- frames, commands stream --- CommandsOutbox
  *
  *   xOutbox --- sendX ---&gt; xEncoder --- head, body ---&gt; LinkSink ~ ~ ~ network ~ ~ ~ +

@@ -10,7 +10,7 @@ import io.synod.transport.client.LinkSink;
 /** A client's transport without a client. */
 final class Client implements AutoCloseable
 {
-    final Inbox answersInbox = new Inbox();
+    final Inbox repliesInbox = new Inbox();
     final Inbox commandsInbox = new Inbox();
     final TransportDriver driver;
     final ClientChannels channels;
@@ -38,7 +38,7 @@ final class Client implements AutoCloseable
     {
         driver.doWork();
         channels.advance();
-        channels.pollAnswers(answersInbox::onFrame, Member.LIMIT);
+        channels.pollReplies(repliesInbox::onFrame, Member.LIMIT);
         commands.poll(commandsInbox::take, Member.LIMIT);
     }
 

@@ -69,7 +69,7 @@ class ClientChannelsTest
     private static ResponseLink answersLink(final Member member, final Client client)
     {
         final ResponseLink link = member.ingress.openResponse(
-            client.channels.responseChannel(0), client.channels.answersStreamId(), CONFIG.answersTermLength());
+            client.channels.responseChannel(0), client.channels.repliesStreamId(), CONFIG.answersTermLength());
         assertNotNull(link);
         return link;
     }
@@ -100,9 +100,9 @@ class ClientChannelsTest
                 Await.until("answered", dutyCycle, () -> Client.offer(answers, answer));
                 Await.until("commanded", dutyCycle, () -> Client.offer(commands, command));
                 Await.until("arrived", dutyCycle, () -> member.requestsInbox.frames.size() == count &&
-                    client.answersInbox.frames.size() == count && client.commandsInbox.frames.size() == count);
+                    client.repliesInbox.frames.size() == count && client.commandsInbox.frames.size() == count);
                 assertArrayEquals(request, member.requestsInbox.last());
-                assertArrayEquals(answer, client.answersInbox.last());
+                assertArrayEquals(answer, client.repliesInbox.last());
                 assertArrayEquals(command, client.commandsInbox.last());
             }
             assertTrue(client.channels.isConnected(0));
@@ -138,7 +138,7 @@ class ClientChannelsTest
                 config, members, "127.0.0.1", 0))
         {
             assertEquals("aeron:ipc", client.channels.responseChannel(0));
-            assertNotEquals(client.channels.answersStreamId(), client.commands.streamId());
+            assertNotEquals(client.channels.repliesStreamId(), client.commands.streamId());
             requestsAreAnswered(member, client);
         }
     }
@@ -244,7 +244,7 @@ class ClientChannelsTest
                 Await.until("commanded", dutyCycle, () -> Client.offer(commands, command));
                 Await.until("refused", dutyCycle, () -> client.commandsInbox.refusals > 10);
                 Await.until("answered", dutyCycle, () -> Client.offer(answers, answer));
-                Await.until("answer passes", dutyCycle, () -> client.answersInbox.frames.size() == 1);
+                Await.until("answer passes", dutyCycle, () -> client.repliesInbox.frames.size() == 1);
                 client.commandsInbox.capacity = 1;
                 Await.until("command arrives", dutyCycle, () -> client.commandsInbox.frames.size() == 1);
                 assertArrayEquals(command, client.commandsInbox.last());
@@ -285,7 +285,7 @@ class ClientChannelsTest
                     final ResponseLink link = answersLink(member, client);
                     final byte[] answer = bytes(20_000);
                     Await.until("answered", both(member, client), () -> Client.offer(link, answer));
-                    Await.until("arrived", both(member, client), () -> client.answersInbox.holds(answer));
+                    Await.until("arrived", both(member, client), () -> client.repliesInbox.holds(answer));
                     link.close();
                 }
             }
@@ -309,9 +309,9 @@ class ClientChannelsTest
                 }
             });
             Await.until("all arrived", both(member, client), () ->
-                client.answersInbox.frames.size() == 1000 || sender.isCompletedExceptionally());
+                client.repliesInbox.frames.size() == 1000 || sender.isCompletedExceptionally());
             sender.join();
-            assertEquals(IntStream.range(0, 1000).boxed().toList(), numbersIn(client.answersInbox));
+            assertEquals(IntStream.range(0, 1000).boxed().toList(), numbersIn(client.repliesInbox));
         }
     }
 

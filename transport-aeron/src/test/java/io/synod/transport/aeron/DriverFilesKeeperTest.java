@@ -82,7 +82,7 @@ class DriverFilesKeeperTest
         }, () -> member.requestsInbox.holds(frame));
         Await.until("port known", dutyCycle, () -> client.channels.responseChannel(0) != null);
         try (ResponseLink link = member.ingress.openResponse(
-            client.channels.responseChannel(0), client.channels.answersStreamId(), 1 << 16))
+            client.channels.responseChannel(0), client.channels.repliesStreamId(), 1 << 16))
         {
             Await.until("answered", dutyCycle, link::isConnected);
         }

@@ -50,7 +50,7 @@ class RefusedStreamsTest
             try (Member member = new Member(members, 0);
                 Client client = new Client(CONFIG, members, "127.0.0.1");
                 ResponseLink answers = member.ingress.openResponse(narrowClient.channels.responseChannel(0),
-                    narrowClient.channels.answersStreamId(), CONFIG.answersTermLength());
+                    narrowClient.channels.repliesStreamId(), CONFIG.answersTermLength());
                 ResponseLink commands = member.ingress.openResponse(narrowClient.channels.responseChannel(0),
                     narrowClient.commands.streamId(), CONFIG.commandsTermLength()))
             {
@@ -68,7 +68,7 @@ class RefusedStreamsTest
                 Await.until("refused", dutyCycle, () ->
                 {
                     late.advance();
-                    late.pollAnswers((buffer, offset, length) -> {}, 1);
+                    late.pollReplies((buffer, offset, length) -> {}, 1);
                     return errors.size() >= 2;
                 });
                 assertFalse(member.peers.isConnected(1) || client.channels.isConnected(1) ||
@@ -85,7 +85,7 @@ class RefusedStreamsTest
                 Await.until("requests of the client that had no room", dutyCycle, () ->
                 {
                     late.advance();
-                    late.pollAnswers((buffer, offset, length) -> {}, 1);
+                    late.pollReplies((buffer, offset, length) -> {}, 1);
                     return late.isConnected(0) && late.isConnected(1);
                 });
                 late.close();

@@ -92,10 +92,10 @@ final class SealedSocketsTest
             Await.until("the request is there", all, () -> left.requestsInbox.holds(frame(2)));
             assertEquals(BILLING, left.ingress.sender());
             try (ResponseLink answers = left.ingress.openResponse(
-                client.channels.responseChannel(0), client.channels.answersStreamId(), 1 << 16))
+                client.channels.responseChannel(0), client.channels.repliesStreamId(), 1 << 16))
             {
                 Await.until("answered", all, () -> Client.offer(answers, frame(3)));
-                Await.until("the answer is there", all, () -> client.answersInbox.holds(frame(3)));
+                Await.until("the answer is there", all, () -> client.repliesInbox.holds(frame(3)));
             }
             assertEquals(0, left.driver.sealed.refused() + right.driver.sealed.refused());
         }
@@ -121,16 +121,16 @@ final class SealedSocketsTest
             Await.until("requested", all, () -> other.send(0, frame(1)));
             Await.until("the request is there", all, () -> member.requestsInbox.holds(frame(1)));
             final String address = client.channels.responseChannel(0);
-            try (ResponseLink wrong = member.ingress.openResponse(address, other.channels.answersStreamId(), 1 << 16))
+            try (ResponseLink wrong = member.ingress.openResponse(address, other.channels.repliesStreamId(), 1 << 16))
             {
                 Await.until("opened", all, () -> !wrong.isOpening());
                 Await.until("requested", all, () -> client.send(0, frame(2)));
                 Await.until("the request is there", all, () -> member.requestsInbox.holds(frame(2)));
                 try (ResponseLink answers =
-                    member.ingress.openResponse(address, client.channels.answersStreamId(), 1 << 16))
+                    member.ingress.openResponse(address, client.channels.repliesStreamId(), 1 << 16))
                 {
                     Await.until("answered", all, () -> Client.offer(answers, frame(3)));
-                    Await.until("the answer is there", all, () -> client.answersInbox.holds(frame(3)));
+                    Await.until("the answer is there", all, () -> client.repliesInbox.holds(frame(3)));
                 }
             }
         }
@@ -190,7 +190,7 @@ final class SealedSocketsTest
             Await.until("requested", all, () -> client.send(0, frame(0)));
             Await.until("the request is there", all, () -> left.requestsInbox.holds(frame(0)));
             try (ResponseLink answers = left.ingress.openResponse(
-                client.channels.responseChannel(0), client.channels.answersStreamId(), 1 << 16))
+                client.channels.responseChannel(0), client.channels.repliesStreamId(), 1 << 16))
             {
                 final IntConsumer talk = number ->
                 {
@@ -200,7 +200,7 @@ final class SealedSocketsTest
                     Await.until("sent to the right", all, () -> left.send(1, frame));
                     Await.until("sent to the left", all, () -> right.send(0, frame));
                     Await.until("all received", all, () -> left.requestsInbox.holds(frame) &&
-                        client.answersInbox.holds(frame) && right.peersInbox.holds(frame) &&
+                        client.repliesInbox.holds(frame) && right.peersInbox.holds(frame) &&
                         left.peersInbox.holds(frame));
                 };
                 talk.accept(1);

@@ -91,7 +91,7 @@ class SlowNamesTest
             };
             Await.until("port known", dutyCycle, () -> client.channels.responseChannel(0) != null);
             final String channel = client.channels.responseChannel(0);
-            final int streamId = client.channels.answersStreamId();
+            final int streamId = client.channels.repliesStreamId();
             try (ResponseLink slow =
                     ingress.openResponse(channel.replace("127.0.0.1", "slow.test"), streamId, 1 << 16);
                 ResponseLink named =

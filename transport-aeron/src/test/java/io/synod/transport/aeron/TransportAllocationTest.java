@@ -151,7 +151,7 @@ class TransportAllocationTest
         try (Member member = new Member(members, 0);
             Client client = new Client(config, members, "127.0.0.1");
             ResponseLink answers = member.ingress.openResponse(client.channels.responseChannel(0),
-                client.channels.answersStreamId(), config.commandsTermLength());
+                client.channels.repliesStreamId(), config.commandsTermLength());
             ResponseLink commands = member.ingress.openResponse(client.channels.responseChannel(0),
                 client.commands.streamId(), config.commandsTermLength()))
         {
@@ -161,7 +161,7 @@ class TransportAllocationTest
                 member.peers.poll(handler, Member.LIMIT);
                 member.ingress.poll(taker, Member.LIMIT);
                 client.channels.advance();
-                client.channels.pollAnswers(handler, Member.LIMIT);
+                client.channels.pollReplies(handler, Member.LIMIT);
                 client.commands.poll(taker, Member.LIMIT);
             };
             final Offers offers = length ->

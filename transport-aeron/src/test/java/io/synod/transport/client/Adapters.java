@@ -12,13 +12,13 @@ final class Adapters
     private static final int FIRST_COMMANDS = 41;
 
     private final RequestAdapter requests;
-    private final AnswerAdapter answers;
+    private final ReplyAdapter answers;
     private final CommandsAdapter commands;
 
     Adapters(final Inboxes inbox)
     {
         requests = new RequestAdapter(ClientFrames.IDENTITY, ClientFrames.MEMBER, inbox);
-        answers = new AnswerAdapter(ClientFrames.IDENTITY, ClientFrames.CONNECTION, inbox);
+        answers = new ReplyAdapter(ClientFrames.IDENTITY, ClientFrames.CONNECTION, inbox);
         commands = new CommandsAdapter(ClientFrames.IDENTITY, ClientFrames.CONNECTION, inbox);
     }
 
@@ -46,7 +46,7 @@ final class Adapters
         return requests;
     }
 
-    AnswerAdapter answers()
+    ReplyAdapter answers()
     {
         return answers;
     }

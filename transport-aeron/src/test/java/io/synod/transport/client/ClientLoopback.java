@@ -38,7 +38,7 @@ final class ClientLoopback
                     append(inbox, (long)said[0], (long)said[1], (DirectBuffer)said[2], (int)said[3], (int)said[4]);
                 default -> Calls.pass(method, Inboxes.class, inbox, ClientFrames.CONNECTION, said);
             }),
-            Calls.to(AnswerOutbox.class, answers),
+            Calls.to(ReplyOutbox.class, answers),
             Calls.to(CommandsOutbox.class, (proxy, method, said) -> method.getName().equals("sendCommands") ?
                 inbox.onCommands(ClientFrames.MEMBER, (long)said[0], part((Entry)said[1], (int)said[2], (int)said[3])) :
                 Calls.pass(method, Inboxes.class, inbox, ClientFrames.MEMBER, said)),

@@ -114,7 +114,7 @@ enum ClientMessage
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));
-            case ANSWER_PART_LAST -> to.answers().sendAnswerPart(part(NONCE, AnswerPart.QUESTION, 0, 7));
+            case ANSWER_PART_LAST -> to.answers().sendAnswerPart(part(NONCE, AnswerPart.QUERY, 0, 7));
             case ANSWERS_LOST -> to.answers().sendAnswersLost(SESSION, 42);
             case SNAPSHOT_TAKEN -> to.answers().sendSnapshotTaken(
                 NONCE, new SnapshotAnswer(SnapshotOutcome.WRITTEN, 32, 1001, 1 << 20));

@@ -64,7 +64,7 @@ class ClientRoundTripTest
     {
         final int length = ClientMessage.ACKS_FULL.frame().length;
 
-        assertEquals(AnswerEncoder.MAX_ACKS_LENGTH, length);
+        assertEquals(ReplyEncoder.MAX_ACKS_LENGTH, length);
         assertTrue(length + AERON_HEADER_LENGTH <= DATAGRAM_LENGTH, () -> "acknowledgements take " + length + " bytes");
     }
 }

@@ -2,6 +2,6 @@
 package io.synod.transport.client;
 
 /** All that client and member can be told. */
-interface Inboxes extends RequestInbox, AnswerInbox, CommandsInbox
+interface Inboxes extends RequestInbox, ReplyInbox, CommandsInbox
 {
 }

@@ -2,6 +2,6 @@
 package io.synod.transport.client;
 
 /** All that client and member can say to each other, so that one list of messages serves three streams. */
-record Outboxes(RequestOutbox requests, AnswerOutbox answers, CommandsOutbox commands, BackupOutbox backups)
+record Outboxes(RequestOutbox requests, ReplyOutbox answers, CommandsOutbox commands, BackupOutbox backups)
 {
 }

@@ -63,7 +63,7 @@ final class RangeInboxes implements Inboxes
     @Override
     public void onConnect(
         final long connectionId,
-        final int answersStreamId,
+        final int repliesStreamId,
         final int commandsStreamId,
         final String responseChannel,
         final int version)

@@ -30,7 +30,7 @@ import io.synod.protocol.Verify;
  * Encodes the answers of a member to one client. After construction it allocates only for lists of members and names.
  * Does not copy results. Not thread-safe.
  */
-public final class AnswerEncoder implements AnswerOutbox
+public final class ReplyEncoder implements ReplyOutbox
 {
     /** Length of a full message of acknowledgements, which fits into one datagram. */
     static final int MAX_ACKS_LENGTH = ClientHead.BLOCK + AcksEncoder.BLOCK_LENGTH +
@@ -61,33 +61,33 @@ public final class AnswerEncoder implements AnswerOutbox
 
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
-    private final int maxWholeAnswer;
+    private final int maxWholeReply;
 
     /**
      * Creates an encoder for one member and one client.
      *
      * @param connectionId of the client; not 0.
      */
-    public AnswerEncoder(
+    public ReplyEncoder(
         final ClientIdentity identity, final int memberId, final long connectionId, final LinkSink sink)
     {
-        this(identity, memberId, connectionId, sink, MachineAnswers.MAX_PART_LENGTH);
+        this(identity, memberId, connectionId, sink, MachineReplies.MAX_PART_LENGTH);
     }
 
     /**
      * As above, with parts of another length.
      *
      * @param connectionId   of the client; not 0.
-     * @param maxWholeAnswer the longest answer of a state machine that is sent whole.
+     * @param maxWholeReply the longest answer of a state machine that is sent whole.
      */
-    public AnswerEncoder(
+    public ReplyEncoder(
         final ClientIdentity identity,
         final int memberId,
         final long connectionId,
         final LinkSink sink,
-        final int maxWholeAnswer)
+        final int maxWholeReply)
     {
-        this.maxWholeAnswer = maxWholeAnswer;
+        this.maxWholeReply = maxWholeReply;
         head = new ClientHead(
             identity, memberId, connectionId, Math.max(MAX_ACKS_LENGTH, MAX_STATUS_LENGTH), sink);
         buffer = head.buffer;
@@ -185,9 +185,9 @@ public final class AnswerEncoder implements AnswerOutbox
     }
 
     @Override
-    public int maxWholeAnswer()
+    public int maxWholeReply()
     {
-        return maxWholeAnswer;
+        return maxWholeReply;
     }
 
     @Override

@@ -4,14 +4,14 @@ package io.synod.client;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.ReplyInbox;
 
 /**
  * Puts the parts of long answers together. A member sends one answer after the other, but several may do so at once.
  * Takes memory only meanwhile.
  */
-final class LongAnswers
+final class LongReplies
 {
     /** The beginning of an answer. */
     private static final class Answer
@@ -51,7 +51,7 @@ final class LongAnswers
      * @param part  copied.
      * @param inbox gets the answer when it is whole. If a part is missing it never is, and must be asked for again.
      */
-    void add(final int memberId, final AnswerPart part, final AnswerInbox inbox)
+    void add(final int memberId, final AnswerPart part, final ReplyInbox inbox)
     {
         if (begun == null)
         {
@@ -74,14 +74,14 @@ final class LongAnswers
             return;
         }
         begun.remove(memberId);
-        if (answer.requestId == AnswerPart.QUESTION)
+        if (answer.requestId == AnswerPart.QUERY)
         {
             inbox.onMachineAnswer(memberId, answer.source, answer.result, answer.bytes, 0, answer.length);
         }
         else
         {
             // Only a leader answers commands: what an earlier one has begun will not go on.
-            begun.values().removeIf(other -> other.requestId != AnswerPart.QUESTION);
+            begun.values().removeIf(other -> other.requestId != AnswerPart.QUERY);
             inbox.onResult(
                 memberId, answer.source, answer.requestId, answer.result, answer.bytes, 0, answer.length);
         }

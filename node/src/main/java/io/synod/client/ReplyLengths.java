@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 
 /**
  * How long the answers of a state machine are. A client has fewer requests under way when they are long, so that
  * members can keep the answers until it has them, and so that it has room for them itself. It begins as if all were of
  * the greatest length. After some dozens of short ones there is no limit any more.
  */
-final class AnswerLengths
+final class ReplyLengths
 {
     private final int room;
     /** There is no limit while answers are no longer than this. */
     private final int shortLength;
-    private int expected = MachineAnswers.MAX_LENGTH;
+    private int expected = MachineReplies.MAX_LENGTH;
 
-    private AnswerLengths(final int room, final int shortLength)
+    private ReplyLengths(final int room, final int shortLength)
     {
         this.room = room;
         this.shortLength = shortLength;
@@ -25,15 +25,15 @@ final class AnswerLengths
      * Has half of what members keep for a session, and of what they keep for a client that does not read. They have
      * room for so long a short answer to each request that a session may have in flight.
      */
-    static AnswerLengths ofCommands()
+    static ReplyLengths ofCommands()
     {
-        return new AnswerLengths(8 << 20, MachineAnswers.MAX_PART_LENGTH);
+        return new ReplyLengths(8 << 20, MachineReplies.MAX_PART_LENGTH);
     }
 
     /** Has the rest: if an answer to a command finds none, the state machine waits. */
-    static AnswerLengths ofQueries()
+    static ReplyLengths ofQueries()
     {
-        return new AnswerLengths(7 << 20, 1 << 10);
+        return new ReplyLengths(7 << 20, 1 << 10);
     }
 
     void add(final int length)

@@ -4,7 +4,7 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 /** Mistakes around a hosted state machine, which only its answers show. For {@link io.synod.simulation.HostedSeeds}. */
-final class AnswerMutants
+final class ReplyMutants
 {
     private static final String APPLIER = "machine/Applier.java";
     private static final String KEPT = "machine/KeptReplies.java";
@@ -45,7 +45,7 @@ final class AnswerMutants
             "group.membership().countVoters(voters) >= group.quorum().phase2()",
             "voters != 0"));
 
-    private AnswerMutants()
+    private ReplyMutants()
     {
     }
 }

@@ -9,23 +9,23 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-import io.synod.transport.client.AnswerInbox;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.ClusterMembers;
-import io.synod.transport.client.MachineAnswers;
+import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberState;
+import io.synod.transport.client.ReplyInbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Answers in parts of some letters. */
-final class LongAnswersTest
+final class LongRepliesTest
 {
     private static final long SESSION = 7;
     private static final int MIB = 1 << 20;
 
-    private final LongAnswers answers = new LongAnswers();
+    private final LongReplies answers = new LongReplies();
     private final List<String> whole = new ArrayList<>();
-    private final AnswerInbox inbox = new AnswerInbox()
+    private final ReplyInbox inbox = new ReplyInbox()
     {
         @Override
         public void onMemberState(final int memberId, final MemberState state)
@@ -75,11 +75,11 @@ final class LongAnswersTest
     @Test
     void partsOfSeveralMembersArePutTogether()
     {
-        add(0, 91, AnswerPart.QUESTION, "abcdefgh", 0);
-        add(1, 92, AnswerPart.QUESTION, "ABCD", 0);
-        add(0, 91, AnswerPart.QUESTION, "abcdefgh", 3);
-        add(1, 92, AnswerPart.QUESTION, "ABCD", 3);
-        add(0, 91, AnswerPart.QUESTION, "abcdefgh", 6);
+        add(0, 91, AnswerPart.QUERY, "abcdefgh", 0);
+        add(1, 92, AnswerPart.QUERY, "ABCD", 0);
+        add(0, 91, AnswerPart.QUERY, "abcdefgh", 3);
+        add(1, 92, AnswerPart.QUERY, "ABCD", 3);
+        add(0, 91, AnswerPart.QUERY, "abcdefgh", 6);
 
         assertEquals(List.of("1? 92 ABCD", "0? 91 abcdefgh"), whole);
     }
@@ -104,11 +104,11 @@ final class LongAnswersTest
     @Test
     void answerToACommandDoesNotEndThoseToQueries()
     {
-        add(0, 91, AnswerPart.QUESTION, "abcd", 0);
+        add(0, 91, AnswerPart.QUERY, "abcd", 0);
         add(2, SESSION, 1, "1234", 0);
         add(1, SESSION, 1, "1234", 0);
         add(1, SESSION, 1, "1234", 3);
-        add(0, 91, AnswerPart.QUESTION, "abcd", 3);
+        add(0, 91, AnswerPart.QUERY, "abcd", 3);
         add(2, SESSION, 1, "1234", 3);
 
         assertEquals(List.of("1: 1 1234", "0? 91 abcd"), whole);
@@ -118,11 +118,11 @@ final class LongAnswersTest
     @Test
     void queriesUnderWayNeverFillTheRoomOfMembers()
     {
-        final AnswerLengths lengths = AnswerLengths.ofQueries();
+        final ReplyLengths lengths = ReplyLengths.ofQueries();
         assertEquals(7, lengths.limit(), "none is known yet");
         for (int i = 0; i < 200; i++)
         {
-            lengths.add(MachineAnswers.MAX_PART_LENGTH);
+            lengths.add(MachineReplies.MAX_PART_LENGTH);
         }
         assertEquals(448, lengths.limit());
         for (int i = 0; i < 200; i++)
@@ -135,14 +135,14 @@ final class LongAnswersTest
     @Test
     void fewRequestsAreUnderWayWhileAnswersAreLong()
     {
-        final AnswerLengths lengths = AnswerLengths.ofCommands();
+        final ReplyLengths lengths = ReplyLengths.ofCommands();
         assertEquals(8, lengths.limit(), "none is known yet");
         for (int i = 0; i < 100; i++)
         {
             lengths.add(100);
         }
         assertEquals(Integer.MAX_VALUE, lengths.limit());
-        lengths.add(MachineAnswers.MAX_PART_LENGTH);
+        lengths.add(MachineReplies.MAX_PART_LENGTH);
         assertEquals(Integer.MAX_VALUE, lengths.limit());
 
         lengths.add(MIB / 4);

@@ -8,11 +8,11 @@ import io.synod.transport.client.RequestOutbox;
  * Which requests have the answer of the state machine, for an appender that waits for each. A new leader is asked at
  * once for those that may be lost, and any leader again if none comes. Request ids count over all sessions.
  */
-final class AnswerWindow
+final class ReplyWindow
 {
     private final int maxRequests;
     private final RequestSender sender;
-    private final AnswerLengths lengths = AnswerLengths.ofCommands();
+    private final ReplyLengths lengths = ReplyLengths.ofCommands();
     /** Empty if answers are not wanted. */
     private boolean[] isAnswered = {};
     private final long retryIntervalNs;
@@ -32,7 +32,7 @@ final class AnswerWindow
      * @param retryIntervalNs time after which missing answers are asked for again.
      * @param sender          is told how far answers have come.
      */
-    AnswerWindow(final int maxRequests, final long retryIntervalNs, final RequestSender sender)
+    ReplyWindow(final int maxRequests, final long retryIntervalNs, final RequestSender sender)
     {
         this.sender = sender;
         this.maxRequests = maxRequests;

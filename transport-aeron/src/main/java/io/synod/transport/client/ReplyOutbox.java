@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 
 /**
  * Sends the answers of a member to one client. A call returns false if there is no room now: nothing was sent.
- * {@link AnswerInbox} takes them at the client.
+ * {@link ReplyInbox} takes them at the client.
  */
-public interface AnswerOutbox
+public interface ReplyOutbox
 {
     /**
      * Sends the present leader and the limits of the cluster.
@@ -85,7 +85,7 @@ public interface AnswerOutbox
     /**
      * Sends what the state machine answers to a query.
      *
-     * @param result the last command that the state has; or a code of {@link MachineAnswers}.
+     * @param result the last command that the state has; or a code of {@link MachineReplies}.
      * @param buffer with the answer.
      */
     default boolean sendMachineAnswer(
@@ -100,14 +100,14 @@ public interface AnswerOutbox
      *
      * @return bytes.
      */
-    default int maxWholeAnswer()
+    default int maxWholeReply()
     {
-        return MachineAnswers.MAX_PART_LENGTH;
+        return MachineReplies.MAX_PART_LENGTH;
     }
 
     /**
      * Sends a part of a long answer of the state machine. Only to clients that speak version
-     * {@link MachineAnswers#PARTS_SINCE_VERSION}.
+     * {@link MachineReplies#PARTS_SINCE_VERSION}.
      *
      * @param part copied before the call returns.
      */

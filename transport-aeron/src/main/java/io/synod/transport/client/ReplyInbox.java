@@ -4,10 +4,10 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes the answers of members: {@code onAcks} gets what {@link AnswerOutbox#sendAcks} sent, and so on for each
+ * Takes the answers of members: {@code onAcks} gets what {@link ReplyOutbox#sendAcks} sent, and so on for each
  * message, with the same arguments and the id of the member.
  */
-public interface AnswerInbox
+public interface ReplyInbox
 {
     void onMemberState(int memberId, MemberState state);
 

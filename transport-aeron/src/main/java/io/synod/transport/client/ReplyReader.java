@@ -29,7 +29,7 @@ import io.synod.transport.FrameLayout;
  * Reads the answer in a frame that has passed {@link ClientFrameCheck}. Checks each field, and then calls the inbox
  * once.
  */
-final class AnswerReader
+final class ReplyReader
 {
     private final MemberStateDecoder memberState = new MemberStateDecoder();
     private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
@@ -47,14 +47,14 @@ final class AnswerReader
     private final MemberChangedDecoder memberChanged = new MemberChangedDecoder();
     private final ClusterMembersDecoder clusterMembers = new ClusterMembersDecoder();
     private final MemberState state = new MemberState();
-    private final AnswerPartReader parts;
+    private final ReplyPartReader parts;
     private final AlarmReader alarms;
-    private final AnswerInbox inbox;
+    private final ReplyInbox inbox;
 
-    AnswerReader(final AnswerInbox inbox)
+    ReplyReader(final ReplyInbox inbox)
     {
         this.inbox = inbox;
-        parts = new AnswerPartReader(inbox);
+        parts = new ReplyPartReader(inbox);
         alarms = new AlarmReader(inbox);
     }
 
@@ -231,7 +231,7 @@ final class AnswerReader
         final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
     {
         machineAnswer.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        if (machineAnswer.result() < MachineAnswers.AGAIN)
+        if (machineAnswer.result() < MachineReplies.AGAIN)
         {
             return FrameError.CODE;
         }

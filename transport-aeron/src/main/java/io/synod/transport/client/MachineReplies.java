@@ -2,7 +2,7 @@
 package io.synod.transport.client;
 
 /** Numbers in queries to a state machine, and in the answers. */
-public final class MachineAnswers
+public final class MachineReplies
 {
     /** The longest answer, in bytes. */
     public static final int MAX_LENGTH = 1 << 20;
@@ -25,7 +25,7 @@ public final class MachineAnswers
     /** In an answer: it was long, and too many others wait for this client. It may ask again now. */
     public static final long AGAIN = -3;
 
-    private MachineAnswers()
+    private MachineReplies()
     {
     }
 }

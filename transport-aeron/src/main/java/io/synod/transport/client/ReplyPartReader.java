@@ -9,14 +9,14 @@ import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
 /** Reads parts of long answers, and which answers are lost. Checks each field, and then calls the inbox once. */
-final class AnswerPartReader
+final class ReplyPartReader
 {
     private final AnswerPartDecoder answerPart = new AnswerPartDecoder();
     private final AnswersLostDecoder answersLost = new AnswersLostDecoder();
     private final AnswerPart part = new AnswerPart();
-    private final AnswerInbox inbox;
+    private final ReplyInbox inbox;
 
-    AnswerPartReader(final AnswerInbox inbox)
+    ReplyPartReader(final ReplyInbox inbox)
     {
         this.inbox = inbox;
     }
@@ -38,7 +38,7 @@ final class AnswerPartReader
 
     private FrameError check()
     {
-        final boolean isToCommand = part.requestId() != AnswerPart.QUESTION;
+        final boolean isToCommand = part.requestId() != AnswerPart.QUERY;
         if (isToCommand && !ClientRules.isId(part.source()))
         {
             return FrameError.SESSION;
@@ -52,7 +52,7 @@ final class AnswerPartReader
             return FrameError.SEQUENCE;
         }
         // The client takes memory for the whole answer.
-        if (part.totalLength() < 1 || part.totalLength() > MachineAnswers.MAX_LENGTH)
+        if (part.totalLength() < 1 || part.totalLength() > MachineReplies.MAX_LENGTH)
         {
             return FrameError.RANGE;
         }

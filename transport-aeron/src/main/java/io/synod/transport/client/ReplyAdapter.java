@@ -12,20 +12,20 @@ import io.synod.transport.FrameError;
  * exactly one call; any other one is counted and dropped. The contents of a frame never cause an exception, and only a
  * status is allocated. Not thread-safe.
  */
-public final class AnswerAdapter extends CountedFrames
+public final class ReplyAdapter extends CountedFrames
 {
     private final ClientFrameCheck check;
-    private final AnswerReader reader;
+    private final ReplyReader reader;
 
     /**
      * Creates an adapter for one client.
      *
      * @param connectionId of this client; not 0.
      */
-    public AnswerAdapter(final ClientIdentity identity, final long connectionId, final AnswerInbox inbox)
+    public ReplyAdapter(final ClientIdentity identity, final long connectionId, final ReplyInbox inbox)
     {
         check = ClientFrameCheck.atClient(identity, connectionId, ClientFormats.ANSWERS);
-        reader = new AnswerReader(inbox);
+        reader = new ReplyReader(inbox);
     }
 
     /**
