@@ -9,19 +9,35 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.transport.client.AckRuns;
+import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SessionEnd;
+import io.synod.transport.client.SnapshotAnswer;
 
 /**
- * The connection of a client to all members: its queries, and its session, if it has one. Sends commands to the leader
- * in order, and again until they are acknowledged. One thread; no sockets and no clock.
+ * The connection of a client to all members: its session if it has one, its queries, and the requests of an
+ * administrator. Sends commands to the leader in order, and again until they are acknowledged. One thread; no sockets
+ * and no clock.
  * <p>
  * If a session ends early, the outcome of requests that were sent in it is unknown for good. The others are sent in the
  * next session.
  */
 public final class ClientCore extends MemberCore
 {
+    /** For a client that offers no commands. */
+    public static final AckHandler NO_COMMANDS = (requestId, sequence, durability) ->
+    {
+    };
+
+    /** For a client that asks no queries. */
+    public static final AnswerHandler NO_QUERIES = (queryId, sequence, buffer, offset, length) ->
+    {
+    };
+
     private final RequestWindow window;
     private final int maxBytes;
     private final int maxCommandLength;
@@ -30,6 +46,7 @@ public final class ClientCore extends MemberCore
     private final RequestSender sender;
     private final ReplyWindow answers;
     private final QueryCore queries;
+    private final AdminRequests admin;
     private final LongReplies longReplies = new LongReplies();
     private boolean isSessionWanted;
     private long resultThrough;
@@ -65,6 +82,13 @@ public final class ClientCore extends MemberCore
         sender = new RequestSender(window, members, links, times.retryIntervalNs());
         answers = new ReplyWindow(maxRequests, times.retryIntervalNs(), sender);
         queries = new QueryCore(members, links, times, nearest);
+        admin = new AdminRequests(members, links, seed);
+    }
+
+    /** A client that has no room for commands: it makes only requests of {@link #admin}. */
+    public static ClientCore forAdmin(final MemberLinks links, final ClientTimes times, final long seed)
+    {
+        return new ClientCore(links, times, Members.NOBODY, 1, 2 * RequestWindow.HEAD_LENGTH, 0, seed);
     }
 
     /** Opens a session when there is a leader, and another one whenever it ends. */
@@ -150,10 +174,16 @@ public final class ClientCore extends MemberCore
         members.onTime(now);
     }
 
+    /** Sets the time of a client that has neither commands nor queries. */
+    public void onTime(final long now)
+    {
+        onTime(now, NO_COMMANDS, NO_QUERIES);
+    }
+
     /** Sends all messages that are due. */
     public int work()
     {
-        return members.work(sessionId(), sender.ackedThrough()) + queries.work() + workForSession();
+        return members.work(sessionId(), sender.ackedThrough()) + queries.work() + admin.work(nowNs) + workForSession();
     }
 
     private int workForSession()
@@ -246,6 +276,11 @@ public final class ClientCore extends MemberCore
     public QueryCore queries()
     {
         return queries;
+    }
+
+    public AdminRequests admin()
+    {
+        return admin;
     }
 
     public long sessionId()
@@ -416,5 +451,47 @@ public final class ClientCore extends MemberCore
         {
             answers.lose(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
         }
+    }
+
+    @Override
+    public void onMemberList(final int memberId, final long nonce, final String addresses)
+    {
+        admin.onMemberList(memberId, nonce, addresses);
+    }
+
+    @Override
+    public void onLogStatus(final int memberId, final long nonce, final LogStatus log)
+    {
+        admin.onLogStatus(memberId, nonce, log);
+    }
+
+    @Override
+    public void onAlarm(final int memberId, final long nonce, final Alarm alarm)
+    {
+        admin.onAlarm(memberId, nonce, alarm);
+    }
+
+    @Override
+    public void onStatus(final int memberId, final long nonce, final MemberStatus status)
+    {
+        admin.onStatus(memberId, nonce, status);
+    }
+
+    @Override
+    public void onSnapshotTaken(final int memberId, final long nonce, final SnapshotAnswer snapshot)
+    {
+        admin.onReply(memberId, nonce, snapshot);
+    }
+
+    @Override
+    public void onMemberChanged(final int memberId, final long nonce, final long result, final boolean isDecided)
+    {
+        admin.onReply(memberId, nonce, new AdminRequests.Changed(result, isDecided));
+    }
+
+    @Override
+    public void onSavedPosition(final int memberId, final long nonce, final SavedPosition position, final long result)
+    {
+        admin.onReply(memberId, nonce, new AdminRequests.Positioned(position, result));
     }
 }

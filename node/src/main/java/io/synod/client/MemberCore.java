@@ -27,6 +27,6 @@ abstract class MemberCore implements ReplyInbox
     @Override
     public final void onClusterMembers(final int memberId, final ClusterMembers next)
     {
-        members.follow(next);
+        members.onClusterMembers(memberId, next);
     }
 }

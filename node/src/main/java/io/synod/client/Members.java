@@ -35,6 +35,7 @@ public final class Members
     private boolean isJournalFull;
     /** 0 until a member has answered. */
     private long formation;
+    private boolean wasReplaced;
 
     /** Starts without any connection. */
     public Members(final MemberLinks links, final ClientTimes times)
@@ -63,17 +64,29 @@ public final class Members
         }
     }
 
-    void follow(final ClusterMembers next)
+    /** Null if this client does not know the member. */
+    private KnownMember find(final int memberId)
     {
-        links.follow(next);
+        return memberId >= 0 && memberId <= Ballot.MAX_MEMBER_ID ? memberOf[memberId] : null;
     }
 
-    /**
-     * Sets the time.
-     *
-     * @param now monotonic time in nanoseconds.
-     */
-    public void onTime(final long now)
+    void onClusterMembers(final int memberId, final ClusterMembers cluster)
+    {
+        final KnownMember member = find(memberId);
+        if (member != null)
+        {
+            member.cluster = cluster;
+        }
+        links.follow(cluster);
+    }
+
+    /** Who a member has said that the members are; null if it has not. */
+    ClusterMembers clusterOf(final int memberId)
+    {
+        return find(memberId) == null ? null : memberOf[memberId].cluster;
+    }
+
+    void onTime(final long now)
     {
         nowNs = now;
     }
@@ -86,26 +99,38 @@ public final class Members
     boolean noteCluster(final MemberState state)
     {
         final boolean isReplaced = formation != 0 && state.formation() != 0 && state.formation() != formation;
-        formation = state.formation() == 0 ? formation : state.formation();
+        if (state.formation() != 0)
+        {
+            formation = state.formation();
+        }
         if (isReplaced)
         {
+            wasReplaced = true;
             links.replaced(formation);
             follow(NOBODY, Ballot.NONE);
             for (final KnownMember member : members)
             {
                 member.decidedSequence = 0;
+                member.leaderBallot = Ballot.NONE;
             }
         }
         return isReplaced;
     }
 
     /**
-     * Sends the messages that are due to each member.
-     *
-     * @param sessionId    session to keep alive; 0 if there is none.
-     * @param ackedThrough last request id of that session up to which all are acknowledged.
+     * Whether another cluster has ever taken the place of the one that this client met first. Its log may have other
+     * commands from some sequence on.
      */
-    public int work(final long sessionId, final long ackedThrough)
+    public boolean wasReplaced()
+    {
+        return wasReplaced;
+    }
+
+    /**
+     * Sends the messages that are due to each member. They keep a session alive, unless its id is 0, and say up to
+     * which request id all are acknowledged.
+     */
+    int work(final long sessionId, final long ackedThrough)
     {
         if (links.memberIds() != memberIds)
         {
@@ -117,6 +142,7 @@ public final class Members
             if (!links.isUp(member.memberId))
             {
                 member.refusal = Refusals.NONE;
+                member.isRefusing = false;
                 lose(member);
             }
             else
@@ -154,14 +180,10 @@ public final class Members
         return 0;
     }
 
-    /**
-     * Takes the state of a member, which says who leads.
-     *
-     * @param state read only during the call.
-     */
-    public void onMemberState(final int memberId, final MemberState state)
+    /** Takes the state of a member, which says who leads. */
+    void onMemberState(final int memberId, final MemberState state)
     {
-        final KnownMember member = memberId <= Ballot.MAX_MEMBER_ID ? memberOf[memberId] : null;
+        final KnownMember member = find(memberId);
         if (member == null)
         {
             return;
@@ -169,7 +191,10 @@ public final class Members
         member.heardNs = nowNs;
         pace.sessionTimeoutNs(state.sessionTimeoutNs());
         member.refusal = state.isLeader() ? state.refusal() : Refusals.NONE;
-        if (state.refusal() != Refusals.NONE)
+        member.isRefusing = state.refusal() != Refusals.NONE;
+        member.knowsPositions = state.knowsPositions();
+        member.leaderBallot = state.leaderBallot();
+        if (member.isRefusing)
         {
             lose(member);
             return;
@@ -182,7 +207,6 @@ public final class Members
             changes += memberId == leader ? 1 : 0;
         }
         member.decidedSequence = state.decidedSequence();
-        member.hasLeader = state.leaderBallot() != Ballot.NONE;
         if (state.isLeader() && state.leaderBallot() >= leaderBallot)
         {
             follow(memberId, state.leaderBallot());
@@ -229,14 +253,42 @@ public final class Members
         }
     }
 
-    /**
-     * The member that leads and serves this client.
-     *
-     * @return {@link #NOBODY} if none is known.
-     */
+    /** The member that leads and serves this client; {@link #NOBODY} if none is known. */
     public int leader()
     {
         return leader;
+    }
+
+    /**
+     * The leader at the newest ballot that a member has named; {@link #NOBODY} if none has. It may refuse this client,
+     * or be a member that this client does not know.
+     */
+    public int newestLeader()
+    {
+        long newest = Ballot.NONE;
+        for (final KnownMember member : members)
+        {
+            newest = Math.max(newest, member.leaderBallot);
+        }
+        return newest == Ballot.NONE ? NOBODY : Ballot.memberId(newest);
+    }
+
+    /** Whether messages get to a member's node. That does not mean that it replies. */
+    public boolean isUp(final int memberId)
+    {
+        return find(memberId) != null && links.isUp(memberId);
+    }
+
+    /** Whether a member has said that it serves no more clients. */
+    public boolean isRefusing(final int memberId)
+    {
+        return find(memberId) != null && memberOf[memberId].isRefusing;
+    }
+
+    /** Whether a member that has replied is of a release with named subscriptions. */
+    boolean knowsPositions(final int memberId)
+    {
+        return memberOf[memberId].knowsPositions;
     }
 
     /**
@@ -267,12 +319,12 @@ public final class Members
      */
     public boolean isServing(final int memberId)
     {
-        return memberOf[memberId] != null && memberOf[memberId].isServing;
+        return find(memberId) != null && memberOf[memberId].isServing;
     }
 
     void onAnswerPart(final int memberId)
     {
-        final KnownMember member = memberId <= Ballot.MAX_MEMBER_ID ? memberOf[memberId] : null;
+        final KnownMember member = find(memberId);
         if (member != null)
         {
             member.partNs = nowNs;
@@ -314,7 +366,10 @@ public final class Members
         long leaderless = MemberSet.EMPTY;
         for (final KnownMember member : members)
         {
-            leaderless = member.hasLeader ? leaderless : MemberSet.with(leaderless, member.memberId);
+            if (member.leaderBallot == Ballot.NONE)
+            {
+                leaderless = MemberSet.with(leaderless, member.memberId);
+            }
         }
         return leaderless;
     }

@@ -34,7 +34,6 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private int room;
     /** 0 unless the next command is truncated on all members. */
     private long firstSequence;
-    private boolean isReplaced;
     /** The member that still serves an earlier subscription, which must be closed there. */
     private int unwantedAt = Members.NOBODY;
     private long unwantedId;
@@ -85,7 +84,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         {
             giveUp();
         }
-        return isSubscribed || isTruncated() || isReplaced ? workCount : workCount + subscribe();
+        return isSubscribed || isTruncated() || isReplaced() ? workCount : workCount + subscribe();
     }
 
     /**
@@ -94,7 +93,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
      */
     public boolean isReplaced()
     {
-        return isReplaced;
+        return members.wasReplaced();
     }
 
     /**
@@ -179,7 +178,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     @Override
     public boolean onCommands(final int memberId, final long subscription, final CommandsPart part)
     {
-        if (isReplaced)
+        if (isReplaced())
         {
             return true;
         }
@@ -283,7 +282,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     @Override
     public void onMemberState(final int memberId, final MemberState state)
     {
-        isReplaced |= members.noteCluster(state);
+        members.noteCluster(state);
         members.onMemberState(memberId, state);
     }
 }

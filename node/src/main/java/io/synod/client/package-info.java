@@ -4,9 +4,9 @@
  * and how far a subscription is.
  *
  * <pre>
- *   ClientCore ----&gt; SessionRequest, RequestWindow, Outcomes, QueryCore     SubscriberCore
- *          \                                                                  /
- *           +-------------------&gt;  Members, MemberLinks  &lt;-------------------+
+ *   ClientCore ----&gt; SessionRequest, RequestWindow, QueryCore, AdminRequests     SubscriberCore
+ *          \                                                                       /
+ *           +----------------------&gt;  Members, MemberLinks  &lt;---------------------+
  * </pre>
  *
  * May import: io.synod's handlers, feed, the transport's messages for clients, protocol.

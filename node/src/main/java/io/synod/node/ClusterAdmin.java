@@ -4,10 +4,15 @@ package io.synod.node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
-import io.synod.client.PositionCore;
+import io.synod.client.AdminRequests.Positioned;
+import io.synod.client.AdminRequests.Sender;
+import io.synod.client.PositionSaver;
+import io.synod.client.futures.LogFutures;
 import io.synod.diagnosis.MemberAnswer;
+import io.synod.protocol.Proposal;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -20,7 +25,8 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * Looks after a cluster while it runs: tells how its members are, changes them, has them take snapshots, and lists and
- * removes named subscriptions. The commands of {@code synod} use it.
+ * removes named subscriptions. The commands of {@code synod} use it. A program that has a log gets one from
+ * {@link SynodClient#admin} or {@link SynodNode#admin}; others {@link #connect}.
  * <p>
  * Each method waits until the members have answered, at most for the time that it is given, and throws
  * {@link InterruptedException} if its thread is interrupted. Several threads may use it; one waits for the other.
@@ -71,16 +77,22 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     private final Party party;
-    private final AdminConnection connection;
+    private final AdminCalls calls;
 
     private ClusterAdmin(final ClientConfig config)
     {
         party = KeyFile.partyOf(config.transport().keys());
-        connection = new AdminConnection(config);
+        calls = new AdminCalls(config);
+    }
+
+    ClusterAdmin(final ClientConfig config, final LogFutures futures)
+    {
+        party = KeyFile.partyOf(config.transport().keys());
+        calls = new AdminCalls(config, new AdminPoller.Shared(futures));
     }
 
     /**
-     * Connects to the members.
+     * Opens a connection of its own to the members. It has no thread: whoever calls a method does the work.
      *
      * @param config names the members, or some of them.
      * @return an administrator; close it after use.
@@ -97,7 +109,7 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public synchronized ClientConfig config()
     {
-        return connection.config();
+        return calls.config();
     }
 
     /**
@@ -109,7 +121,7 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public synchronized List<Answer> status(final Duration timeout) throws InterruptedException
     {
-        return connection.askPresent(nanosOf(timeout));
+        return calls.askPresent(nanosOf(timeout));
     }
 
     /**
@@ -121,7 +133,7 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public synchronized Optional<MemberStatus> leader(final Duration timeout) throws InterruptedException
     {
-        return Optional.ofNullable(connection.askLeader(nanosOf(timeout)));
+        return Optional.ofNullable(calls.askLeader(nanosOf(timeout)));
     }
 
     /**
@@ -137,7 +149,7 @@ public final class ClusterAdmin implements AutoCloseable
         throws InterruptedException
     {
         party.require(Right.ADMINISTER);
-        return Optional.ofNullable(connection.askForSnapshot(memberId, nanosOf(silence)));
+        return Optional.ofNullable(calls.askForSnapshot(memberId, nanosOf(silence)));
     }
 
     /**
@@ -167,8 +179,9 @@ public final class ClusterAdmin implements AutoCloseable
     public synchronized MemberChangeResult change(final MemberOrder order, final Duration timeout)
         throws InterruptedException
     {
+        Objects.requireNonNull(order.change(), "change must not be null");
         party.require(Right.ADMINISTER);
-        return new PendingChange(connection, order).run(nanosOf(timeout));
+        return new PendingChange(calls, order).run(nanosOf(timeout));
     }
 
     /**
@@ -197,8 +210,16 @@ public final class ClusterAdmin implements AutoCloseable
 
     private SavedPosition positionBehind(final String name, final long timeoutNs) throws InterruptedException
     {
-        return connection.askLeader(
-            SavedPosition.class, (leader, nonce) -> leader.sendAskPosition(nonce, name), timeoutNs);
+        return askForPosition((leader, nonce) -> leader.sendAskPosition(nonce, name), timeoutNs);
+    }
+
+    /** Returns null if no leader has replied in time. */
+    private SavedPosition askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
+    {
+        // A journal that is full now may have room later. With a member that knows no positions, there are none.
+        final Positioned reply = calls.askLeader(request, Positioned.class,
+            positioned -> positioned.result() == 0 || positioned.result() == Proposal.OLDER_MEMBER, timeoutNs);
+        return reply == null ? null : reply.position();
     }
 
     /**
@@ -215,8 +236,8 @@ public final class ClusterAdmin implements AutoCloseable
     {
         SubscriptionNames.check(name);
         party.require(Right.ADMINISTER);
-        return connection.askLeader(SavedPosition.class,
-            (leader, nonce) -> leader.sendSavePosition(nonce, name, PositionCore.REMOVE), nanosOf(timeout)) != null;
+        return askForPosition(
+            (leader, nonce) -> leader.sendSavePosition(nonce, name, PositionSaver.REMOVE), nanosOf(timeout)) != null;
     }
 
     private static long nanosOf(final Duration time)
@@ -225,10 +246,10 @@ public final class ClusterAdmin implements AutoCloseable
         return time.compareTo(longest) < 0 ? time.toNanos() : Long.MAX_VALUE;
     }
 
-    /** Tells the members that this is gone. */
+    /** Closes the connection, unless that belongs to a log. */
     @Override
     public synchronized void close()
     {
-        connection.close();
+        calls.close();
     }
 }

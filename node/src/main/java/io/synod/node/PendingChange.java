@@ -3,7 +3,7 @@ package io.synod.node;
 
 import java.util.concurrent.TimeUnit;
 
-import io.synod.node.AdminConnection.Changed;
+import io.synod.client.AdminRequests.Changed;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -22,16 +22,16 @@ final class PendingChange
     /** How long leadership may take to move, before the leader is asked again. */
     private static final long HAND_OVER_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final AdminConnection connection;
+    private final AdminCalls calls;
     private final MemberOrder order;
     private final long startNs = System.nanoTime();
     private MemberChangeResult result = MemberChangeResult.NO_LEADER;
     /** Whether a leader has proposed it, and did not say what has come of that. */
     private boolean mayBeDone;
 
-    PendingChange(final AdminConnection connection, final MemberOrder order)
+    PendingChange(final AdminCalls calls, final MemberOrder order)
     {
-        this.connection = connection;
+        this.calls = calls;
         this.order = order;
     }
 
@@ -54,8 +54,8 @@ final class PendingChange
 
     private Changed ask(final MemberOrder wanted, final long timeoutNs) throws InterruptedException
     {
-        return connection.askLeader(
-            Changed.class, (leader, nonce) -> leader.sendChangeMember(nonce, wanted), timeoutNs);
+        return calls.askLeader(
+            (leader, nonce) -> leader.sendChangeMember(nonce, wanted), Changed.class, reply -> true, timeoutNs);
     }
 
     /** Returns false if the leader has to be asked again. */
@@ -79,14 +79,14 @@ final class PendingChange
     /** The members say by themselves when another one leads. */
     private boolean awaitTransfer(final Changed reply) throws InterruptedException
     {
-        return connection.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);
+        return calls.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);
     }
 
     /** The leader has refused the change for good; perhaps because it has done the same by itself, or before. */
     private boolean confirmRefusal() throws InterruptedException
     {
         final boolean isEarly = result == MemberChangeResult.NO_APPLICANT && elapsedNs() < APPLICANT_NS;
-        final MemberStatus leader = isEarly && !mayBeDone ? null : connection.askLeader(ANSWER_NS);
+        final MemberStatus leader = isEarly && !mayBeDone ? null : calls.askLeader(ANSWER_NS);
         if (leader != null && isAsWanted(leader))
         {
             result = MemberChangeResult.DONE;
@@ -132,13 +132,13 @@ final class PendingChange
     /** The leader cannot give up its own vote: another one leads first. */
     private void handOver() throws InterruptedException
     {
-        final MemberStatus leader = connection.askLeader(ANSWER_NS);
+        final MemberStatus leader = calls.askLeader(ANSWER_NS);
         final int next = leader == null ? MemberSet.NOBODY :
             MemberSet.first(heardBy(leader) & MemberSet.without(leader.voters, order.memberId()));
         if (next != MemberSet.NOBODY)
         {
             ask(new MemberOrder(MemberChange.TRANSFER, next), ANSWER_NS);
-            connection.awaitLeader(next, HAND_OVER_NS);
+            calls.awaitLeader(next, HAND_OVER_NS);
         }
     }
 }

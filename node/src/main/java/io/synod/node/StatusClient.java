@@ -5,7 +5,7 @@ import java.util.List;
 
 import org.agrona.concurrent.AgentTerminationException;
 
-import io.synod.node.AdminConnection.Changed;
+import io.synod.client.AdminRequests.Changed;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -51,11 +51,11 @@ public final class StatusClient implements AutoCloseable
         T send() throws InterruptedException;
     }
 
-    private final AdminConnection connection;
+    private final AdminCalls calls;
 
     private StatusClient(final ClientConfig config)
     {
-        connection = new AdminConnection(config);
+        calls = new AdminCalls(config);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class StatusClient implements AutoCloseable
      */
     public ClientConfig config()
     {
-        return connection.config();
+        return calls.config();
     }
 
     /**
@@ -88,7 +88,7 @@ public final class StatusClient implements AutoCloseable
      */
     public List<Answer> askPresent(final long timeoutNs)
     {
-        return answers(() -> connection.askPresent(timeoutNs));
+        return answers(() -> calls.askPresent(timeoutNs));
     }
 
     /**
@@ -99,7 +99,7 @@ public final class StatusClient implements AutoCloseable
      */
     public List<Answer> ask(final long timeoutNs)
     {
-        return answers(() -> connection.askAll(timeoutNs));
+        return answers(() -> calls.askAll(timeoutNs));
     }
 
     private static List<Answer> answers(final Request<List<ClusterAdmin.Answer>> request)
@@ -118,7 +118,7 @@ public final class StatusClient implements AutoCloseable
      */
     public SnapshotAnswer takeSnapshot(final int memberId, final long silenceNs)
     {
-        return uninterrupted(() -> connection.askForSnapshot(memberId, silenceNs));
+        return uninterrupted(() -> calls.askForSnapshot(memberId, silenceNs));
     }
 
     /**
@@ -131,8 +131,8 @@ public final class StatusClient implements AutoCloseable
      */
     public Long changeMember(final int leader, final MemberOrder order, final long timeoutNs)
     {
-        final Changed changed = uninterrupted(() -> connection.ask(
-            leader, Changed.class, (member, nonce) -> member.sendChangeMember(nonce, order), timeoutNs));
+        final Changed changed = uninterrupted(() -> calls.ask(
+            leader, (member, nonce) -> member.sendChangeMember(nonce, order), Changed.class, reply -> true, timeoutNs));
         return changed == null ? null : changed.result();
     }
 
@@ -153,6 +153,6 @@ public final class StatusClient implements AutoCloseable
     @Override
     public void close()
     {
-        connection.close();
+        calls.close();
     }
 }

@@ -9,9 +9,11 @@ import io.synod.Querier;
 import io.synod.Subscription;
 import io.synod.client.Members;
 import io.synod.client.aeron.NamedSubscription;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.aeron.RemoteSubscription;
+import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party;
@@ -20,14 +22,16 @@ import io.synod.transport.keys.Party.Right;
 /**
  * A client for a cluster that runs in other processes. It has no threads: all appenders and subscriptions share one
  * connection, and whichever thread polls one of them does the work of the media driver. Handlers that block hold up
- * nobody else. Only {@link #append}, {@link #submit} and {@link #query} start threads. These are daemons: the JVM ends
- * when the program's own threads have ended, though the client is open. {@link AtExit} closes it then.
+ * nobody else. Only {@link #append}, {@link #submit}, {@link #query} and {@link #admin} start threads. These are
+ * daemons: the JVM ends when the program's own threads have ended, though the client is open. {@link AtExit} closes it
+ * then.
  */
 public final class SynodClient extends FutureLog
 {
     private final ClientConfig config;
     private final Party party;
-    private final RemoteConnections connections;
+    private final PollingThreads threads;
+    private final SharedChannels channels;
     private final LogHandles handles = new LogHandles("the client");
     private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
 
@@ -35,7 +39,9 @@ public final class SynodClient extends FutureLog
     {
         this.config = config;
         party = KeyFile.partyOf(config.transport().keys());
-        connections = new RemoteConnections(config);
+        threads = PollingThreads.ofClient(config.transport());
+        channels = new SharedChannels(
+            config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);
     }
 
     /**
@@ -81,12 +87,12 @@ public final class SynodClient extends FutureLog
 
     private IdleStrategy newIdleStrategy()
     {
-        return IdleMode.BACKOFF.newStrategy(connections.threads);
+        return IdleMode.BACKOFF.newStrategy(threads);
     }
 
     private RemoteClient newClient()
     {
-        return handles.keep(RemoteClient.over(connections.open(), config.times(), Members.NOBODY,
+        return handles.keep(RemoteClient.over(channels.newConnection(), config.times(), Members.NOBODY,
             config.maxCommandLength(), handles::remove, () -> null));
     }
 
@@ -96,7 +102,7 @@ public final class SynodClient extends FutureLog
         SubscriptionNames.check(fromSequence);
         party.requireLog(Right.READ);
         return handles.keep(
-            new RemoteSubscription(connections.open(), config.times(), fromSequence, handler, handles::remove));
+            new RemoteSubscription(channels.newConnection(), config.times(), fromSequence, handler, handles::remove));
     }
 
     @Override
@@ -104,8 +110,20 @@ public final class SynodClient extends FutureLog
     {
         SubscriptionNames.check(name, fromSequence);
         party.requireLog(Right.READ);
-        return handles.keep(new NamedSubscription(connections.open(), config.times(), name, fromSequence,
+        return handles.keep(new NamedSubscription(channels.newConnection(), config.times(), name, fromSequence,
             from -> subscribe(from, handler), null, handles::remove, () -> null));
+    }
+
+    /**
+     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use. All
+     * administrators of this client take turns.
+     *
+     * @return works until this client is closed; it need not be closed itself.
+     */
+    public ClusterAdmin admin()
+    {
+        handles.refuseIfClosed();
+        return new ClusterAdmin(config, futures);
     }
 
     @Override

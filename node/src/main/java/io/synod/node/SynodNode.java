@@ -227,6 +227,18 @@ public final class SynodNode extends FutureLog
         }
     }
 
+    /**
+     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use. All
+     * administrators of this node take turns.
+     *
+     * @return works until this node is closed; it need not be closed itself.
+     */
+    public ClusterAdmin admin()
+    {
+        refuseIfEnded();
+        return new ClusterAdmin(clientConfig(), futures);
+    }
+
     @Override
     LogFutures futures()
     {

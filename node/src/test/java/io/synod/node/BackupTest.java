@@ -97,7 +97,7 @@ final class BackupTest
     {
         final ClientConfig config = ClientConfig.defaults(members);
         final ClientConnection line = ClientConnection.open(config.transport(), config.members(),
-            config.clientIdentity(), config.responseHost(), error -> {});
+            config.clientIdentity(), config.responseHost());
         try (BackupWriter writer = BackupWriter.create(file(), false);
             BackupClient client = new BackupClient(line, bytesPerSecond))
         {

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ import io.synod.transport.client.MemberStatus;
 
 import static io.synod.node.MemberChangeResult.DONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,6 +97,60 @@ final class ClusterAdminTest
             Thread.currentThread().interrupt();
         }
         assertTrue(Thread.interrupted(), "closing leaves the flag as it is");
+    }
+
+    @Test
+    void aLogHasOneConnectionForCommandsAndAdministration() throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
+        {
+            final int follower = (cluster.leader() + 1) % 3;
+            final String one = ClientConfig.defaults(cluster.members()).members().address(follower).toString();
+            final ClusterAdmin admin;
+            try (SynodClient client = SynodClient.connect(ClientConfig.defaults(one)))
+            {
+                admin = client.admin();
+                assertEquals(DONE, admin.change(new MemberOrder(MemberChange.PRIORITY, 1, 5), TIMEOUT));
+                client.append(new byte[1]).get(30, TimeUnit.SECONDS);
+
+                assertEquals(1, admin.leader(TIMEOUT).orElseThrow().connections);
+                assertEquals(3, admin.status(TIMEOUT).stream().filter(answer -> answer.status() != null).count());
+                assertEquals(cluster.members(), admin.config().members().toString());
+                assertEquals(Optional.of(List.of()), cluster.node(follower).admin().subscriptions(TIMEOUT));
+
+                client.admin().close();
+                assertEquals(2, client.append(new byte[1]).get(30, TimeUnit.SECONDS), "the log's connection stays");
+            }
+            assertEquals("the log was closed",
+                assertThrows(IllegalStateException.class, () -> admin.status(TIMEOUT)).getMessage());
+        }
+    }
+
+    @Test
+    void aCallOverALogEndsWhenItsThreadIsInterruptedOrTheLogIsClosed() throws Exception
+    {
+        final SynodClient client =
+            SynodClient.connect(ClientConfig.defaults(TestCluster.membersOn(TestCluster.freePorts(1))));
+        final FutureTask<?> interrupted = new FutureTask<>(() -> client.admin().status(Duration.ofDays(1)));
+        final FutureTask<?> closed = new FutureTask<>(() -> client.admin().status(Duration.ofDays(1)));
+        try (client)
+        {
+            waitingFor(interrupted).interrupt();
+            assertInstanceOf(
+                InterruptedException.class, assertThrows(ExecutionException.class, interrupted::get).getCause());
+            assertEquals(ClusterAdmin.Reach.NOBODY, client.admin().status(Duration.ofMillis(100)).get(0).reach(),
+                "the next call has its turn");
+            waitingFor(closed);
+        }
+        assertInstanceOf(IllegalStateException.class, assertThrows(ExecutionException.class, closed::get).getCause());
+    }
+
+    private static Thread waitingFor(final Runnable call) throws InterruptedException
+    {
+        final Thread thread = new Thread(call);
+        thread.start();
+        TestCluster.await("the call", () -> thread.getState() == Thread.State.WAITING);
+        return thread;
     }
 
     /** Programs of earlier releases have these. */

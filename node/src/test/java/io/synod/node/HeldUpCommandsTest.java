@@ -49,8 +49,7 @@ final class HeldUpCommandsTest
             PeerChannels peers = new PeerChannels(driver, CONFIG, members, own);
             ClientIngress ingress = new ClientIngress(driver, CONFIG, members, own, peers);
             ClientConnection line = ClientConnection.open(
-                CONFIG, members, ClientConfig.defaults("0=127.0.0.1:1").clientIdentity(), "127.0.0.1",
-                HeldUpCommandsTest::fail))
+                CONFIG, members, ClientConfig.defaults("0=127.0.0.1:1").clientIdentity(), "127.0.0.1"))
         {
             final Runnable turn = () ->
             {

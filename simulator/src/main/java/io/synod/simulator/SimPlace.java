@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.client.PositionCore;
+import io.synod.client.ClientCore;
+import io.synod.client.PositionSaver;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
 
@@ -17,7 +18,8 @@ final class SimPlace
     private final SimClients clients;
     private final SimRandom random;
     private SimLinks links;
-    private PositionCore core;
+    private ClientCore core;
+    private PositionSaver saver;
     private ReplyAdapter answers;
     private long asked;
     /** The greatest position that was told. */
@@ -39,7 +41,8 @@ final class SimPlace
     void appear()
     {
         links = clients.newLinks(random);
-        core = new PositionCore(links, clients.times(), 0);
+        core = ClientCore.forAdmin(links, clients.times(), 0);
+        saver = new PositionSaver(core);
         answers = links.answersTo(core);
         save(1);
     }
@@ -53,25 +56,25 @@ final class SimPlace
     private void save(final long nextSequence)
     {
         asked = nextSequence;
-        core.save(name, nextSequence);
+        saver.save(name, nextSequence);
     }
 
     /** Where the new client goes on; 0 until it knows. */
     long position()
     {
-        return core.answer() == null ? 0 : core.answer().nextSequence();
+        return saver.savedSequence();
     }
 
     void poll(final long localNs, final long nextSequence)
     {
         core.onTime(localNs);
-        final boolean wasWaiting = core.isWaiting();
+        final boolean wasWaiting = saver.isWaiting();
         links.pollReplies(answers);
-        if (wasWaiting && !core.isWaiting())
+        if (wasWaiting && !saver.isWaiting())
         {
             check(position());
         }
-        if (!core.isWaiting() && nextSequence > position() && random.chance(SAVE_CHANCE))
+        if (!saver.isWaiting() && nextSequence > position() && random.chance(SAVE_CHANCE))
         {
             save(nextSequence);
         }

@@ -12,21 +12,21 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.backup.BackupDamage;
 import io.synod.backup.BackupWriter;
+import io.synod.client.ClientCore;
+import io.synod.client.ClientTimes;
 import io.synod.transport.client.CommandsInbox;
-import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
-import io.synod.transport.client.ReplyInbox;
-import io.synod.transport.client.RequestOutbox;
 
 /** Gets a backup of a member's log. One thread, which does all the work while it waits. */
 public final class BackupClient implements AutoCloseable
 {
-    private static final long KEEP_ALIVE_NS = 200_000_000L;
+    private static final long REPEAT_NS = 200_000_000L;
     private static final long SILENCE_NS = 10_000_000_000L;
     private static final long MIN_PARK_NS = 1_000;
     private static final long MAX_PARK_NS = 1_000_000;
 
     private final ClientConnection connection;
+    private final ClientCore core;
     private final long bytesPerSecond;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
@@ -35,23 +35,17 @@ public final class BackupClient implements AutoCloseable
     private int memberId;
     private long backupId;
     private BackupWriter writer;
-    private boolean isKnown;
-    private long saidNs;
     private long heardNs;
     private String refusal;
     private IOException failure;
 
-    /**
-     * Creates a client.
-     *
-     * @param connection     for this client alone; closed with it.
-     * @param bytesPerSecond greatest rate at which the member sends.
-     */
+    /** Takes a connection for itself, which it closes, and the greatest rate at which the member may send. */
     public BackupClient(final ClientConnection connection, final long bytesPerSecond)
     {
         this.connection = connection;
         this.bytesPerSecond = bytesPerSecond;
-        connection.hear(new Answers(), new Parts());
+        core = ClientCore.forAdmin(connection.links(), ClientTimes.defaults(), connection.seed());
+        connection.hear(core, new Parts());
     }
 
     /**
@@ -68,6 +62,9 @@ public final class BackupClient implements AutoCloseable
         throws IOException
     {
         begin(from, into);
+        // The reply is the first part, in the stream of commands.
+        core.admin().ask(from, REPEAT_NS, (member, nonce) -> member.sendAskBackup(backupId, leastSlot, bytesPerSecond),
+            Void.class, (member, reply) -> false);
         while (!writer.isComplete() && refusal == null && failure == null)
         {
             final long nowNs = clock.nanoTime();
@@ -79,7 +76,12 @@ public final class BackupClient implements AutoCloseable
             {
                 refusal = "has sent nothing for " + SILENCE_NS / 1_000_000_000L + " s";
             }
-            idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + say(nowNs, leastSlot));
+            core.onTime(nowNs);
+            idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + core.work());
+            if (core.members().isRefusing(from))
+            {
+                refusal = "serves no more clients: raise its option maxConnections, or close some";
+            }
         }
         if (connection.links().isUp(memberId))
         {
@@ -98,10 +100,8 @@ public final class BackupClient implements AutoCloseable
         writer = into;
         memberId = from;
         backupId++;
-        isKnown = false;
         refusal = null;
         heardNs = clock.nanoTime();
-        saidNs = heardNs - KEEP_ALIVE_NS;
     }
 
     /** Takes the next parts. While those before still wait to be written, the member waits too. */
@@ -122,29 +122,12 @@ public final class BackupClient implements AutoCloseable
         return 0;
     }
 
-    /** Connects, asks until the first part comes, and then shows that this client is there. */
-    private int say(final long nowNs, final long leastSlot)
-    {
-        if (nowNs - saidNs < KEEP_ALIVE_NS || !connection.links().isUp(memberId))
-        {
-            return 0;
-        }
-        saidNs = nowNs;
-        final RequestOutbox outbox = connection.links().outbox(memberId);
-        if (!isKnown)
-        {
-            return connection.links().sendConnect(memberId) ? 1 : 0;
-        }
-        final boolean isSaid = writer.length() == 0 ?
-            outbox.sendAskBackup(backupId, leastSlot, bytesPerSecond) : outbox.sendKeepAlive(0, 0);
-        return isSaid ? 1 : 0;
-    }
-
     @Override
     public void close()
     {
         try
         {
+            core.members().disconnect();
             connection.workOut();
         }
         finally
@@ -184,6 +167,7 @@ public final class BackupClient implements AutoCloseable
             {
                 return;
             }
+            core.admin().cancel();
             heardNs = clock.nanoTime();
             if (partRefusal != Refusals.NONE)
             {
@@ -213,24 +197,6 @@ public final class BackupClient implements AutoCloseable
             catch (final IOException notWritten)
             {
                 failure = notWritten;
-            }
-        }
-    }
-
-    /** Notices that the member knows this client. There is no session. */
-    private final class Answers implements ReplyInbox
-    {
-        @Override
-        public void onMemberState(final int from, final MemberState state)
-        {
-            if (from == memberId && state.refusal() != Refusals.NONE)
-            {
-                refusal = "serves no more clients: raise its option maxConnections, or close some";
-            }
-            else if (from == memberId && !isKnown)
-            {
-                isKnown = true;
-                saidNs -= KEEP_ALIVE_NS;
             }
         }
     }

@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.transport.aeron.CommandsStream;
@@ -64,22 +63,19 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Opens a connection that shares nothing.
-     *
-     * @param config       of the transport and its media driver.
-     * @param responseHost name or address of this machine, reachable from the members.
-     * @param errorHandler gets the errors of the media driver.
-     * @return not connected yet: {@link #work} connects it.
+     * Opens a connection that shares nothing, and goes to these members also when the cluster has others. Its first
+     * polls connect it.
      */
     public static ClientConnection open(
         final TransportConfig config,
         final MemberAddresses members,
         final ClientIdentity identity,
-        final String responseHost,
-        final ErrorHandler errorHandler)
+        final String responseHost)
     {
-        return new SharedChannels(
-            config, members, identity, responseHost, errorHandler, PollingThreads.ofClient(config)).newConnection();
+        final SharedChannels channels =
+            new SharedChannels(config, members, identity, responseHost, PollingThreads.ofClient(config));
+        channels.stayWithMembers();
+        return channels.newConnection();
     }
 
     /**
@@ -131,6 +127,11 @@ public final class ClientConnection implements AutoCloseable
     public AeronMemberLinks links()
     {
         return links;
+    }
+
+    MemberAddresses addresses()
+    {
+        return shared.members();
     }
 
     /** A random number, different for each client. */

@@ -16,8 +16,9 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
+import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
-import io.synod.client.PositionCore;
+import io.synod.client.PositionSaver;
 import io.synod.handle.Handle;
 import io.synod.handle.UsedHandle;
 import io.synod.protocol.Proposal;
@@ -36,7 +37,8 @@ public final class NamedSubscription extends UsedHandle implements Subscription
     private static final long FIRST = 1;
 
     private final ClientConnection connection;
-    private final PositionCore core;
+    private final ClientCore core;
+    private final PositionSaver position;
     private final ClientTimes times;
     private final String name;
     private final long fromSequence;
@@ -81,9 +83,10 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         this.peersReader = peersReader;
         this.onClose = onClose;
         this.fault = fault;
-        core = new PositionCore(connection.links(), times, connection.seed());
+        core = ClientCore.forAdmin(connection.links(), times, connection.seed());
+        position = new PositionSaver(core);
         connection.hear(core, null);
-        core.save(name, fromSequence);
+        position.save(name, fromSequence);
     }
 
     @Override
@@ -96,7 +99,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         try
         {
             final long nowNs = clock.nanoTime();
-            if (core.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
+            if (position.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
             {
                 work(nowNs);
                 explainRefusal();
@@ -108,11 +111,11 @@ public final class NamedSubscription extends UsedHandle implements Subscription
                 open();
             }
             final int handed = isOpened ? 0 : read(limit);
-            if (handed == 0 && core.isReplaced())
+            if (handed == 0 && core.members().wasReplaced())
             {
                 throw RemoteSubscription.replaced();
             }
-            if (!isOpened && !core.isWaiting() && isSaveDue(nowNs))
+            if (!isOpened && !position.isWaiting() && isSaveDue(nowNs))
             {
                 save(nowNs);
             }
@@ -138,41 +141,35 @@ public final class NamedSubscription extends UsedHandle implements Subscription
 
     private void explainRefusal()
     {
-        if (core.refusal() == Proposal.OLDER_MEMBER)
+        if (position.refusal() == Proposal.OLDER_MEMBER)
         {
             // The next poll asks again.
-            core.save(name, nextSequence());
+            position.save(name, nextSequence());
             throw new IllegalStateException("named subscription '" + name + "' cannot be kept: a member of the " +
                 "cluster is of an older release, which does not know them. 'synod status' shows the members: " +
                 "upgrade all");
         }
-        if (core.refusal() == Proposal.SUBSCRIPTION_LIMIT)
+        if (position.refusal() == Proposal.SUBSCRIPTION_LIMIT)
         {
             // The next poll asks again.
-            core.save(name, nextSequence());
+            position.save(name, nextSequence());
             throw new IllegalStateException("the cluster has " + SavedPositions.MAX_NAMES +
                 " named subscriptions, which is the limit, and '" + name +
                 "' is not one of them: remove one that nobody uses with 'synod subscriptions remove NAME'");
         }
     }
 
-    /** 0 before the first answer. */
-    private long savedSequence()
-    {
-        return core.answer() == null ? 0 : core.answer().nextSequence();
-    }
-
     private void open()
     {
-        if (savedSequence() != 0)
+        if (position.savedSequence() != 0)
         {
-            isFresh = savedSequence() == FIRST;
-            commands = reader.apply(savedSequence());
+            isFresh = position.savedSequence() == FIRST;
+            commands = reader.apply(position.savedSequence());
         }
-        else if (!core.isWaiting())
+        else if (!position.isWaiting())
         {
             // Somebody has removed the name at the same moment, or has taken the last one that was free.
-            core.save(name, fromSequence);
+            position.save(name, fromSequence);
         }
     }
 
@@ -203,14 +200,14 @@ public final class NamedSubscription extends UsedHandle implements Subscription
     /** The first position is saved at once: from then on the log is held for it. */
     private boolean isSaveDue(final long nowNs)
     {
-        return commands.nextSequence() > savedSequence() &&
-            (savedSequence() == FIRST || nowNs - savedNs >= SAVE_INTERVAL_NS);
+        return commands.nextSequence() > position.savedSequence() &&
+            (position.savedSequence() == FIRST || nowNs - savedNs >= SAVE_INTERVAL_NS);
     }
 
     private void save(final long nowNs)
     {
         savedNs = nowNs;
-        core.save(name, commands.nextSequence());
+        position.save(name, commands.nextSequence());
     }
 
     @Override
@@ -240,7 +237,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         final long wanted = commands.nextSequence();
         final IdleStrategy idle = new BackoffIdleStrategy();
         save(startNs);
-        while (savedSequence() < wanted)
+        while (position.savedSequence() < wanted)
         {
             if (clock.nanoTime() - startNs >= timeoutNs)
             {
@@ -305,11 +302,11 @@ public final class NamedSubscription extends UsedHandle implements Subscription
     {
         final long startNs = clock.nanoTime();
         final IdleStrategy idle = new BackoffIdleStrategy();
-        if (commands != null && commands.nextSequence() > savedSequence())
+        if (commands != null && commands.nextSequence() > position.savedSequence())
         {
             save(startNs);
         }
-        while (commands != null && core.isWaiting() && fault.get() == null &&
+        while (commands != null && position.isWaiting() && fault.get() == null &&
             clock.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
             core.onTime(clock.nanoTime());

@@ -4,7 +4,6 @@ package io.synod.client.aeron;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.protocol.Ballot;
@@ -35,7 +34,6 @@ final class OpenChannels
 
     private final TransportConfig config;
     private final Way way;
-    private final ErrorHandler errorHandler;
     private final PollingThreads threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
@@ -44,15 +42,10 @@ final class OpenChannels
     private ClientChannels channels;
     private volatile int repliesStreamId;
 
-    OpenChannels(
-        final TransportConfig config,
-        final Way way,
-        final ErrorHandler errorHandler,
-        final PollingThreads threads)
+    OpenChannels(final TransportConfig config, final Way way, final PollingThreads threads)
     {
         this.config = config;
         this.way = way;
-        this.errorHandler = errorHandler;
         this.threads = threads;
         for (int i = 0; i < links.length; i++)
         {
@@ -77,7 +70,10 @@ final class OpenChannels
 
     void open(final MemberAddresses members)
     {
-        final TransportDriver launched = TransportDriver.launch(config, errorHandler);
+        final TransportDriver launched = TransportDriver.launch(config, error ->
+        {
+            // Members that are not reached are tried again, and a node handles the errors of its own driver.
+        });
         sending.lock();
         try
         {

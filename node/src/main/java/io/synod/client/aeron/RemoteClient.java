@@ -20,21 +20,19 @@ import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.handle.Handle;
 import io.synod.handle.UsedHandle;
+import io.synod.transport.aeron.MemberAddresses;
+
+import static io.synod.client.ClientCore.NO_COMMANDS;
+import static io.synod.client.ClientCore.NO_QUERIES;
 
 /**
- * A connection to the members over Aeron, for commands and queries. The thread that polls it does all its work. Any
- * thread may close it.
+ * A connection to the members over Aeron, for commands, queries and administration. The thread that polls it does all
+ * its work. Any thread may close it.
  */
 public final class RemoteClient extends UsedHandle implements Appender
 {
     private static final int MAX_REQUESTS = 1 << 13;
     private static final int MAX_BYTES = 16 << 20;
-    private static final AckHandler NO_COMMANDS = (requestId, sequence, durability) ->
-    {
-    };
-    private static final AnswerHandler NO_QUERIES = (queryId, sequence, buffer, offset, length) ->
-    {
-    };
 
     /** What a caller wants of the core. */
     @FunctionalInterface
@@ -210,6 +208,18 @@ public final class RemoteClient extends UsedHandle implements Appender
     {
         core.onTime(clock.nanoTime(), handler, answerHandler);
         return connection.pollReplies();
+    }
+
+    /** For the thread that polls, between two polls. */
+    public ClientCore core()
+    {
+        return core;
+    }
+
+    /** The members that this is connected to. Any thread may call this. */
+    public MemberAddresses addresses()
+    {
+        return connection.addresses();
     }
 
     @Override

@@ -3,18 +3,14 @@ package io.synod.client.aeron;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.AckHandler;
 import io.synod.AnswerHandler;
 import io.synod.Consistency;
 import io.synod.Querier;
+import io.synod.client.ClientCore;
 
 /** A connection that is used for queries alone. */
 public record RemoteQuerier(RemoteClient client) implements Querier
 {
-    private static final AckHandler NO_COMMANDS = (requestId, sequence, durability) ->
-    {
-    };
-
     @Override
     public long ask(final DirectBuffer query, final int offset, final int length, final Consistency consistency)
     {
@@ -24,7 +20,7 @@ public record RemoteQuerier(RemoteClient client) implements Querier
     @Override
     public int poll(final AnswerHandler handler)
     {
-        return client.poll(NO_COMMANDS, handler);
+        return client.poll(ClientCore.NO_COMMANDS, handler);
     }
 
     @Override

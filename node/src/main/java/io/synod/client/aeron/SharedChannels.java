@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.agrona.DirectBuffer;
-import org.agrona.ErrorHandler;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -47,6 +46,7 @@ public final class SharedChannels
     private final OpenChannels channels;
     private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
     private final Subscribers subscribers = new Subscribers();
+    private boolean isFollowing = true;
 
     // Read by all connections.
     private volatile MemberAddresses members;
@@ -59,7 +59,6 @@ public final class SharedChannels
      *
      * @param config       of the transport and its media driver.
      * @param responseHost name or address of this machine, reachable from the members.
-     * @param errorHandler gets the errors of the media driver.
      * @param threads      that poll.
      */
     public SharedChannels(
@@ -67,10 +66,9 @@ public final class SharedChannels
         final MemberAddresses members,
         final ClientIdentity identity,
         final String responseHost,
-        final ErrorHandler errorHandler,
         final PollingThreads threads)
     {
-        this(config, members, identity, errorHandler, threads,
+        this(config, members, identity, threads,
             (driver, present) -> new ClientChannels(driver, config, present, responseHost));
     }
 
@@ -78,7 +76,6 @@ public final class SharedChannels
         final TransportConfig config,
         final MemberAddresses members,
         final ClientIdentity identity,
-        final ErrorHandler errorHandler,
         final PollingThreads threads,
         final OpenChannels.Way way)
     {
@@ -86,7 +83,7 @@ public final class SharedChannels
         this.identity = identity;
         this.members = members;
         configured = members;
-        channels = new OpenChannels(config, way, errorHandler, threads);
+        channels = new OpenChannels(config, way, threads);
     }
 
     /**
@@ -105,12 +102,15 @@ public final class SharedChannels
         final PollingThreads threads)
     {
         final TransportConfig config = transport.withSharedDriver(driver.directory());
-        return new SharedChannels(config, members, identity, error ->
-        {
-            // The node handles the errors of its driver.
-        }, threads, (client, present) -> own.isApart() ?
+        return new SharedChannels(config, members, identity, threads, (client, present) -> own.isApart() ?
             new ClientChannels(client, config, present, own) :
             new ClientChannels(client, config, present, own.host(), own.told().memberId()));
+    }
+
+    /** Ignores what members say of who the members are. Call this before the first connection. */
+    void stayWithMembers()
+    {
+        isFollowing = false;
     }
 
     /**
@@ -193,7 +193,7 @@ public final class SharedChannels
         }
         try
         {
-            if (channels.isOpen() && news.isNew())
+            if (isFollowing && channels.isOpen() && news.isNew())
             {
                 followNews();
             }

@@ -6,7 +6,7 @@
  * <pre>
  *   RemoteClient        ---&gt; ClientCore      \
  *   RemoteSubscription  ---&gt; SubscriberCore   &gt;---&gt; AeronMemberLinks ---&gt; ClientConnection
- *   NamedSubscription   ---&gt; PositionCore    /                               |
+ *   NamedSubscription   ---&gt; ClientCore      /                               |
  *                                                              all share SharedChannels ---&gt; OpenChannels
  * </pre>
  *

@@ -9,6 +9,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.Consistency;
+import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
 
 /** The connection that all futures of a log share, until a fault ends it. One thread polls it. */
@@ -18,6 +19,7 @@ final class FutureClient implements Agent, AutoCloseable
     /** Apart, because a query may wait for a command to come, which must find room. */
     private final RequestQueue commands;
     private final RequestQueue queries;
+    private final AdminQueue adminCalls = new AdminQueue();
     private final Pollers.Polled polled;
     private RemoteClient client;
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
@@ -47,6 +49,7 @@ final class FutureClient implements Agent, AutoCloseable
     {
         commands.close(fault);
         queries.close(fault);
+        adminCalls.close(fault);
     }
 
     /** Whether a fault has ended it. Then another one can be started. */
@@ -80,6 +83,14 @@ final class FutureClient implements Agent, AutoCloseable
         return queries.tryAdd(query, consistency, Outcome.ANSWER, polled);
     }
 
+    /** As {@link AdminQueue#add}. */
+    CompletableFuture<Void> call(final AdminCall call)
+    {
+        final CompletableFuture<Void> over = adminCalls.add(call);
+        polled.wake();
+        return over;
+    }
+
     /**
      * Fails all requests that were not sent; those that were sent but not acknowledged have an unknown outcome. Does
      * not wait for callbacks.
@@ -104,10 +115,11 @@ final class FutureClient implements Agent, AutoCloseable
     {
         // Before the poll, which lets it leave.
         final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle());
-        final int workCount = sent + client.poll(commands, queries);
+        final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
         commands.wakeCallbacks();
         queries.wakeCallbacks();
-        final boolean isAtRest = workCount == 0 && commands.isResting() && queries.isResting();
+        final boolean isAtRest =
+            workCount == 0 && commands.isResting() && queries.isResting() && adminCalls.isResting();
         if (isAtRest != isResting)
         {
             isResting = isAtRest;
@@ -120,6 +132,7 @@ final class FutureClient implements Agent, AutoCloseable
     {
         commands.end();
         queries.end();
+        adminCalls.close(null);
         // Last, because that waits a moment for the leader.
         CloseHelper.close(client);
     }

@@ -13,11 +13,12 @@ import org.agrona.concurrent.IdleStrategy;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
+import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
 
 /**
- * Implements {@code append}, {@code submit} and {@code query} of a log. All share one connection and the thread that
- * polls it. They are there from the first call on, and anew after a fault.
+ * Implements {@code append}, {@code submit} and {@code query} of a log, and carries the calls of its administrators.
+ * All share one connection and the thread that polls it. They are there from the first call on, and anew after a fault.
  */
 public final class LogFutures implements AutoCloseable
 {
@@ -185,6 +186,12 @@ public final class LogFutures implements AutoCloseable
     {
         Objects.requireNonNull(consistency, "consistency must not be null");
         return isTooLong(query) ? tooLong(query) : client().tryAsk(query.clone(), consistency);
+    }
+
+    /** Has the thread that polls run the call of an administrator. To cancel the future ends the call. */
+    public CompletableFuture<Void> call(final AdminCall call)
+    {
+        return client().call(call);
     }
 
     /**

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture
- *                         |
+ *                         +--&gt; AdminQueue
  *                         +--&gt; Pollers, Callbacks: OwnThread and CallbackThreads, or LoopPolling for both
  * </pre>
  *

@@ -28,8 +28,8 @@ final class SubscriptionMutants
         Mutant.of("A position that an earlier leader proposed is told", "I15", "server/PendingProposal.java",
             "if (replica.role() != Role.LEADER || replica.leaderBallot() != ballot)",
             "if (kind != Kind.POSITION && (replica.role() != Role.LEADER || replica.leaderBallot() != ballot))"),
-        Mutant.of("The answer to an earlier request counts for the next", "I15", "client/PositionCore.java",
-            "repliedNonce != nonce || ",
+        Mutant.of("The answer to an earlier request counts for the next", "I15", "client/AdminRequests.java",
+            "repliedNonce == nonce && ",
             ""));
 
     private SubscriptionMutants()

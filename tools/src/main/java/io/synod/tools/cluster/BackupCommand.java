@@ -254,12 +254,8 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             complain("member " + memberId + " does not answer; 'synod doctor' says why");
         }
         KeyFile.partyOf(config.transport().keys()).require(Right.ADMINISTER);
-        final ClientConnection line = ClientConnection.open(config.transport(), config.members(),
-            config.clientIdentity(), config.responseHost(), error ->
-            {
-                // A member that is not reached is named below.
-            });
-        try (BackupClient client = new BackupClient(line, rate))
+        try (BackupClient client = new BackupClient(ClientConnection.open(
+            config.transport(), config.members(), config.clientIdentity(), config.responseHost()), rate))
         {
             for (int i = 0; i < ROUNDS * order.size() && !stop.isAsked(); i++)
             {

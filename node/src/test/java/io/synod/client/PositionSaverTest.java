@@ -12,17 +12,17 @@ import io.synod.transport.client.SavedPosition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A client that saves positions, given by the test what members would send. */
-final class PositionCoreTest
+final class PositionSaverTest
 {
     private static final long SEED = 100;
     private static final ClientTimes TIMES = ClientTimes.defaults();
 
     private final Said said = new Said();
-    private final PositionCore core = new PositionCore(said, TIMES, SEED);
+    private final ClientCore core = ClientCore.forAdmin(said, TIMES, SEED);
+    private final PositionSaver saver = new PositionSaver(core);
     private long nowNs;
 
     private void pass(final long durationNs)
@@ -46,7 +46,7 @@ final class PositionCoreTest
     @BeforeEach
     void connects()
     {
-        core.save("a", 7);
+        saver.save("a", 7);
         pass(1);
         assertEquals(List.of(), said.take(), "no leader is known");
         state(0, 256, true);
@@ -68,8 +68,8 @@ final class PositionCoreTest
         assertEquals(List.of("1: save a 7"), said.take());
 
         answer(SEED + 1, 8, 0);
-        assertFalse(core.isWaiting());
-        assertEquals(8, core.answer().nextSequence());
+        assertFalse(saver.isWaiting());
+        assertEquals(8, saver.savedSequence());
         pass(TIMES.retryIntervalNs());
         assertEquals(List.of(), said.take());
     }
@@ -77,9 +77,9 @@ final class PositionCoreTest
     @Test
     void answersToEarlierRequestsAreIgnored()
     {
-        core.save("b", 9);
+        saver.save("b", 9);
         answer(SEED + 1, 7, 0);
-        assertNull(core.answer());
+        assertEquals(0, saver.savedSequence());
         pass(1);
         assertEquals(List.of("0: save b 9"), said.take());
     }
@@ -88,27 +88,28 @@ final class PositionCoreTest
     void aFullTableEndsARequestAndAFullJournalDoesNot()
     {
         answer(SEED + 1, 0, Proposal.JOURNAL_FULL);
-        assertTrue(core.isWaiting());
-        assertEquals(Proposal.JOURNAL_FULL, core.refusal());
+        assertTrue(saver.isWaiting());
+        assertEquals(Proposal.JOURNAL_FULL, saver.refusal());
         answer(SEED + 1, 0, Proposal.SUBSCRIPTION_LIMIT);
-        assertFalse(core.isWaiting());
-        assertEquals(Proposal.SUBSCRIPTION_LIMIT, core.refusal());
-        assertNull(core.answer());
+        assertFalse(saver.isWaiting());
+        assertEquals(Proposal.SUBSCRIPTION_LIMIT, saver.refusal());
+        assertEquals(0, saver.savedSequence());
     }
+
     /** It would be behind commands of the new cluster that nobody has read. */
     @Test
     void noPositionOfAnEarlierClusterIsSaved()
     {
         final MemberState state = new MemberState().leader(256, true).limits(1, 64, 4).log(1, 0, false);
         core.onMemberState(0, state.formation(5));
-        assertFalse(core.isReplaced());
+        assertFalse(core.members().wasReplaced());
 
         core.onMemberState(0, state.formation(6));
-        core.save("a", 9);
+        saver.save("a", 9);
         pass(TIMES.retryIntervalNs());
 
-        assertTrue(core.isReplaced());
-        assertFalse(core.isWaiting());
+        assertTrue(core.members().wasReplaced());
+        assertFalse(saver.isWaiting());
         assertEquals(List.of(), said.take().stream().filter(message -> message.contains("save")).toList());
     }
 }

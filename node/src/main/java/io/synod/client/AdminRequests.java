@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.SavedPosition;
+
+/**
+ * The requests of a client that are neither commands nor queries: for a status, a snapshot, a backup, a change of
+ * members, or the position of a named subscription. There is one at a time. It is repeated until its handler has taken
+ * a reply as the last one; members know a repeat by its nonce. One thread; no sockets and no clock.
+ */
+public final class AdminRequests
+{
+    /** In place of a member's id: the member that leads, and the next one if that changes. */
+    public static final int LEADER = -2;
+
+    /** In place of a member's id: each member. */
+    public static final int ALL = -3;
+
+    private static final long LONG_AGO = Long.MIN_VALUE / 2;
+
+    /** Sends a request. */
+    @FunctionalInterface
+    public interface Sender
+    {
+        /** Returns false if there is no room now. */
+        boolean send(RequestOutbox outbox, long nonce);
+    }
+
+    /** Takes the replies to a request. */
+    @FunctionalInterface
+    public interface Handler<T>
+    {
+        /** Returns false if the member is to be asked again. */
+        boolean onReply(int memberId, T reply);
+    }
+
+    /** The reply to a change of members: the slot of the change, or a code of {@code Proposal}. */
+    public record Changed(long result, boolean isDecided)
+    {
+    }
+
+    /** The reply about a named subscription: where it is and 0, or a code of {@code Proposal}. */
+    public record Positioned(SavedPosition position, long result)
+    {
+    }
+
+    /** The messages that come before a status, and belong to it. */
+    private static final class StatusParts
+    {
+        private String addresses = "";
+        private LogStatus log;
+        private final List<Alarm> alarms = new ArrayList<>();
+    }
+
+    private final Members members;
+    private final MemberLinks links;
+    private final long[] sentNs = new long[Ballot.MAX_MEMBER_ID + 1];
+    private final StatusParts[] parts = new StatusParts[Ballot.MAX_MEMBER_ID + 1];
+    private long nonce;
+    private long knownChanges;
+
+    /** Null while there is no request. */
+    private Sender sender;
+    private Handler<Object> handler;
+    private int to;
+    private long intervalNs;
+    /** The members that have given their last reply. */
+    private long done;
+
+    AdminRequests(final Members members, final MemberLinks links, final long seed)
+    {
+        this.members = members;
+        this.links = links;
+        nonce = seed;
+    }
+
+    /**
+     * Begins a request, in place of the one before.
+     *
+     * @param memberId whom to ask; or {@link #LEADER}, or {@link #ALL}.
+     * @param repeatNs time after which it is sent again.
+     * @param type     of its replies.
+     */
+    public <T> void ask(
+        final int memberId, final long repeatNs, final Sender request, final Class<T> type, final Handler<T> replies)
+    {
+        nonce++;
+        to = memberId;
+        intervalNs = repeatNs;
+        sender = request;
+        handler = (from, reply) -> type.isInstance(reply) && replies.onReply(from, type.cast(reply));
+        done = MemberSet.EMPTY;
+        Arrays.fill(sentNs, LONG_AGO);
+        Arrays.fill(parts, null);
+    }
+
+    /** Whether a request lacks its last reply. */
+    public boolean isWaiting()
+    {
+        return sender != null;
+    }
+
+    /** Ends the request, if there is one: it is not sent again, and its handler gets nothing more. */
+    public void cancel()
+    {
+        sender = null;
+        handler = null;
+    }
+
+    /** Sends the request where it is due. */
+    int work(final long nowNs)
+    {
+        if (!isWaiting())
+        {
+            return 0;
+        }
+        if (to == LEADER && members.changes() != knownChanges)
+        {
+            knownChanges = members.changes();
+            Arrays.fill(sentNs, LONG_AGO);
+        }
+        final int wanted = to == LEADER ? members.newestLeader() : to;
+        int sent = 0;
+        for (final int memberId : links.memberIds())
+        {
+            final boolean isWanted = wanted == memberId || wanted == ALL && !MemberSet.contains(done, memberId);
+            if (isWanted && nowNs - sentNs[memberId] >= intervalNs && trySend(memberId))
+            {
+                sentNs[memberId] = nowNs;
+                sent++;
+            }
+        }
+        return sent;
+    }
+
+    private boolean trySend(final int memberId)
+    {
+        // A member that serves no more clients still replies to an administrator, who may have come to find out why.
+        if (!members.isServing(memberId) && !members.isRefusing(memberId))
+        {
+            return false;
+        }
+        // A member that has not replied may have dropped this connection while nobody polled it.
+        final boolean isRepeat = sentNs[memberId] != LONG_AGO;
+        return (!isRepeat || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
+    }
+
+    void onReply(final int memberId, final long repliedNonce, final Object reply)
+    {
+        if (isCurrent(memberId, repliedNonce) && handler.onReply(memberId, reply))
+        {
+            done = MemberSet.with(done, memberId);
+            if (to != ALL || Arrays.stream(links.memberIds()).allMatch(id -> MemberSet.contains(done, id)))
+            {
+                cancel();
+            }
+        }
+    }
+
+    private boolean isCurrent(final int memberId, final long repliedNonce)
+    {
+        return repliedNonce == nonce && isWaiting() && memberId <= Ballot.MAX_MEMBER_ID;
+    }
+
+    /** Those of an earlier request are kept nowhere. */
+    private StatusParts partsOf(final int memberId, final long repliedNonce)
+    {
+        if (!isCurrent(memberId, repliedNonce))
+        {
+            return new StatusParts();
+        }
+        if (parts[memberId] == null)
+        {
+            parts[memberId] = new StatusParts();
+        }
+        return parts[memberId];
+    }
+
+    void onMemberList(final int memberId, final long repliedNonce, final String addresses)
+    {
+        partsOf(memberId, repliedNonce).addresses = addresses;
+    }
+
+    void onLogStatus(final int memberId, final long repliedNonce, final LogStatus log)
+    {
+        partsOf(memberId, repliedNonce).log = log;
+    }
+
+    void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
+    {
+        final List<Alarm> alarms = partsOf(memberId, repliedNonce).alarms;
+        // A request that was repeated has two replies.
+        alarms.removeIf(other -> other.cause().equals(alarm.cause()));
+        alarms.add(alarm);
+    }
+
+    void onStatus(final int memberId, final long repliedNonce, final MemberStatus status)
+    {
+        final StatusParts before = partsOf(memberId, repliedNonce);
+        status.members = before.addresses;
+        status.log = before.log;
+        status.alarms = new ArrayList<>(before.alarms);
+        final ClusterMembers cluster = members.clusterOf(memberId);
+        if (cluster != null)
+        {
+            status.voters = cluster.voters();
+            status.epoch = cluster.epoch();
+        }
+        onReply(memberId, repliedNonce, status);
+    }
+}

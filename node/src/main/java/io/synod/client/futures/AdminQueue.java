@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.futures;
+
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.RemoteClient;
+
+/** The calls of administrators, from any thread to the one that polls. That runs one after the other. */
+final class AdminQueue
+{
+    private record Pending(AdminCall call, CompletableFuture<Void> over)
+    {
+    }
+
+    private final Queue<Pending> added = new ConcurrentLinkedQueue<>();
+    private volatile boolean isClosed;
+    private volatile Throwable fault;
+    /** The first of the queue, once it has begun. Of the thread that polls. */
+    private Pending begun;
+
+    /** Returns what is done when the call is over. To cancel that ends the call. */
+    CompletableFuture<Void> add(final AdminCall call)
+    {
+        final Pending pending = new Pending(call, new CompletableFuture<>());
+        added.add(pending);
+        if (isClosed)
+        {
+            failAll();
+        }
+        return pending.over;
+    }
+
+    /** Fails all calls, also later ones. The reason is null if the log is closed without a fault. */
+    void close(final Throwable reason)
+    {
+        if (fault == null)
+        {
+            fault = reason;
+        }
+        isClosed = true;
+        failAll();
+    }
+
+    private void failAll()
+    {
+        for (Pending pending = added.poll(); pending != null; pending = added.poll())
+        {
+            pending.over.completeExceptionally(new IllegalStateException(
+                fault == null ? "the log was closed" : "the connection has ended: " + fault.getMessage(), fault));
+        }
+    }
+
+    boolean isResting()
+    {
+        return added.isEmpty();
+    }
+
+    /** Call this after each poll. */
+    int work(final RemoteClient client)
+    {
+        final Pending first = added.peek();
+        if (first == null)
+        {
+            return 0;
+        }
+        if (first.over.isDone() || first == begun && first.call.isOver().test(client))
+        {
+            client.core().admin().cancel();
+            added.remove(first);
+            first.over.complete(null);
+            return 1;
+        }
+        if (first != begun)
+        {
+            begun = first;
+            first.call.begin().accept(client.core().admin());
+            return 1;
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import io.synod.client.AdminRequests;
+import io.synod.client.AdminRequests.Sender;
+import io.synod.client.Members;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.node.ClusterAdmin.Answer;
+import io.synod.node.ClusterAdmin.Reach;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.Role;
+import io.synod.transport.aeron.MemberAddress;
+import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.SnapshotAnswer;
+import io.synod.transport.client.SnapshotOutcome;
+
+/** The requests of an administrator, as calls that wait for their replies. One thread at a time. */
+final class AdminCalls implements AutoCloseable
+{
+    private static final long REPEAT_NS = 100_000_000L;
+
+    /** How long the known members may be without a leader before others are looked for. */
+    private static final long SEARCH_NS = 700_000_000L;
+
+    private final AdminPoller poller;
+    private boolean isClosed;
+
+    // Written by the thread that polls, during a call.
+
+    private volatile ClientConfig config;
+    /** When the call began, or last had what it waits for in sight. */
+    private long sinceNs;
+
+    AdminCalls(final ClientConfig config, final AdminPoller poller)
+    {
+        this.config = config;
+        this.poller = poller;
+    }
+
+    /** With a connection of its own. */
+    AdminCalls(final ClientConfig config)
+    {
+        this(config, new AdminPoller.Caller(config));
+    }
+
+    /** With the members that this is connected to. */
+    ClientConfig config()
+    {
+        return config;
+    }
+
+    private void use(final MemberAddresses members)
+    {
+        config = new ClientConfig(members, config.clusterName(), config.responseHost(), config.times(),
+            config.maxCommandLength(), config.transport());
+    }
+
+    private void run(final Consumer<AdminRequests> begin, final Predicate<RemoteClient> isOver)
+        throws InterruptedException
+    {
+        if (isClosed)
+        {
+            throw new IllegalStateException("this administrator was closed");
+        }
+        poller.run(new AdminCall(begin.andThen(requests -> sinceNs = System.nanoTime()), isOver));
+    }
+
+    private boolean hasWaited(final long durationNs)
+    {
+        return System.nanoTime() - sinceNs >= durationNs;
+    }
+
+    private static boolean hasReply(final RemoteClient client)
+    {
+        return !client.core().admin().isWaiting();
+    }
+
+    /** Asks all members for their status. Returns one answer for each, in the order of their ids. */
+    List<Answer> askAll(final long timeoutNs) throws InterruptedException
+    {
+        final Map<Integer, MemberStatus> statuses = new HashMap<>();
+        final List<Answer> answers = new ArrayList<>();
+        run(requests -> requests.ask(AdminRequests.ALL, REPEAT_NS, RequestOutbox::sendAskStatus, MemberStatus.class,
+            (memberId, status) ->
+            {
+                statuses.put(memberId, status);
+                return true;
+            }), client ->
+            {
+                final boolean isOver = hasReply(client) || hasWaited(timeoutNs);
+                if (isOver)
+                {
+                    use(client.addresses());
+                    config.members().forEach(address ->
+                        answers.add(answerOf(address, statuses.get(address.memberId()), client.core().members())));
+                }
+                return isOver;
+            });
+        return answers;
+    }
+
+    private static Answer answerOf(final MemberAddress address, final MemberStatus status, final Members members)
+    {
+        final Reach unanswered = members.isUp(address.memberId()) ? Reach.SILENT : Reach.NOBODY;
+        return new Answer(address, status == null ? unanswered : Reach.ANSWERED, status);
+    }
+
+    /** Asks the members that the cluster has now, if one of those that this is connected to tells who they are. */
+    List<Answer> askPresent(final long timeoutNs) throws InterruptedException
+    {
+        final List<Answer> answers = askAll(timeoutNs);
+        return follow(answers) ? askAll(timeoutNs) :
+            answers.stream().filter(answer -> config.members().contains(answer.address().memberId())).toList();
+    }
+
+    /**
+     * Asks one member until it has given its last reply, or none for some time. Returns the newest; null if there was
+     * none.
+     */
+    <T> T ask(
+        final int memberId, final Sender request, final Class<T> type, final Predicate<T> isLast, final long silenceNs)
+        throws InterruptedException
+    {
+        if (memberId < 0 || memberId > Ballot.MAX_MEMBER_ID)
+        {
+            throw new IllegalArgumentException("memberId=" + memberId + " must be from 0 to " + Ballot.MAX_MEMBER_ID);
+        }
+        final AtomicReference<T> newest = new AtomicReference<>();
+        run(requests -> requests.ask(memberId, REPEAT_NS, request, type, (from, reply) ->
+        {
+            sinceNs = System.nanoTime();
+            newest.set(reply);
+            return isLast.test(reply);
+        }), client -> hasReply(client) || hasWaited(silenceNs));
+        return newest.get();
+    }
+
+    /** Has a member take a snapshot. Returns its last reply when that is written, or the member has fallen silent. */
+    SnapshotAnswer askForSnapshot(final int memberId, final long silenceNs) throws InterruptedException
+    {
+        return ask(memberId, RequestOutbox::sendTakeSnapshot, SnapshotAnswer.class,
+            snapshot -> snapshot.outcome() != SnapshotOutcome.UNDER_WAY, silenceNs);
+    }
+
+    /** Asks the member that leads, and the next one if that changes. Returns null without a reply that counts. */
+    <T> T askLeader(final Sender request, final Class<T> type, final Predicate<T> counts, final long timeoutNs)
+        throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        final AtomicReference<T> taken = new AtomicReference<>();
+        while (true)
+        {
+            run(requests -> requests.ask(AdminRequests.LEADER, REPEAT_NS, request, type,
+                (from, reply) -> counts.test(reply) && taken.compareAndSet(null, reply)),
+                client -> hasReply(client) || System.nanoTime() - startNs >= timeoutNs || checkLeaderMissing(client));
+            if (taken.get() != null || System.nanoTime() - startNs >= timeoutNs)
+            {
+                return taken.get();
+            }
+            // It may be a member that this client was not told of, or be at another address now.
+            follow(askAll(SEARCH_NS));
+        }
+    }
+
+    private boolean checkLeaderMissing(final RemoteClient client)
+    {
+        final Members members = client.core().members();
+        if (members.isUp(members.newestLeader()))
+        {
+            sinceNs = System.nanoTime();
+        }
+        return hasWaited(SEARCH_NS);
+    }
+
+    /** Asks the member that leads for its status. Returns null if there was none. */
+    MemberStatus askLeader(final long timeoutNs) throws InterruptedException
+    {
+        return askLeader(RequestOutbox::sendAskStatus, MemberStatus.class,
+            status -> status.role == Role.LEADER.ordinal(), timeoutNs);
+    }
+
+    /** Waits until a member leads, which members say by themselves. Returns false if it does not in time. */
+    boolean awaitLeader(final int memberId, final long timeoutNs) throws InterruptedException
+    {
+        final AtomicBoolean leads = new AtomicBoolean();
+        run(AdminRequests::cancel, client ->
+        {
+            leads.set(client.core().members().newestLeader() == memberId);
+            return leads.get() || hasWaited(timeoutNs);
+        });
+        return leads.get();
+    }
+
+    /** Takes the members that the newest answer names. Returns true if this has connected anew for that. */
+    private boolean follow(final List<Answer> answers)
+    {
+        final MemberAddresses present = presentMembers(answers);
+        final boolean isNew = !present.toString().equals(config.members().toString()) && poller.tryConnect(present);
+        use(present);
+        return isNew;
+    }
+
+    private MemberAddresses presentMembers(final List<Answer> answers)
+    {
+        final MemberStatus newest = answers.stream().map(Answer::status)
+            .filter(status -> status != null && !status.members.isEmpty())
+            .max(Comparator.comparingInt(status -> status.epoch)).orElse(null);
+        if (newest == null)
+        {
+            return config.members();
+        }
+        final List<MemberAddress> found = new ArrayList<>();
+        // Members may know each other by addresses that only they can reach: whoever has answered is asked there again.
+        addNew(found, answers, Reach.ANSWERED);
+        MemberAddresses.parse(newest.members).forEach(address -> addNew(found, address));
+        // It may wait to be admitted.
+        addNew(found, answers, Reach.SILENT);
+        return MemberAddresses.of(found);
+    }
+
+    private static void addNew(final List<MemberAddress> all, final List<Answer> answers, final Reach reach)
+    {
+        answers.stream().filter(answer -> answer.reach() == reach).forEach(answer -> addNew(all, answer.address()));
+    }
+
+    private static void addNew(final List<MemberAddress> all, final MemberAddress address)
+    {
+        if (all.stream().noneMatch(other -> other.memberId() == address.memberId() ||
+            other.endpoint().equalsIgnoreCase(address.endpoint())))
+        {
+            all.add(address);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        poller.close();
+    }
+}

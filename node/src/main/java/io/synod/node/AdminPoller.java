@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
+import io.synod.client.ClientCore;
+import io.synod.client.Members;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.client.futures.LogFutures;
+import io.synod.transport.aeron.MemberAddresses;
+
+/** Who polls the connection of an administrator. */
+sealed interface AdminPoller extends AutoCloseable
+{
+    /** Returns when the call is over. */
+    void run(AdminCall call) throws InterruptedException;
+
+    /** Connects to other members. Returns false if this connection chooses its members by itself. */
+    boolean tryConnect(MemberAddresses members);
+
+    @Override
+    void close();
+
+    /** The thread that polls the connection of a log's futures. That connection follows the members by itself. */
+    record Shared(LogFutures futures) implements AdminPoller
+    {
+        @Override
+        public void run(final AdminCall call) throws InterruptedException
+        {
+            if (Thread.interrupted())
+            {
+                throw new InterruptedException();
+            }
+            final CompletableFuture<Void> over = futures.call(call);
+            try
+            {
+                over.get();
+            }
+            catch (final ExecutionException ex)
+            {
+                throw new IllegalStateException(ex.getCause().getMessage(), ex.getCause());
+            }
+            finally
+            {
+                over.cancel(false);
+            }
+        }
+
+        @Override
+        public boolean tryConnect(final MemberAddresses members)
+        {
+            return false;
+        }
+
+        @Override
+        public void close()
+        {
+            // The connection belongs to the log.
+        }
+    }
+
+    /** The caller, on a connection of its own: it needs no thread, and nothing of a node that may stand still. */
+    final class Caller implements AdminPoller
+    {
+        private static final long MIN_PARK_NS = 1_000;
+        private static final long MAX_PARK_NS = 1_000_000;
+
+        private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
+        private final ClientConfig config;
+        private RemoteClient client;
+
+        Caller(final ClientConfig config)
+        {
+            this.config = config;
+            client = open(config.members());
+        }
+
+        private RemoteClient open(final MemberAddresses members)
+        {
+            return RemoteClient.over(
+                ClientConnection.open(config.transport(), members, config.clientIdentity(), config.responseHost()),
+                config.times(), Members.NOBODY, 0, closed -> {}, () -> null);
+        }
+
+        @Override
+        public void run(final AdminCall call) throws InterruptedException
+        {
+            call.begin().accept(client.core().admin());
+            try
+            {
+                do
+                {
+                    idle.idle(client.poll(ClientCore.NO_COMMANDS));
+                }
+                while (!call.isOver().test(client));
+            }
+            catch (final AgentTerminationException ex)
+            {
+                if (Thread.interrupted())
+                {
+                    throw new InterruptedException();
+                }
+                throw ex;
+            }
+            finally
+            {
+                client.core().admin().cancel();
+            }
+        }
+
+        @Override
+        public boolean tryConnect(final MemberAddresses members)
+        {
+            close();
+            client = open(members);
+            return true;
+        }
+
+        /** Tells the members that this client is gone, also if this thread was interrupted. */
+        @Override
+        public void close()
+        {
+            final boolean wasInterrupted = Thread.interrupted();
+            try
+            {
+                client.close();
+            }
+            finally
+            {
+                if (wasInterrupted)
+                {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+    }
+}
