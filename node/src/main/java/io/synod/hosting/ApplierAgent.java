@@ -226,10 +226,12 @@ public final class ApplierAgent implements Agent
             }
             isReady = false;
             final long before = history.lastSequence();
+            mailbox.onReplica(true);
             for (int i = 0; i < MAX_SHORT && applier.isShort(decided); i++)
             {
                 applier.work(decided, 1);
             }
+            mailbox.onReplica(false);
             mailbox.snapshots().onApplied(applier.appliedThrough());
             onApplied(before, decided);
             // Whom this would wake is the caller, who looks for answers next.

@@ -23,9 +23,10 @@ import io.synod.transport.client.MachineReplies;
 
 /**
  * Passes messages between the applier's thread and the replica's: two ring buffers and two volatile fields, each with
- * one writer. While the replica's thread applies short commands, it stands in for the applier's. If there is no room
- * for a reply, it waits here, and no further command is applied. Digests without room are dropped, because later ones
- * do as well. A ring takes no message above an eighth of its length, so long answers have a queue beside it.
+ * one writer. While the replica's thread applies short commands, it stands in for the applier's, and their replies go
+ * past the ring. If there is no room for a reply, it waits here, and no further command is applied. Digests without
+ * room are dropped, because later ones do as well. A ring takes no message above an eighth of its length, so long
+ * replies have a queue beside it.
  */
 public final class ApplierMailbox implements ReplySink
 {
@@ -75,6 +76,10 @@ public final class ApplierMailbox implements ReplySink
     private final ShownTables tables = new ShownTables();
     /** Set before there are threads. */
     private LongPredicate shortWork = decided -> false;
+    /** Takes a message on the replica's thread. */
+    private ControlledMessageHandler host = (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
+    /** Whether the replica's thread applies commands now. */
+    private boolean isOnReplica;
     private StateLimit limit;
     /** The command that the limit is asked about, and nothing behind it. */
     private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
@@ -155,6 +160,12 @@ public final class ApplierMailbox implements ReplySink
         shortWork = newShortWork;
     }
 
+    /** Sets what sends the replies to short commands, on the replica's thread. */
+    void host(final ControlledMessageHandler newHost)
+    {
+        host = newHost;
+    }
+
     /**
      * Sets what keeps the state within the heap. Call this before there are threads.
      *
@@ -170,7 +181,24 @@ public final class ApplierMailbox implements ReplySink
     @Override
     public boolean makeRoom()
     {
-        return waitingLength == 0 || pass();
+        return waitingLength == 0 || isOnReplica && trySend() || pass();
+    }
+
+    /** Says which thread applies commands. Call this while it has the turn. */
+    void onReplica(final boolean isThere)
+    {
+        isOnReplica = isThere;
+    }
+
+    /** Hands the reply that waits straight to the host, unless it would overtake one in the ring. */
+    private boolean trySend()
+    {
+        if (waitingType == RESULT && toReplica.size() == 0 &&
+            host.onMessage(RESULT, waiting, 0, waitingLength) != ControlledMessageHandler.Action.ABORT)
+        {
+            waitingLength = 0;
+        }
+        return waitingLength == 0;
     }
 
     private boolean pass()
@@ -214,7 +242,11 @@ public final class ApplierMailbox implements ReplySink
             waitingType = type + LONG;
             waitingLength = HEADER_LENGTH;
         }
-        pass();
+        // Else the next makeRoom sends it: no code of the transport runs inside a call of the machine.
+        if (!isOnReplica)
+        {
+            pass();
+        }
     }
 
     /** Call this behind a step: waking the replica's thread for each answer would cost more than the answers. */

@@ -68,6 +68,7 @@ public final class MachineHost
         this.group = group;
         memberId = identity.memberId();
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), this::onAnswer, clock);
+        mailbox.host(onMessage);
         tellMembers();
         encoder = new DigestEncoder(identity, sink);
         adapter = new DigestAdapter(identity, mailbox::putPeersDigests);

@@ -3,11 +3,16 @@ package io.synod.hosting;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.ControlledMessageHandler.Action;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +73,7 @@ final class ApplierAgentTest
             {
                 throw new IllegalStateException("broken");
             }
+            reply.reply(new UnsafeBuffer(new byte[1]), 0, 1);
         }
 
         @Override
@@ -123,6 +129,28 @@ final class ApplierAgentTest
         agent.doWork();
         agent.doWork();
         assertEquals(100, machine.commands);
+    }
+
+    @Test
+    void theReplyToAShortCommandGoesPastTheRingUnlessAnEarlierOneIsThere()
+    {
+        final List<Long> sent = new ArrayList<>();
+        final AtomicBoolean hasRoom = new AtomicBoolean(true);
+        final ControlledMessageHandler host = (type, buffer, index, length) ->
+            hasRoom.get() && sent.add(buffer.getLong(index + 2 * Long.BYTES)) ? Action.CONTINUE : Action.ABORT;
+        mailbox.host(host);
+        mailbox.replyFrom(1);
+
+        assertTrue(mailbox.applyShort(1));
+        assertEquals(List.of(1L), sent);
+        assertEquals(0, mailbox.readToReplica(host));
+
+        hasRoom.set(false);
+        assertTrue(mailbox.applyShort(2));
+        hasRoom.set(true);
+        assertTrue(mailbox.applyShort(3));
+        assertEquals(2, mailbox.readToReplica(host));
+        assertEquals(List.of(1L, 2L, 3L), sent);
     }
 
     @Test
