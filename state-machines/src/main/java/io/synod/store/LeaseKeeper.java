@@ -43,7 +43,7 @@ final class LeaseKeeper
 
     LeaseKeeper(final StoreLog log, final StoreThreads threads)
     {
-        this.log = log;
+        this.log = log.withoutWaiting(threads);
         this.threads = threads;
     }
 
@@ -134,7 +134,7 @@ final class LeaseKeeper
         checked(ttl);
         final long askedNs = nowNs();
         final CompletableFuture<HeldLease> begun = new CompletableFuture<>();
-        Futures.then(threads.send(() -> log.submit(Request.grant(0, ttl.toNanos()), (revision, in) -> in.readLong()))
+        Futures.then(log.submit(Request.grant(0, ttl.toNanos()), (revision, in) -> in.readLong())
             .thenApplyAsync(id -> add(new HeldLease(this, id, ttl.toNanos(), askedNs), askedNs), threads.executor()),
             Runnable::run, (lease, ex) -> onBegun(begun, lease, ex));
         return begun;
@@ -207,7 +207,7 @@ final class LeaseKeeper
         {
             isRenewing = true;
             final byte[] command = Request.renew(due.stream().map(HeldLease::id).toList());
-            Futures.then(threads.send(() -> log.submit(command, LeaseKeeper::readAlive)),
+            Futures.then(log.submit(command, LeaseKeeper::readAlive),
                 threads.executor(), (alive, ex) -> onRenewed(due, askedNs, alive));
         }
     }
@@ -265,7 +265,7 @@ final class LeaseKeeper
     private CompletableFuture<Void> revoke(final long lease)
     {
         final byte[] command = Request.of(Request.REVOKE, lease);
-        return Futures.recover(threads.send(() -> log.submit(command, (revision, in) -> null)),
+        return Futures.recover(log.submit(command, (revision, in) -> null),
             ex -> Futures.causeOf(ex) instanceof UnknownOutcomeException ? revoke(lease) : null);
     }
 

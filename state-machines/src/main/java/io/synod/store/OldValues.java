@@ -12,18 +12,15 @@ import io.synod.Consistency;
 final class OldValues
 {
     private final StoreLog log;
-    private final StoreThreads threads;
     /** Of the same revision as the first ones of the page. */
     private final List<Change> earlier;
     private final ChangesPage page;
     /** The oldest revision that can be read, as far as it is known. */
     private long oldest;
 
-    private OldValues(
-        final StoreLog log, final StoreThreads threads, final List<Change> earlier, final ChangesPage page)
+    private OldValues(final StoreLog log, final List<Change> earlier, final ChangesPage page)
     {
         this.log = log;
-        this.threads = threads;
         this.earlier = earlier;
         this.page = page;
     }
@@ -34,9 +31,9 @@ final class OldValues
      * @param earlier changes that came in the page before, of a revision that goes on in this one.
      */
     static CompletableFuture<ChangesPage> complete(
-        final StoreLog log, final StoreThreads threads, final List<Change> earlier, final ChangesPage page)
+        final StoreLog log, final List<Change> earlier, final ChangesPage page)
     {
-        return new OldValues(log, threads, earlier, page).completeFrom(0);
+        return new OldValues(log, earlier, page).completeFrom(0);
     }
 
     private CompletableFuture<ChangesPage> completeFrom(final int from)
@@ -67,7 +64,7 @@ final class OldValues
     private CompletableFuture<KeyValue> old(final Change change)
     {
         final Read read = new Read(KeyRange.of(change.keyBytes())).atRevision(change.revision() - 1);
-        return Futures.recover(threads.send(() -> log.read(read, Consistency.LOCAL)), ex -> again(read, ex))
+        return Futures.recover(log.read(read, Consistency.LOCAL), ex -> again(read, ex))
             .thenApply(found -> found.keys().stream().findFirst().orElse(null));
     }
 
@@ -79,8 +76,7 @@ final class OldValues
             oldest = ((StoreException)Futures.causeOf(ex)).revision();
             return CompletableFuture.completedFuture(new ReadPage(read.revision, List.of(), 0, null));
         }
-        return Futures.refusalOf(ex) == Refusal.FUTURE_REVISION ?
-            threads.send(() -> log.read(read, Consistency.LINEARIZABLE)) : null;
+        return Futures.refusalOf(ex) == Refusal.FUTURE_REVISION ? log.read(read, Consistency.LINEARIZABLE) : null;
     }
 
     private static Optional<Change> lastBefore(final Change change, final List<Change> changes)

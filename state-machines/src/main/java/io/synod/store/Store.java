@@ -63,7 +63,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Opens the store of a cluster. Open it once and keep it: all its watches and leases share two threads.
+     * Opens the store of a cluster. Open it once and keep it: all its watches and leases share one thread.
      *
      * @param log a node or a client. It stays open when the store is closed. If the members host several state
      *            machines, pass a {@code MachineLog}.

@@ -4,8 +4,10 @@ package io.synod.store;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import io.synod.Appender;
@@ -28,17 +30,56 @@ final class StoreLog
     private static final long LEADER_SECONDS = 3;
 
     private final OrderedLog log;
-    private final AtomicLong lastRevision = new AtomicLong();
+    private final AtomicLong lastRevision;
+    /** Null if the caller waits for room. */
+    private final StoreThreads threads;
 
     StoreLog(final OrderedLog log)
     {
+        this(log, new AtomicLong(), null);
+    }
+
+    private StoreLog(final OrderedLog log, final AtomicLong lastRevision, final StoreThreads threads)
+    {
         this.log = log;
+        this.lastRevision = lastRevision;
+        this.threads = threads;
+    }
+
+    /** The same for watches and leases, whose thread must not wait: if the log has no room, the sender does. */
+    StoreLog withoutWaiting(final StoreThreads newThreads)
+    {
+        return new StoreLog(log, lastRevision, newThreads);
     }
 
     <T> CompletableFuture<T> submit(final byte[] command, final Answer<T> answer)
     {
-        return started(() -> log.submit(command, (bytes, thrown) ->
-            thrown == null ? read(bytes, answer, Refusal.ANSWER_TOO_LONG) : explain(thrown)));
+        final BiFunction<byte[], Throwable, CompletableFuture<T>> next =
+            (bytes, thrown) -> thrown == null ? read(bytes, answer, Refusal.ANSWER_TOO_LONG) : explain(thrown);
+        return threads == null ? started(() -> log.submit(command, next)) :
+            send(() -> log.submitAsync(command), () -> log.submit(command, next), next);
+    }
+
+    private <T> CompletableFuture<T> send(
+        final Callable<CompletableFuture<byte[]>> atOnce,
+        final Callable<CompletableFuture<T>> waiting,
+        final BiFunction<byte[], Throwable, CompletableFuture<T>> next)
+    {
+        if (threads.executor().isShutdown())
+        {
+            return CompletableFuture.failedFuture(new IllegalStateException("the store was closed"));
+        }
+        return started(atOnce)
+            .handle((bytes, thrown) ->
+                mustWait(thrown) ? threads.send(() -> started(waiting)) : next.apply(bytes, thrown))
+            .thenCompose(Function.identity());
+    }
+
+    /** Whether nothing was sent, because the log has no room now, or has only methods that wait. */
+    private static boolean mustWait(final Throwable thrown)
+    {
+        final Throwable cause = Futures.causeOf(thrown);
+        return cause instanceof RejectedExecutionException || cause instanceof UnsupportedOperationException;
     }
 
     private static <T> CompletableFuture<T> started(final Callable<CompletableFuture<T>> request)
@@ -83,8 +124,10 @@ final class StoreLog
     <T> CompletableFuture<T> query(final byte[] query, final Consistency consistency, final Answer<T> answer)
     {
         Objects.requireNonNull(consistency, "consistency must not be null");
-        return started(() -> log.query(query, consistency, (bytes, thrown) ->
-            thrown == null ? read(bytes, answer, Refusal.COMPACTED) : CompletableFuture.failedFuture(thrown)));
+        final BiFunction<byte[], Throwable, CompletableFuture<T>> next = (bytes, thrown) ->
+            thrown == null ? read(bytes, answer, Refusal.COMPACTED) : CompletableFuture.failedFuture(thrown);
+        return threads == null ? started(() -> log.query(query, consistency, next)) :
+            send(() -> log.queryAsync(query, consistency), () -> log.query(query, consistency, next), next);
     }
 
     CompletableFuture<ReadPage> read(final Read read, final Consistency consistency)

@@ -38,9 +38,9 @@ record StoreThreads(
         // They end by themselves, also after the store was closed, because listeners still hear that they have lost.
         final Executor listeners = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), named(LISTENER));
-        // Sending waits if thousands of commands are under way.
+        // It has a thread only while thousands of commands are under way, and it has to wait for room.
         final ExecutorService sender = new ThreadPoolExecutor(
-            1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(NAME + "sender"));
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(NAME + "sender"));
         return new StoreThreads(
             worker, listeners, task -> send(sender, task), new AwakeClock(), () -> shutDown(worker, sender));
     }
@@ -81,7 +81,7 @@ record StoreThreads(
         });
     }
 
-    /** Sends something without holding up the store's thread. */
+    /** Sends something for which there is no room now, without holding up the store's thread. */
     <T> CompletableFuture<T> send(final Supplier<CompletableFuture<T>> request)
     {
         return CompletableFuture.completedFuture(request).thenComposeAsync(Supplier::get, sender);

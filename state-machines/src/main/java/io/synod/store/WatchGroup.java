@@ -44,7 +44,7 @@ final class WatchGroup
 
     WatchGroup(final StoreLog log, final StoreThreads threads, final Watches owner)
     {
-        this.log = log;
+        this.log = log.withoutWaiting(threads);
         this.threads = threads;
         this.owner = owner;
     }
@@ -114,8 +114,8 @@ final class WatchGroup
         final byte[] query = Request.changes(from, begunPart, hasOld, ranges());
         final List<Change> earlier = List.copyOf(begun);
         Futures.then(
-            threads.send(() -> log.query(query, Consistency.LOCAL, ChangesPage::read)).thenCompose(page ->
-                hasOld ? OldValues.complete(log, threads, earlier, page) : CompletableFuture.completedFuture(page)),
+            log.query(query, Consistency.LOCAL, ChangesPage::read).thenCompose(page ->
+                hasOld ? OldValues.complete(log, earlier, page) : CompletableFuture.completedFuture(page)),
             threads.executor(), (page, ex) -> onAnswer(askedNs, page, ex));
     }
 

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -20,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Consistency;
+import io.synod.OrderedLog;
 import io.synod.node.ClientConfig;
-import io.synod.node.ClusterAdmin;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
@@ -74,32 +78,57 @@ class StoreTest
         return (StoreException)assertThrows(ExecutionException.class, () -> of(future)).getCause();
     }
 
-    private static long pollingThreads()
+    private static long threadsNamed(final String name)
     {
-        return Thread.getAllStackTraces().keySet().stream().filter(
-            thread -> "synod-futures".equals(thread.getName())).count();
+        return Thread.getAllStackTraces().keySet().stream().filter(thread -> name.equals(thread.getName())).count();
     }
 
-    /** For commands, their answers, queries and watches together. */
+    /** For commands, their answers, queries, watches, leases and administration together. */
     @Test
     void aProgramHasOneConnectionAndOneThreadThatPollsIt() throws Exception
     {
         final ClientConfig config = ClientConfig.defaults(members);
         // The node has one too, once a test has asked for something there.
-        final long threadsBefore = pollingThreads();
-        try (SynodClient client = SynodClient.connect(config); Store remote = Store.on(client);
-            ClusterAdmin admin = ClusterAdmin.connect(config))
+        final long pollersBefore = threadsNamed("synod-futures");
+        final long sendersBefore = threadsNamed("synod-sender");
+        try (SynodClient client = SynodClient.connect(config); Store remote = Store.on(client))
         {
             of(client.append(new byte[1]));
             of(remote.put("a", bytes("1")));
             of(remote.commitWithoutResult(Txn.of(Op.put("a", bytes("2")))));
             assertEquals("2", of(remote.get("a")).orElseThrow().text());
             of(remote.watch(KeyRange.of("a"), 0, changes -> {}).started());
+            of(remote.sharedLease());
 
-            final int connections = admin.status(Duration.ofSeconds(30)).get(0).status().connections;
-            assertEquals(2, connections, "the other one is this question's");
-            assertEquals(threadsBefore + 1, pollingThreads());
+            assertEquals(1, client.admin().status(Duration.ofSeconds(30)).get(0).status().connections);
+            assertEquals(pollersBefore + 1, threadsNamed("synod-futures"));
+            assertTrue(threadsNamed("synod-sender") <= sendersBefore, "nobody has to wait for room");
         }
+    }
+
+    @Test
+    void watchesAndLeasesWaitForRoomOnAnotherThreadThanTheirs() throws Exception
+    {
+        final Set<String> waiting = ConcurrentHashMap.newKeySet();
+        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
+            Store full = Store.on((OrderedLog)Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[]{OrderedLog.class}, (proxy, method, arguments) ->
+                {
+                    if (method.getName().endsWith("Async"))
+                    {
+                        return CompletableFuture.failedFuture(new RejectedExecutionException("no room"));
+                    }
+                    waiting.add(Thread.currentThread().getName());
+                    return method.invoke(client, arguments);
+                })))
+        {
+            final CompletableFuture<Object> changed = new CompletableFuture<>();
+            full.watch(KeyRange.of("a"), of(store.put("a", bytes("1"))), changed::complete);
+
+            of(changed);
+            assertTrue(of(full.sharedLease()).isHeld());
+        }
+        assertEquals(Set.of("synod-sender"), waiting);
     }
 
     @Test
