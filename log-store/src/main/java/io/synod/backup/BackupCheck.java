@@ -35,7 +35,7 @@ final class BackupCheck
         void onEntry(BackupHead head, Entry entry) throws IOException;
     }
 
-    /** For those who want the bytes checked and nothing else. */
+    /** Discards the contents, so that the bytes are only checked. */
     static final Contents NOBODY = new Contents()
     {
         @Override

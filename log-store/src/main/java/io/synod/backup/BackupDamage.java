@@ -21,11 +21,7 @@ public final class BackupDamage extends IOException
         this.offset = offset;
     }
 
-    /**
-     * Where the damaged part begins in the file.
-     *
-     * @return in bytes.
-     */
+    /** The offset in the file at which the damaged part begins. */
     public long offset()
     {
         return offset;

@@ -34,7 +34,7 @@ final class BackupFormat
     private static final long END_MAGIC = magic("SYNODBEN");
     private static final int HEAD_CHECKSUM_OFFSET = HEAD_LENGTH - Integer.BYTES;
 
-    /** Of the head of an entry, and of the end. */
+    /** Within the head of an entry, and within the end. */
     private static final int CHECKSUM_OFFSET = 60;
 
     /** The end of a file. */

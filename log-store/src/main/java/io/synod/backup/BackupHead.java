@@ -15,11 +15,7 @@ import io.synod.snapshot.SnapshotInfo;
  */
 public record BackupHead(long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot)
 {
-    /**
-     * Length of the snapshot file inside.
-     *
-     * @return in bytes; 0 without one.
-     */
+    /** Length of the snapshot file inside; 0 without one. */
     long snapshotLength()
     {
         return snapshot == null ? 0 : snapshot.length();

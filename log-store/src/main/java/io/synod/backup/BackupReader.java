@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads the file of a backup from its begin to its end. */
+/** Reads the file of a backup from start to end. */
 public final class BackupReader
 {
     private static final int PIECE_LENGTH = 1 << 20;
@@ -33,7 +33,6 @@ public final class BackupReader
     /**
      * Checks a backup that is in memory.
      *
-     * @param backup its bytes.
      * @throws IOException if it is damaged.
      */
     public static BackupSummary verify(final DirectBuffer backup) throws IOException

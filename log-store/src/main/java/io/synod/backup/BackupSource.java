@@ -15,8 +15,8 @@ import static io.synod.backup.BackupFormat.ENTRY_HEAD_LENGTH;
 import static io.synod.backup.BackupFormat.HEAD_LENGTH;
 
 /**
- * The bytes of a backup, read piece by piece from the files of a member that goes on working. Whoever gets them checks
- * them. For one thread.
+ * The bytes of a backup, read piece by piece from the files of a member that goes on working. The receiver checks them.
+ * For one thread.
  */
 public final class BackupSource implements AutoCloseable
 {
@@ -25,10 +25,7 @@ public final class BackupSource implements AutoCloseable
     public interface Log
     {
         /**
-         * Reads a decided entry.
-         *
-         * @param into filled; its body is valid until the next call.
-         * @return false if the entry is damaged or truncated.
+         * Reads a decided entry, whose body is valid until the next call. Returns false if it is damaged or truncated.
          */
         boolean read(long slot, Entry into);
     }
@@ -54,10 +51,8 @@ public final class BackupSource implements AutoCloseable
     private boolean isEnded;
 
     /**
-     * Begins a backup.
-     *
-     * @param snapshot the one that the head names; closed with this. Null if it names none.
-     * @param log      has the entries that the head names.
+     * Begins a backup of the snapshot and the entries that a head names. The snapshot is closed with this source, and
+     * is null if the head names none.
      */
     public BackupSource(final BackupHead head, final SnapshotReader snapshot, final Log log)
     {
@@ -72,11 +67,8 @@ public final class BackupSource implements AutoCloseable
     }
 
     /**
-     * Copies the next bytes of the file.
+     * Copies the next bytes of the file, and returns how many; 0 at its end.
      *
-     * @param index     in that buffer.
-     * @param maxLength greatest number of bytes.
-     * @return how many there were; 0 at the end of the file.
      * @throws IOException if the snapshot or an entry cannot be read: the backup cannot go on.
      */
     public int read(final MutableDirectBuffer into, final int index, final int maxLength) throws IOException

@@ -14,20 +14,14 @@ package io.synod.backup;
 public record BackupSummary(
     BackupHead head, long length, long firstSequence, long nextSequence, int longestBody, int epoch, long digest)
 {
-    /**
-     * The last command that the backup stands for.
-     *
-     * @return its sequence; 0 if there is none.
-     */
+    /** The sequence of the last command that the backup stands for; 0 if there is none. */
     public long lastSequence()
     {
         return nextSequence - 1;
     }
 
     /**
-     * The lowest sequence to which a log can be restored: the snapshot stands for all commands before it.
-     *
-     * @return at least 1.
+     * The lowest sequence, at least 1, to which a log can be restored: the snapshot stands for all commands before it.
      */
     public long lowestThrough()
     {

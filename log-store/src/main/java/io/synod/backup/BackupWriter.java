@@ -19,12 +19,7 @@ public final class BackupWriter implements AutoCloseable
     private final BackupOutput output;
     private BackupCheck check;
 
-    /**
-     * Begins a backup.
-     *
-     * @param name   of the output, for messages.
-     * @param output closed with this writer.
-     */
+    /** Begins a backup. The name is for messages. The output is closed with this writer. */
     public BackupWriter(final String name, final BackupOutput output)
     {
         this.name = name;
@@ -35,20 +30,15 @@ public final class BackupWriter implements AutoCloseable
     /**
      * Begins a file. Until it is whole it is {@code FILE.new}, which is deleted if anything fails.
      *
-     * @param isReplacing whether a file with that name may be replaced.
      * @throws FileAlreadyExistsException if there is one and it may not be replaced.
-     * @throws IOException                if the file cannot be written, or another process is writing it.
+     * @throws IOException if the file cannot be written, or another process is writing it.
      */
     public static BackupWriter create(final Path file, final boolean isReplacing) throws IOException
     {
         return create(file, file.resolveSibling(file.getFileName() + SUFFIX), isReplacing);
     }
 
-    /**
-     * As {@link #create(Path, boolean)}, with another name for the time until the file is whole.
-     *
-     * @param temporary in the same directory.
-     */
+    /** As {@link #create(Path, boolean)}, with another name in the same directory until the file is whole. */
     public static BackupWriter create(final Path file, final Path temporary, final boolean isReplacing)
         throws IOException
     {
@@ -56,7 +46,7 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Forgets what was written: another member gives the backup, from its begin.
+     * Forgets what was written: another member gives the backup, from its start.
      *
      * @throws IOException if the output cannot forget it.
      */
@@ -66,7 +56,7 @@ public final class BackupWriter implements AutoCloseable
         check = new BackupCheck(name, BackupCheck.NOBODY);
     }
 
-    /** Number of bytes that were written since the begin. */
+    /** Number of bytes that were written since the start. */
     public long length()
     {
         return check.length();
@@ -91,10 +81,8 @@ public final class BackupWriter implements AutoCloseable
     /**
      * Writes the next bytes.
      *
-     * @param buffer that has them.
-     * @param index  in that buffer.
      * @throws BackupDamage if they are damaged: start again with those of another member.
-     * @throws IOException  if they cannot be written.
+     * @throws IOException if they cannot be written.
      */
     public void write(final DirectBuffer buffer, final int index, final int length) throws IOException
     {

@@ -17,11 +17,7 @@ final class LogCut
         this.throughSequence = throughSequence;
     }
 
-    /**
-     * Cuts the next entry if it must be.
-     *
-     * @return false if it does not belong to the log.
-     */
+    /** Cuts the next entry if it must be. Returns false if it does not belong to the log. */
     boolean take(final BackupHead head, final Entry entry)
     {
         // What the snapshot stands for stays, entries without commands behind the last command too.

@@ -43,7 +43,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
 
     private static final String JOURNAL = "journal";
 
-    /** In the root of a file system. */
+    /** The root of a file system has this directory, and counts as empty all the same. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private final RestoredLog log;
@@ -69,10 +69,10 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
      *
      * @param directory       of the new member; empty, or not there yet.
      * @param throughSequence last command that the member will have, or {@link #ALL}.
-     * @throws BackupDamage    if the backup is damaged.
+     * @throws BackupDamage if the backup is damaged.
      * @throws ConfigException if the directory is not empty, or the backup cannot be restored to that command or with
-     *                         that configuration.
-     * @throws IOException     if a file cannot be read or written.
+     *     that configuration.
+     * @throws IOException if a file cannot be read or written.
      */
     public static BackupSummary restore(
         final Path file, final Path directory, final JournalConfig config, final long throughSequence)
@@ -102,11 +102,9 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     }
 
     /**
-     * Restores a whole backup that is in memory, for simulations.
+     * Restores a whole backup that is in memory, for simulations. The clock must advance each time it is read. Returns
+     * the first slot that the new cluster decides.
      *
-     * @param backup its bytes.
-     * @param clock  monotonic; must go on with each look.
-     * @return the first slot that the new cluster decides.
      * @throws IOException if the backup is damaged, or something cannot be written.
      */
     public static long restore(

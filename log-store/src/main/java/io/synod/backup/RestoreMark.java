@@ -21,12 +21,12 @@ import io.synod.protocol.Slot;
  * Says that a data directory was made of a backup: the file {@code restoring} until it is whole, and {@code restored}
  * from then on.
  *
- * @param origin a number that members have in common if they were restored from the same backup to the same command; 0
- *               of a member that begins with an empty log.
- * @param epoch  with which the members of the new cluster begin. The log may have memberships of the old one, up to
- *               this epoch: nobody takes those for its own.
+ * @param origin   a number that members have in common if they were restored from the same backup to the same command;
+ *                 0 of a member that begins with an empty log.
+ * @param epoch    with which the members of the new cluster begin. The log may have memberships of the old one, up to
+ *                 this epoch: nobody takes those for its own.
  * @param nextSlot the first one behind the backup, whose entry tells state machines of the restore. {@link Slot#NONE}
- *               if the first release has restored this log: it has no such entries.
+ *                 if the first release has restored this log: it has no such entries.
  */
 public record RestoreMark(long origin, int epoch, long nextSlot)
 {
@@ -39,17 +39,13 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
     private static final String HEAD = "synod-restored 2 ";
     private static final String DAMAGED = "cannot be read; copy it from another member of this cluster";
 
-    /** Of a log without entries that tell of a restore. */
+    /** The mark of a log without entries that tell of a restore. */
     public RestoreMark(final long origin, final int epoch)
     {
         this(origin, epoch, Slot.NONE);
     }
 
-    /**
-     * Reads what a member was restored from.
-     *
-     * @return origin 0 and epoch 1 if it was not restored.
-     */
+    /** Reads what a member was restored from; origin 0 and epoch 1 if it was not restored. */
     public static RestoreMark read(final Path dataDirectory)
     {
         final Path file = dataDirectory.resolve(FINISHED);
@@ -107,7 +103,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
         force(dataDirectory);
     }
 
-    /** Notes durably that all is there. */
+    /** Notes durably that the restore is complete. */
     void finish(final Path dataDirectory) throws IOException
     {
         try (FileChannel channel = FileChannel.open(dataDirectory.resolve(UNFINISHED), StandardOpenOption.WRITE))

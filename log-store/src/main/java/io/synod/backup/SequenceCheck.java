@@ -6,7 +6,9 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.snapshot.SnapshotHead;
 
-/** Holds the entries of a backup against each other and against its snapshot: sequences are dense, time never falls. */
+/**
+ * Checks the entries of a backup against each other and against its snapshot: sequences are dense, time never falls.
+ */
 final class SequenceCheck
 {
     private static final long UNKNOWN = 0;
@@ -68,7 +70,7 @@ final class SequenceCheck
         return next;
     }
 
-    /** Of the last membership. */
+    /** The epoch of the last membership. */
     int epoch()
     {
         return epoch;

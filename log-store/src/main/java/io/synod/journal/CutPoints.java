@@ -25,9 +25,8 @@ final class CutPoints
     }
 
     /**
-     * Adds a state of the acceptor, unless its segment has one.
-     *
-     * @param lastSlot of the journal before it: if the journal begins here, all slots up to this one are truncated.
+     * Adds a state of the acceptor, unless its segment has one. If the journal begins here, all slots through
+     * {@code lastSlot}, its last one so far, are truncated.
      */
     void add(final long position, final long end, final long lastSlot, final long timeNs)
     {
@@ -47,11 +46,8 @@ final class CutPoints
     }
 
     /**
-     * The last point at which the journal may begin.
-     *
-     * @param neededPosition  records from this position on are needed.
-     * @param durablePosition records before this position are durable.
-     * @return its index; -1 if there is none.
+     * The index of the last point at which the journal may begin, or -1. Records from {@code neededPosition} on are
+     * needed, and those before {@code durablePosition} are durable.
      */
     int find(final long throughSlot, final long neededPosition, final long durablePosition)
     {

@@ -59,11 +59,11 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Opens and locks a directory. Creates it if it does not exist.
+     * Opens and locks a directory that holds the journal of one member and nothing else. Creates it if it does not
+     * exist.
      *
-     * @param directory for the journal of one member and nothing else.
      * @throws ConfigException if another process, or another part of this one, has it open.
-     * @throws StorageFault    if it cannot be created or locked.
+     * @throws StorageFault if it cannot be created or locked.
      */
     public static DiskStorage open(final Path directory)
     {
@@ -361,22 +361,16 @@ public final class DiskStorage implements Storage
         return new String(bytes.array(), 0, bytes.position(), StandardCharsets.US_ASCII);
     }
 
-    /**
-     * Whether an operation failed because the disk is full, or was interrupted. Otherwise the disk has failed.
-     *
-     * @param lacking bytes that were still to be written.
-     * @return false if there is room for them.
-     */
+    /** Whether an operation failed because the disk is full, or was interrupted. Otherwise the disk has failed. */
     public static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
     {
         return DiskFile.isNoRoom(path, refused, lacking);
     }
 
     /**
-     * How much room a file system has for this user. {@link java.nio.file.FileStore} cannot tell it in a chroot, where
-     * it finds no mount point.
+     * How many bytes a file system has left for this user. {@link java.nio.file.FileStore} cannot tell that in a
+     * chroot, where it finds no mount point.
      *
-     * @return bytes.
      * @throws IOException if it is unknown.
      */
     public static long usableBytes(final Path path) throws IOException
@@ -390,10 +384,8 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * The rights that a new file or directory gets.
-     *
-     * @param rights as in {@code rwx------}.
-     * @return nothing where the file system has no such rights.
+     * The attributes that give a new file or directory rights such as {@code rwx------}; none where the file system has
+     * no such rights.
      */
     public static FileAttribute<?>[] rights(final String rights)
     {

@@ -71,9 +71,7 @@ final class FirstSegment
 
     /**
      * Fills everything after a position. A start calls this before it stores there: a store into a page for which a
-     * full disk has no block kills the process.
-     *
-     * @return true if there was anything to fill.
+     * full disk has no block kills the process. Returns true if there was anything to fill.
      */
     boolean fillBehind(final long position)
     {
@@ -89,11 +87,7 @@ final class FirstSegment
         return true;
     }
 
-    /**
-     * Fills the part that the first commands need, before the writer starts.
-     *
-     * @param tailPosition where the writer will go on; only zeros follow.
-     */
+    /** Fills the part that the first commands need, before the writer starts. Only zeros follow the tail. */
     void fillForStart(final long tailPosition)
     {
         if (!segments.contains(tailPosition))

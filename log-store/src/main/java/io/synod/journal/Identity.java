@@ -17,8 +17,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+---------------+-------+-------+---------------+---------------+-----+
  * </pre>
  *
- * @param group         that the records belong to.
- * @param segmentLength bytes of each segment.
  * @param startPosition of the first segment that was made.
  */
 record Identity(

@@ -4,17 +4,10 @@ package io.synod.journal;
 /**
  * The identity of a data directory: a random number, drawn when the directory is first used, that never changes. A
  * member whose directory was lost or wiped comes back as another incarnation ({@code docs/PROTOCOL.md} 1).
- *
- * @param high the first 64 bits.
- * @param low  the last 64 bits.
  */
 public record Incarnation(long high, long low)
 {
-    /**
-     * A hash of 64 bits, which messages and checksums contain instead of the whole number.
-     *
-     * @return the same for equal incarnations.
-     */
+    /** A hash of 64 bits, which messages and checksums contain instead of the whole number. */
     public long digest()
     {
         final long mixed = (high ^ Long.rotateLeft(low, 32)) * 0x9E37_79B9_7F4A_7C15L;

@@ -34,31 +34,19 @@ public final class InspectedRecord
         return position;
     }
 
-    /**
-     * The end of the record, including the zeros after its body.
-     *
-     * @return exclusive.
-     */
+    /** The exclusive end of the record, including the zeros after its body. */
     public long limit()
     {
         return position + RecordDescriptor.alignedLength(length());
     }
 
-    /**
-     * The kind of the record.
-     *
-     * @return a constant of {@link RecordDescriptor}.
-     */
+    /** One of the kinds in {@link RecordDescriptor}. */
     public byte kind()
     {
         return RecordDescriptor.kind(segment.buffer, offset());
     }
 
-    /**
-     * The length of header and body.
-     *
-     * @return bytes, without the zeros after the body.
-     */
+    /** The length of header and body, without the zeros after the body. */
     public int length()
     {
         return RecordDescriptor.length(segment.buffer, offset());
@@ -79,21 +67,13 @@ public final class InspectedRecord
         return RecordDescriptor.fence(segment.buffer, offset());
     }
 
-    /**
-     * The position of the record that contains the body.
-     *
-     * @return position of this record, or of an earlier one if this one accepts the same value again.
-     */
+    /** The position of the record that contains the body: an earlier one if this one accepts the same value again. */
     public long bodyPosition()
     {
         return RecordDescriptor.bodyPosition(segment.buffer, offset());
     }
 
-    /**
-     * Whether the body fits its checksum.
-     *
-     * @return true also if the record contains no body.
-     */
+    /** Whether the body fits its checksum; true also if the record has none. */
     public boolean hasItsBody()
     {
         return hasItsBody;
@@ -101,9 +81,7 @@ public final class InspectedRecord
 
     /**
      * The entry of the record. It has a body only if this record contains it. For a promise or a mark only ballot and
-     * slot are meaningful.
-     *
-     * @return the same object each time.
+     * slot are meaningful. Always the same object.
      */
     public Entry entry()
     {

@@ -4,11 +4,7 @@ package io.synod.journal;
 /** Takes everything that an inspection finds in a journal, in the order in which it was appended. */
 public interface InspectionHandler
 {
-    /**
-     * Takes a record; also one that is only padding.
-     *
-     * @param record valid only during the call.
-     */
+    /** Takes a record, also one that is only padding. It is valid only during the call. */
     boolean onRecord(InspectedRecord record);
 
     /** Takes a range without readable records that is followed by a record. */

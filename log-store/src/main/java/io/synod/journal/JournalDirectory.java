@@ -131,9 +131,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Forces everything, names and headers too, and marks the journal as closed.
-     *
-     * @param syncer whose thread has stopped.
+     * Forces everything, names and headers too, and marks the journal as closed. The syncer's thread must have stopped.
      */
     void end(final Syncer syncer, final long tailPosition)
     {

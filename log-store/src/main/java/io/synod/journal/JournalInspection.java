@@ -27,12 +27,7 @@ public final class JournalInspection implements AutoCloseable
 
     private static final int MAPPED_SEGMENTS = 2;
 
-    /**
-     * A file of the journal.
-     *
-     * @param position of its first byte.
-     * @param limit    exclusive.
-     */
+    /** A file of the journal, with the positions {@code [position, limit)}. */
     public record SegmentFile(String name, long position, long limit)
     {
     }
@@ -59,11 +54,10 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Opens a journal and finds its files.
+     * Opens a journal and finds its files, but does not scan the records yet.
      *
-     * @return an inspection that has not scanned the records yet.
      * @throws ConfigException if the directory contains no journal, or cannot be read.
-     * @throws StorageFault    if identity or mark is damaged, or a segment is missing.
+     * @throws StorageFault if identity or mark is damaged, or a segment is missing.
      */
     public static JournalInspection open(final Path directory)
     {
@@ -130,11 +124,7 @@ public final class JournalInspection implements AutoCloseable
         return identity.segmentLength();
     }
 
-    /**
-     * How often the member was started with this directory.
-     *
-     * @return 0 if no start has succeeded yet.
-     */
+    /** How often the member was started with this directory; 0 if no start has succeeded yet. */
     public int life()
     {
         return mark.life();
@@ -145,21 +135,13 @@ public final class JournalInspection implements AutoCloseable
         return mark.bootId();
     }
 
-    /**
-     * Whether the member was last started since this machine was.
-     *
-     * @return false also if it ran on another machine.
-     */
+    /** Whether the member was last started since this machine was; false if it ran on another machine. */
     public boolean isThisBoot()
     {
         return isThisBoot;
     }
 
-    /**
-     * Whether the member has closed the journal.
-     *
-     * @return false if the member is running, or was killed.
-     */
+    /** Whether the member has closed the journal; false if it is running, or was killed. */
     public boolean isClosed()
     {
         return mark.isClean();
@@ -170,41 +152,28 @@ public final class JournalInspection implements AutoCloseable
         return mark.level();
     }
 
-    /**
-     * The position up to which records are durable, by the mark alone.
-     *
-     * @return a lower bound: more records may be durable.
-     */
+    /** The position up to which records are durable, by the mark alone. More may be durable. */
     public long markedPosition()
     {
         return mark.durablePosition();
     }
 
-    /**
-     * Whether one of the two copies of the mark cannot be read.
-     *
-     * @return true if it is damaged; the other copy is used then.
-     */
+    /** Whether one of the two copies of the mark cannot be read, so that the other one is used. */
     public boolean isMarkDamaged()
     {
         return mark.isOneCopyDamaged();
     }
 
     /**
-     * The process that has the journal open, by the system's list of locks.
-     *
-     * @return process id; empty if there is none, or if the system has no such list.
+     * The id of the process that has the journal open, by the system's list of locks; empty if there is none, or no
+     * such list.
      */
     public OptionalLong process()
     {
         return LockHolder.of(directory.resolve(DiskStorage.LOCK_NAME));
     }
 
-    /**
-     * The segments, ordered by position.
-     *
-     * @return empty if the member was never started.
-     */
+    /** The segments, ordered by position; none if the member was never started. */
     public List<SegmentFile> segments()
     {
         final List<SegmentFile> found = new ArrayList<>();
@@ -287,9 +256,8 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Reads all records, so that an acceptor can be made of them.
+     * Reads all records, so that an acceptor can be made of them. They can be read until this is closed.
      *
-     * @return a journal to read, valid until this is closed. It takes no records.
      * @throws StorageFault if the header of a segment is damaged.
      */
     public JournalRecords recall()
@@ -302,30 +270,21 @@ public final class JournalInspection implements AutoCloseable
         return journal;
     }
 
-    /**
-     * The damage that the last scan found.
-     *
-     * @return ordered by position; empty before a scan, or if the handler ended it.
-     */
+    /** The damage that the last scan found, ordered by position; empty before a scan, or if the handler ended it. */
     public List<JournalDamage> damages()
     {
         return List.copyOf(damages);
     }
 
-    /**
-     * The end of the last record that the next start would keep.
-     *
-     * @return position, by the last scan.
-     */
+    /** The end of the last record that the next start would keep, by the last scan. */
     public long tailPosition()
     {
         return tailPosition;
     }
 
     /**
-     * The position up to which records are durable, by the mark and the records themselves.
-     *
-     * @return position, by the last scan.
+     * The position up to which records are durable, by the mark and the records themselves, by the mark and the records
+     * of the last scan.
      */
     public long durablePosition()
     {

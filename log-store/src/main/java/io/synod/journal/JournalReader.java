@@ -24,11 +24,8 @@ public final class JournalReader implements AutoCloseable
     }
 
     /**
-     * Reads a decided entry without copying its body.
-     *
-     * @param slot known to be decided by the member that writes the journal.
-     * @param into is filled; its body is valid until the next call.
-     * @return false if the journal has no entry for the slot, or a damaged one, or if the slot is truncated.
+     * Reads the entry of a slot that the writer knows to be decided. The body is not copied, and is valid until the
+     * next call. Returns false if the journal has no entry for the slot, or a damaged one, or if the slot is truncated.
      */
     public boolean read(final long slot, final Entry into)
     {
@@ -36,11 +33,7 @@ public final class JournalReader implements AutoCloseable
         return position != 0 && RecordReader.fill(segments, slot, position, into);
     }
 
-    /**
-     * The first slot that is not truncated. It may rise between two calls.
-     *
-     * @return at least 1.
-     */
+    /** The first slot that is not truncated, at least 1. It may rise between two calls. */
     public long firstSlotKept()
     {
         return index.firstSlotKept();

@@ -73,12 +73,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Opens the journal in a directory. Creates it if the directory is new.
+     * Opens and recovers the journal in a directory; it is to be replayed next. A new directory gets a new journal with
+     * the given random incarnation. The storage is closed with the journal, or at once if this call fails.
      *
-     * @param storage     the directory; closed with the journal, or at once if this call fails.
-     * @param incarnation a random one, for the directory if it is new.
-     * @return a recovered journal, to be replayed next.
-     * @throws StorageFault                          if the directory is damaged so that the member must not go on.
+     * @throws StorageFault if the directory is damaged so that the member must not go on.
      * @throws io.synod.protocol.ConfigException if the directory belongs to another member.
      */
     public static MappedJournal open(final Storage storage, final JournalConfig config, final Incarnation incarnation)
@@ -186,10 +184,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Removes old slots, as far as whole files can be removed. {@link #firstSlotKept} says which are left.
-     *
-     * @param throughSlot    later slots are kept: this one is decided, and two snapshots stand for it.
-     * @param neededPosition records from this position on are kept.
+     * Removes old slots, as far as whole files can be removed. {@link #firstSlotKept} says which are left. It keeps the
+     * slots after {@code throughSlot}, which must be decided and covered by two snapshots, and the records from
+     * {@code neededPosition} on.
      */
     public boolean truncate(final long throughSlot, final long neededPosition)
     {
@@ -205,11 +202,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return true;
     }
 
-    /**
-     * Whether {@link #truncate} would remove anything.
-     *
-     * @return false if no whole file is old enough.
-     */
+    /** Whether {@link #truncate} would remove anything, that is, whether a whole file is old enough. */
     public boolean isTruncatable(final long throughSlot, final long neededPosition)
     {
         final int point = cutPoints.find(throughSlot, neededPosition, durablePosition());
@@ -222,12 +215,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return files.segmentLength();
     }
 
-    /**
-     * The position from which on the journal has all records since a replicated time.
-     *
-     * @param timeNs nanoseconds since 1970.
-     * @return 0 if that is not known.
-     */
+    /** The position from which on the journal has all records since a replicated time; 0 if that is not known. */
     public long positionFrom(final long timeNs)
     {
         return cutPoints.positionFrom(timeNs);
@@ -241,11 +229,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return slots.isStagedFaulty(slot);
     }
 
-    /**
-     * Position of the oldest file that is left.
-     *
-     * @return never decreases.
-     */
+    /** Position of the oldest file that is left. Never decreases. */
     public long firstPosition()
     {
         return files.firstPosition();
@@ -258,42 +242,27 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Creates a reader for another thread that reads slots in order.
-     *
-     * @return for one thread; to be closed by it, or with the journal.
+     * Creates a reader for another thread that reads slots in order. That thread closes it, or else the journal does.
      */
     public JournalReader newReader()
     {
         return newReader(1);
     }
 
-    /**
-     * Creates a reader for another thread that reads at several places alternately.
-     *
-     * @param places number of places to which it can return without mapping a file again.
-     * @return for one thread; to be closed by it, or with the journal.
-     */
+    /** As {@link #newReader()}, for a thread that alternates between this many places without mapping files again. */
     public JournalReader newReader(final int places)
     {
         return readers.newReader(places);
     }
 
-    /**
-     * The position up to which the member may vouch for its records. For the thread that appends.
-     *
-     * @return position; never decreases.
-     */
+    /** The position up to which the member may vouch for its records. Never decreases. For the thread that appends. */
     public long durablePosition()
     {
         vouchablePosition = Math.max(vouchablePosition, syncer.vouchablePosition(tail.position()));
         return vouchablePosition;
     }
 
-    /**
-     * The part that makes this journal durable.
-     *
-     * @return the same each time, to be run by a thread of its own.
-     */
+    /** The part that makes this journal durable, to be run by a thread of its own. */
     public Syncer syncer()
     {
         return syncer;
@@ -304,21 +273,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return directory.incarnation();
     }
 
-    /**
-     * How often the member was started with this directory.
-     *
-     * @return at least 1.
-     */
+    /** How often the member was started with this directory; at least 1. */
     public int life()
     {
         return directory.mark().life();
     }
 
-    /**
-     * The number of damaged entries that were not fetched from peers yet. For the thread that appends.
-     *
-     * @return 0 if there is none.
-     */
+    /** The number of damaged entries that were not fetched from peers yet. For the thread that appends. */
     public int faultyCount()
     {
         return slots.faultyCount();

@@ -32,7 +32,7 @@ final class Mark implements AutoCloseable
     private static final String NEW_NAME = "mark.tmp";
     private static final int COPY_LENGTH = 512;
     private static final long MAGIC = SmallFile.magic("SYNODMRK");
-    /** Of the journals that were never truncated: earlier versions of Synod can read them. */
+    /** The format of journals that were never truncated: earlier versions of Synod can read them. */
     private static final int WHOLE_FORMAT = 1;
     private static final int CUT_FORMAT = 2;
     private static final int CHECKSUM_OFFSET = 48;
@@ -143,8 +143,6 @@ final class Mark implements AutoCloseable
     /**
      * Whether the process crashed at {@link Durability#WRITTEN}, but the machine did not. The page cache then has all
      * its stores, so that damage before the last of them does not come from the crash.
-     *
-     * @param isThisBoot whether the machine was not restarted since.
      */
     boolean isMemoryKept(final boolean isThisBoot)
     {

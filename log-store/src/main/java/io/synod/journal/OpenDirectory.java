@@ -18,11 +18,7 @@ public final class OpenDirectory
     private final Path directory;
     private final Map<Path, Object> keys = new LinkedHashMap<>();
 
-    /**
-     * Remembers the files of a journal.
-     *
-     * @param directory of a journal that this process has open.
-     */
+    /** Remembers the files of a journal that this process has open. */
     public OpenDirectory(final Path directory)
     {
         this.directory = directory;
@@ -41,11 +37,7 @@ public final class OpenDirectory
         }
     }
 
-    /**
-     * Looks at the files. May wait for the disk.
-     *
-     * @return what is wrong; null if nothing is.
-     */
+    /** What is wrong with the files; null if nothing is. May wait for the disk. */
     public String problem()
     {
         for (final Map.Entry<Path, Object> entry : keys.entrySet())

@@ -88,11 +88,7 @@ public final class RecordDescriptor
     {
     }
 
-    /**
-     * The bytes that a record occupies.
-     *
-     * @return a multiple of {@link #ALIGNMENT}.
-     */
+    /** The bytes that a record occupies: a multiple of {@link #ALIGNMENT}. */
     public static int alignedLength(final int length)
     {
         return BitUtil.align(length, ALIGNMENT);

@@ -25,11 +25,9 @@ final class RecordDraft implements AutoCloseable
     private int bodyLength = NOT_OPEN;
 
     /**
-     * Creates a draft.
-     *
-     * @param isHeaderLast whether a body is written before its header. A process that is killed may have written a part
-     *                     of what it was writing. If records are not forced, what is there counts as vouched for: so a
-     *                     header may only be there when its body is.
+     * With {@code isHeaderLast} a body is written before its header. A process that is killed may have written only a
+     * part of a record. If records are not forced, what is there counts as vouched for: so a header may only be there
+     * when its body is.
      */
     RecordDraft(final boolean isHeaderLast)
     {
@@ -38,10 +36,8 @@ final class RecordDraft implements AutoCloseable
     }
 
     /**
-     * Begins a body. An earlier one must have been ended, or given up by {@link #abandon}.
-     *
-     * @param maxLength bytes that the body may have.
-     * @return offset of the body in {@link #buffer}.
+     * Begins a body and returns its offset in {@link #buffer}. An earlier one must have been ended, or given up by
+     * {@link #abandon}.
      */
     int open(final int maxLength)
     {
@@ -66,11 +62,7 @@ final class RecordDraft implements AutoCloseable
         bodyLength = NOT_OPEN;
     }
 
-    /**
-     * Puts the record into the file, with the open body if there is one.
-     *
-     * @param segment that contains the record.
-     */
+    /** Puts the record into the file, with the open body if there is one. */
     void end(final Segment segment, final long position, final UnsafeBuffer header, final int length)
     {
         buffer.putBytes(0, header, 0, RecordDescriptor.HEADER_LENGTH);

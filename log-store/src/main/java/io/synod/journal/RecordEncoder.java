@@ -81,11 +81,7 @@ final class RecordEncoder
         return this;
     }
 
-    /**
-     * Completes the header.
-     *
-     * @return the same buffer each time.
-     */
+    /** Completes the header, always in the same buffer. */
     UnsafeBuffer complete(final long position, final byte kind, final int length)
     {
         header.putInt(RecordDescriptor.LENGTH_OFFSET, length, LITTLE_ENDIAN);

@@ -33,7 +33,7 @@ final class RecordScanner
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry entry = new Entry();
 
-    /** Of the segment that contains the present position. */
+    /** The base of the segment that contains the present position. */
     private long basePosition;
 
     private long position;

@@ -175,10 +175,8 @@ final class Recovery
 
     /**
      * Writes zeros over everything after the tail and forces them, so that a later start does not find old records
-     * there.
-     *
-     * @param isAgain whether an earlier attempt may have failed: zeros may then be in memory only, and are written
-     *                again.
+     * there. Pass {@code isAgain} if an earlier attempt may have failed: zeros may then be in memory only, and are
+     * written again.
      */
     void cutTail(final boolean isAgain)
     {

@@ -20,11 +20,7 @@ final class Replayer implements Replay.Visitor
     private final AcceptorState state = new AcceptorState();
     private boolean isBegun;
 
-    /**
-     * Creates a replayer for one replay.
-     *
-     * @param damagedBodies positions of records whose bodies are damaged.
-     */
+    /** For one replay. {@code damagedBodies} has the positions of records whose bodies are damaged. */
     Replayer(
         final SlotRecords slots,
         final CutPoints cutPoints,

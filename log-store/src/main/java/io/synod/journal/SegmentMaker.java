@@ -78,11 +78,7 @@ final class SegmentMaker implements AutoCloseable
         return isForced ? 1 : WRITTEN_AHEAD;
     }
 
-    /**
-     * Removes truncated segments, and does one step if too few new ones are ready.
-     *
-     * @return 1 if something was done.
-     */
+    /** Removes truncated segments, and does one step if too few new ones are ready. Returns 0 if it did nothing. */
     int work(final long tailPosition, final long nowNs)
     {
         final int removed = remover.work();
@@ -127,7 +123,7 @@ final class SegmentMaker implements AutoCloseable
         return isUnfinished && isResting && !isNeeded;
     }
 
-    /** Leaves so much of the disk free when it makes new files. */
+    /** Leaves this many bytes of the disk free when it makes new files. */
     void leave(final long bytes)
     {
         leftBytes = bytes;

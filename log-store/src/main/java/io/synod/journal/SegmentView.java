@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-
-
 /**
  * Access of one thread to the segments. Old ones are mapped for this thread alone, a few at a time, so that no other
  * thread can unmap them while they are read. The writer and the syncer share the mappings of the last ones
@@ -56,9 +54,7 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * The segment that contains a position.
-     *
-     * @return null if there is none, or if it is truncated; may be unmapped by the next call.
+     * The segment that contains a position; null if there is none, or if it is truncated. The next call may unmap it.
      */
     Segment at(final long position)
     {

@@ -101,10 +101,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Unmaps the segments that neither the writer nor the syncer needs.
-     *
-     * @param neededFrom position from which on the syncer needs them.
-     * @return position of the first segment that is still mapped.
+     * Unmaps the segments that the writer does not need, below the position from which the syncer needs them. Returns
+     * the position of the first one that is still mapped.
      */
     long unmapPassed(final long neededFrom)
     {
@@ -120,9 +118,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Removes the first segment, which is truncated. Its file may be removed or changed afterwards.
-     *
-     * @return false if a thread has it mapped: then the file must not be changed.
+     * Removes the first segment, which is truncated. Its file may be deleted afterwards, but changed only if this
+     * returns true: otherwise a thread has it mapped.
      */
     synchronized boolean removeFirst()
     {

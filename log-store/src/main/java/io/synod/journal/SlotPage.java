@@ -46,7 +46,7 @@ final class SlotPage
     {
         UnsafeBuffer from = cells;
         long cell = cellOf(from, index);
-        // Whoever moves a page publishes the new place before he uses the old one for other slots.
+        // The writer publishes the new place of a page before it uses the old one for other slots.
         while (hasMoved(from))
         {
             from = cells;

@@ -33,7 +33,7 @@ final class SpareDescriptors
     }
 
     /**
-     * Like {@link FileChannel#open}. Whoever closes the file calls {@link #refill} at once, before others take its
+     * Like {@link FileChannel#open}. Call {@link #refill} right after closing the file, before others take its
      * descriptor.
      */
     static FileChannel open(final Path path, final Set<StandardOpenOption> options, final FileAttribute<?>... rights)

@@ -12,71 +12,48 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public interface Storage extends AutoCloseable
 {
-    /**
-     * Lists the files in the directory.
-     *
-     * @return names, in any order.
-     */
+    /** The names of the files in the directory, in any order. */
     List<String> list();
 
     /**
-     * Creates a file, in place of the one with that name.
-     *
-     * @param length      bytes that the file will have.
-     * @param pieceLength bytes of zeros that are written at once. The system may cache the file in pieces of this size:
-     *                    with small ones a force writes less, with large ones stores into new pages are cheaper.
-     * @return a file that has no blocks yet. It appears in the directory with its first write.
+     * Creates a file, in place of the one with that name. It has no blocks yet, and appears in the directory with its
+     * first write. Zeros are written {@code pieceLength} bytes at a time, and the system may cache the file in pieces
+     * of this size: with small ones a force writes less, with large ones stores into new pages are cheaper.
      */
     NewFile create(String name, int length, int pieceLength);
 
     /**
-     * Makes a new file out of an old one of the same length: its bytes are replaced by zeros and by what is written.
-     *
-     * @param name        of the old file, which nobody reads any more.
-     * @param pieceLength as in {@link #create}.
-     * @return as {@link #create}.
+     * As {@link #create}, out of an old file of this name and length that is no longer read: its bytes are replaced by
+     * zeros and by what is written.
      */
     NewFile reuse(String name, int length, int pieceLength);
 
-    /**
-     * Maps a whole file.
-     *
-     * @param name of a file that is there.
-     */
+    /** Maps the whole of an existing file. */
     MappedFile open(String name);
 
     /**
-     * Writes zeros into an existing file, so that the file system allocates disk blocks for it. Mappings of the file
-     * show the zeros. Other threads may write other bytes of the file at the same time.
-     *
-     * @param pieceLength as in {@link #create}.
-     * @return false if the disk is full; it may be tried again.
+     * Writes zeros into an existing file, in pieces as {@link #create} does, so that the file system allocates disk
+     * blocks for it. Mappings of the file show the zeros. Other threads may write other bytes of the file at the same
+     * time. Returns false if the disk is full; it may be tried again.
      */
     boolean fill(String name, int offset, int length, int pieceLength);
 
     /**
-     * Renames a file, and replaces the one that has the new name. Durable after {@link #forceDirectory}.
-     *
-     * @return false if there is no room for the new name; it may be tried again.
+     * Renames a file, and replaces the one that has the new name. Durable after {@link #forceDirectory}. Returns false
+     * if there is no room for the new name; it may be tried again.
      */
     boolean rename(String from, String to);
 
     /**
      * Number of old segments that the writer may keep mapped just before the one that it appends to; as many again may
-     * be mapped for reading.
-     *
-     * @return at least 1.
+     * be mapped for reading. At least 1.
      */
     default int mappedSegments()
     {
         return 8;
     }
 
-    /**
-     * Whether the disk has room for a file. Other files may take the room before this one is created.
-     *
-     * @return false if there is too little room.
-     */
+    /** Whether the disk has room for a file. Other files may take the room before this one is created. */
     boolean hasRoomFor(int length);
 
     /** The same for several files together. */
@@ -88,21 +65,13 @@ public interface Storage extends AutoCloseable
     /** The reason of the last failure for lack of room. For the thread that creates files. */
     String refusal();
 
-    /**
-     * Deletes a file. Durable after {@link #forceDirectory}.
-     *
-     * @param name of a file that is there.
-     */
+    /** Deletes an existing file. Durable after {@link #forceDirectory}. */
     void delete(String name);
 
     /** Makes the names of all files durable. */
     void forceDirectory();
 
-    /**
-     * Identifies the present start of the machine.
-     *
-     * @return a different number after each restart.
-     */
+    /** Identifies the present start of the machine: a different number after each restart. */
     long bootId();
 
     /** Allocates memory that belongs to no file. */
@@ -110,10 +79,8 @@ public interface Storage extends AutoCloseable
 
     /**
      * Opens a file for pages of memory that are seldom needed. Nothing that an earlier process has written is read, but
-     * its room is used again: so a member whose disk is full has as much as before when it is started again.
-     *
-     * @param pageLength in bytes, a power of two.
-     * @return a file that takes no more room until more is written. That of a storage without one is always full.
+     * its room is used again: so a member whose disk is full has as much as before when it is started again. The file
+     * takes no more room until more is written. The page length is a power of two. The default file is always full.
      */
     default ScratchFile scratch(final int pageLength)
     {
@@ -130,26 +97,18 @@ public interface Storage extends AutoCloseable
          * Sets the length of the file and writes its first bytes, before it has all its blocks. Neither this nor
          * {@link #finish} forces anything then; that is left to the user of the mapped file. After a crash of the
          * machine the file may lack blocks, and has zeros there. For files whose contents are not forced: most of their
-         * zeros need never be written to the disk.
-         *
-         * @param head the first bytes; not longer than a piece.
-         * @return false if there is no room: the file is removed then, and this is of no use any more.
+         * zeros need never be written to the disk. The head must not be longer than a piece. Returns false as
+         * {@link #fill} does.
          */
         boolean begin(UnsafeBuffer head);
 
         /**
-         * Writes the next zeros, so that the file system allocates disk blocks.
-         *
-         * @param length number of zeros; fewer if the end of the file is reached.
-         * @return false if there is no room: the file is removed then, and this is of no use any more.
+         * Writes the next zeros, up to the end of the file, so that the file system allocates disk blocks. Returns
+         * false if there is no room: the file is removed then, and this object is of no further use.
          */
         boolean fill(int length);
 
-        /**
-         * Whether the file is filled to its end.
-         *
-         * @return true if it has all its blocks.
-         */
+        /** Whether the file is filled to its end, and so has all its blocks. */
         boolean isFilled();
 
         /** Writes bytes into the part that is filled. */
@@ -166,12 +125,9 @@ public interface Storage extends AutoCloseable
     interface ScratchFile extends AutoCloseable
     {
         /**
-         * Writes a page, and forces nothing.
-         *
-         * @param place in the file, in pages from its start.
-         * @param page  the whole buffer, from {@link Storage#memory}.
-         * @return a new object that shows the page in the file until {@link #close}; null if it could not be written,
-         *         because the disk is full or for another reason.
+         * Writes a whole buffer from {@link Storage#memory} at a place, which counts pages from the start of the file.
+         * Forces nothing. Returns a new object that shows the page in the file until {@link #close}; null if it could
+         * not be written, because the disk is full or for another reason.
          */
         UnsafeBuffer write(int place, UnsafeBuffer page);
 
@@ -192,26 +148,19 @@ public interface Storage extends AutoCloseable
     /** A mapped file. Any thread may read and store; only one at a time may call {@link #force}. */
     interface MappedFile
     {
-        /**
-         * The contents of the file.
-         *
-         * @return the same each time.
-         */
+        /** The contents of the file; always the same object. */
         UnsafeBuffer buffer();
 
         /**
          * Writes bytes by a system call instead of stores into {@link #buffer}, which shows them afterwards. For one
-         * thread. If the process is killed during the call, only a part may be written.
-         *
-         * @param offset in the file, which must have all its blocks.
+         * thread. If the process is killed during the call, only a part may be written. The file must have all its
+         * blocks.
          */
         void writeThrough(int offset, ByteBuffer bytes);
 
         /**
-         * Stores a few bytes, so that a thread which waits for the disk meanwhile holds up no others: a store into
-         * {@link #buffer} can, because Java cannot pause its thread.
-         *
-         * @param bytes all that the buffer has room for.
+         * Stores the whole capacity of a small buffer, so that a thread which waits for the disk meanwhile holds up no
+         * others: a store into {@link #buffer} can, because Java cannot pause its thread.
          */
         default void put(final int offset, final ByteBuffer bytes)
         {
@@ -232,9 +181,8 @@ public interface Storage extends AutoCloseable
 
         /**
          * Reads every byte once by system calls, to find sectors that the disk cannot read. This throws a
-         * {@link StorageFault} for them; a read from the mapping would throw an error or kill the JVM (SIGBUS).
-         *
-         * @param position of the first byte in the journal, or {@link StorageFault#NO_POSITION}; for the message.
+         * {@link StorageFault} for them; a read from the mapping would throw an error or kill the JVM (SIGBUS). The
+         * position is for the message: that of the first byte in the journal, or {@link StorageFault#NO_POSITION}.
          */
         void readThrough(long position);
 

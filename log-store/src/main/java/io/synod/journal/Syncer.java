@@ -51,9 +51,9 @@ public final class Syncer
     }
 
     /**
-     * Forces new records if there are any, and does one step of creating a segment if one is needed.
+     * Forces new records if there are any, and does one step of creating a segment if one is needed. Returns 0 if there
+     * was nothing to do, or if the writer's thread is forcing.
      *
-     * @return 0 if there was nothing to do, or if the writer's thread forces now.
      * @throws StorageFault if the disk fails. Do not call this again then: it is unknown what is on the disk.
      */
     public int doWork(final long nowNs)
@@ -75,9 +75,9 @@ public final class Syncer
 
     /**
      * Forces new records if there are any, and waits for the disk. For the writer's thread, when it has nothing else to
-     * do: no other thread has to wake up then. Does nothing at {@link Durability#WRITTEN}.
+     * do: no other thread has to wake up then. Does nothing at {@link Durability#WRITTEN}. Returns false if nothing was
+     * forced, or if the syncer's thread is at work.
      *
-     * @return false if nothing was forced, or if the syncer's thread is at work.
      * @throws StorageFault if the disk fails.
      */
     public boolean tryForce()
@@ -137,47 +137,31 @@ public final class Syncer
         return true;
     }
 
-    /**
-     * Leaves room on the disk for others when it makes new segments. Any thread may call this.
-     *
-     * @param bytes that stay free; 0 at first.
-     */
+    /** Leaves this many bytes of the disk free when it makes new segments; 0 at first. Any thread may call this. */
     public void leave(final long bytes)
     {
         maker.leave(bytes);
     }
 
-    /**
-     * Whether the disk has no room for the next segment. Any thread may call this.
-     *
-     * @return true if it has none; the syncer tries again.
-     */
+    /** Whether the disk has no room for the next segment; the syncer keeps trying. Any thread may call this. */
     public boolean isOutOfRoom()
     {
         return maker.isOutOfRoom();
     }
 
-    /**
-     * Why the disk has no room. For the thread that runs this.
-     *
-     * @return in the words of the system, if there are some.
-     */
+    /** Why the disk has no room, in the system's words if there are any. For the thread that runs this. */
     public String refusal()
     {
         return maker.refusal();
     }
 
-    /** Says how many nanoseconds each force takes. Call this before any thread runs this. */
+    /** Reports to a listener how many nanoseconds each force takes. Call this before any thread runs this. */
     public void measure(final LongConsumer times)
     {
         forceTimes = times;
     }
 
-    /**
-     * The number of forces. For the thread that runs this.
-     *
-     * @return since the journal was opened.
-     */
+    /** The number of forces since the journal was opened. For the thread that runs this. */
     public long forces()
     {
         return forces;

@@ -30,9 +30,8 @@ public final class DiskSnapshotStorage implements SnapshotStorage
     private final Path directory;
 
     /**
-     * Names the directory; {@link SnapshotStore#open} makes it.
-     *
-     * @param dataDirectory of the member. Whoever opens a store must have it locked.
+     * Names the directory; {@link SnapshotStore#open} makes it. The member's data directory must be locked before a
+     * store is opened.
      */
     public DiskSnapshotStorage(final Path dataDirectory)
     {

@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
-/** A file that is being written from its begin to its end. It is deleted by the first failure. */
+/** A file that is being written from start to end. It is deleted by the first failure. */
 final class GrowingFile
 {
-    /** So much is forced at once: more would delay the forces of the journal. */
+    /** This much is forced at once: more would delay the forces of the journal. */
     static final int FORCE_STEP = 8 * 1024 * 1024;
 
     private static final long SECOND_NS = 1_000_000_000;
 
-    /** A writer that was slower than its rate may catch up for so long. */
+    /** A writer that was slower than its rate may catch up for this long. */
     private static final long BURST_NS = SECOND_NS / 100;
 
     private final SnapshotStorage storage;

@@ -48,13 +48,11 @@ public final class IncomingSnapshot implements AutoCloseable
     }
 
     /**
-     * Takes the next bytes of the file, in any lengths.
+     * Takes the next bytes of the file, in any lengths. Returns false, with nothing changed, if the offset is not the
+     * next one.
      *
-     * @param buffer that has the bytes.
-     * @param index  in that buffer.
-     * @return false if the offset is not the next one; nothing has changed then.
-     * @throws SnapshotDamage   if the bytes are damaged. {@link #nextOffset} is then where the damaged piece begins,
-     *                          and it can be sent again. If it is refused again, the peer's file is damaged.
+     * @throws SnapshotDamage if the bytes are damaged. {@link #nextOffset} is then where the damaged piece begins, and
+     *     it can be sent again. If it is refused again, the peer's file is damaged.
      * @throws SnapshotDiskFull if there is no room. What was received is deleted then.
      */
     public boolean write(final long offset, final DirectBuffer buffer, final int index, final int length)
@@ -101,9 +99,8 @@ public final class IncomingSnapshot implements AutoCloseable
     }
 
     /**
-     * Makes the snapshot durable, and one of the member's own. All of it was checked when it came.
-     *
-     * @return the same as a snapshot that this member wrote.
+     * Makes the snapshot durable, and one of the member's own, as if it had written it. All of it was checked when it
+     * came.
      */
     public SnapshotInfo finish() throws IOException
     {

@@ -45,10 +45,7 @@ final class PartCheck
     }
 
     /**
-     * The length of the next part.
-     *
-     * @param part its first bytes.
-     * @return more than are available, unless the part is whole or followed by others.
+     * The length of the next part, judged by its first bytes. It is more than are available, unless the part is whole.
      */
     int partLength(final ByteBuffer part, final int available) throws SnapshotDamage
     {
@@ -73,11 +70,7 @@ final class PartCheck
         return PIECE_HEADER_LENGTH + bodyLength;
     }
 
-    /**
-     * Checks the next part, and goes on to the one behind it.
-     *
-     * @param part begins at index 0 of the buffer.
-     */
+    /** Checks the next part, which begins at index 0 of the buffer, and goes on to the one behind it. */
     void accept(final ByteBuffer part) throws SnapshotDamage
     {
         if (offset == 0)

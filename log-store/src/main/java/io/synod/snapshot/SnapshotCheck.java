@@ -13,23 +13,15 @@ public final class SnapshotCheck
     private final PartCheck check;
     private final ByteBuffer part = SnapshotFormat.buffer(MAX_PIECE_LENGTH);
 
-    /**
-     * Begins a check.
-     *
-     * @param file     name of the file that has the bytes.
-     * @param expected what the snapshot is said to be.
-     */
+    /** Begins to check that the bytes in the named file are the expected snapshot. */
     public SnapshotCheck(final String file, final SnapshotInfo expected)
     {
         check = new PartCheck(file, expected);
     }
 
     /**
-     * Checks the next bytes.
+     * Checks the next bytes, which must not be more than are left of the snapshot.
      *
-     * @param buffer that has the bytes.
-     * @param index  in that buffer.
-     * @param length in bytes; not more than are left of the snapshot.
      * @throws SnapshotDamage if they are damaged.
      */
     public void accept(final DirectBuffer buffer, final int index, final int length) throws SnapshotDamage

@@ -15,14 +15,7 @@ public final class SnapshotDamage extends IOException
     private final long offset;
     private final String reason;
 
-    /**
-     * Creates a description of damage.
-     *
-     * @param file   its name in the directory of snapshots.
-     * @param offset of the damaged part in the file.
-     * @param reason what is wrong, and what to do.
-     * @param cause  may be null.
-     */
+    /** The arguments are as the getters say; the cause may be null. */
     public SnapshotDamage(final String file, final long offset, final String reason, final Throwable cause)
     {
         super("snapshot " + file + " at byte " + offset + ": " + reason, cause);

@@ -14,14 +14,7 @@ public final class SnapshotDiskFull extends IOException
     private final long neededBytes;
     private final long freeBytes;
 
-    /**
-     * Creates the exception.
-     *
-     * @param file        name of the file that is being written.
-     * @param neededBytes that are still to be written, as far as known.
-     * @param freeBytes   on the disk, or {@link #UNKNOWN}.
-     * @param cause       may be null.
-     */
+    /** The numbers of bytes are as the getters say; the cause may be null. */
     public SnapshotDiskFull(
         final String file, final long offset, final long neededBytes, final long freeBytes, final Throwable cause)
     {

@@ -4,7 +4,6 @@ package io.synod.snapshot;
 /**
  * What a snapshot stands for: all of the log up to a slot.
  *
- * @param slot         the last slot that it stands for.
  * @param ballot       the greatest of the entries that it stands for.
  * @param nextSequence of the first command behind it.
  * @param timeNs       replicated time at that slot.

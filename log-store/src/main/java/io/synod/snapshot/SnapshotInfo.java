@@ -18,9 +18,8 @@ public record SnapshotInfo(SnapshotHead head, long length, long writtenMs, long 
     }
 
     /**
-     * Whether another file has the same contents.
-     *
-     * @return true if a file that was received from one member can be continued from the other.
+     * Whether another file has the same contents, so that a file that was received from one member can be continued
+     * from the other.
      */
     public boolean isSameSnapshot(final SnapshotInfo other)
     {

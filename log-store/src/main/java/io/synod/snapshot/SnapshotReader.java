@@ -59,11 +59,8 @@ public final class SnapshotReader implements AutoCloseable
     }
 
     /**
-     * Opens a section. Several can be open at once.
-     *
-     * @param id that it was written with.
-     * @return its bytes; none if there is no such section. Throws a {@link SnapshotDamage} before it returns a byte of
-     * a damaged piece, and from then on.
+     * Opens a section; the stream is empty if there is no such section. Several can be open at once. The stream throws
+     * a {@link SnapshotDamage} before it returns a byte of a damaged piece, and from then on.
      */
     public InputStream section(final int id)
     {
@@ -71,12 +68,7 @@ public final class SnapshotReader implements AutoCloseable
         return section == null ? InputStream.nullInputStream() : new SectionInput(section);
     }
 
-    /**
-     * The length of a section.
-     *
-     * @param id that it was written with.
-     * @return in bytes; 0 if there is no such section.
-     */
+    /** The length of a section in bytes; 0 if there is no such section. */
     public long sectionLength(final int id)
     {
         final SectionTable.Section section = sections.find(id);
@@ -84,13 +76,8 @@ public final class SnapshotReader implements AutoCloseable
     }
 
     /**
-     * Reads bytes of the file as they are, to send them to a peer. They are not checked here, because whoever receives
-     * them does that.
-     *
-     * @param into      receives the bytes.
-     * @param index     in that buffer.
-     * @param maxLength greatest number of bytes.
-     * @return how many bytes were read: at most 64 KiB, and 0 at the end of the file or outside of it.
+     * Reads bytes of the file as they are, to send them to a peer, which checks them. Returns how many: at most 64 KiB,
+     * and 0 at the end of the file or outside of it.
      */
     public int readPiece(final long offset, final MutableDirectBuffer into, final int index, final int maxLength)
         throws IOException

@@ -19,7 +19,7 @@ final class SnapshotReserve
     private final SnapshotStorage storage;
     private final boolean isForced;
     private volatile long wanted;
-    /** Of the file; 0 if there is none. */
+    /** The length of the file; 0 if there is none. */
     private volatile long length;
 
     SnapshotReserve(final SnapshotStorage storage, final boolean isForced)

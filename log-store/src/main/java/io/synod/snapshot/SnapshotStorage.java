@@ -15,32 +15,16 @@ public interface SnapshotStorage
     /** Creates the directory durably, unless it exists. */
     void makeDirectory() throws IOException;
 
-    /**
-     * Lists the files in the directory.
-     *
-     * @return names, in any order; none if there is no directory.
-     */
+    /** The names of the files in the directory, in any order; none if there is no directory. */
     List<String> list() throws IOException;
 
-    /**
-     * Creates an empty file, in place of the one with that name.
-     *
-     * @return the file, to be written from its begin to its end.
-     */
+    /** Creates an empty file, in place of the one with that name. It is to be written from start to end. */
     SnapshotFile create(String name) throws IOException;
 
-    /**
-     * Opens a file for reading.
-     *
-     * @param name of a file that is there.
-     */
+    /** Opens an existing file for reading. */
     SnapshotFile open(String name) throws IOException;
 
-    /**
-     * Opens a file for reading and writing.
-     *
-     * @param name of a file that is there.
-     */
+    /** Opens an existing file for reading and writing. */
     SnapshotFile openForWriting(String name) throws IOException;
 
     /**
@@ -49,28 +33,16 @@ public interface SnapshotStorage
      */
     void rename(String from, String to) throws IOException;
 
-    /**
-     * Deletes a file. Durable after {@link #forceDirectory}.
-     *
-     * @param name of a file; it may be gone already.
-     */
+    /** Deletes a file, unless it is gone already. Durable after {@link #forceDirectory}. */
     void delete(String name) throws IOException;
 
     /** Makes the names of all files durable. */
     void forceDirectory() throws IOException;
 
-    /**
-     * The free room on the disk.
-     *
-     * @return in bytes, or {@link SnapshotDiskFull#UNKNOWN}.
-     */
+    /** The free bytes on the disk, or {@link SnapshotDiskFull#UNKNOWN}. */
     long freeBytes();
 
-    /**
-     * Allocates the buffer that pieces are written from; one is used again for all files.
-     *
-     * @return a buffer, direct if that saves a copy.
-     */
+    /** Allocates the buffer that pieces are written from, direct if that saves a copy. One is used for all files. */
     default ByteBuffer buffer(final int length)
     {
         return ByteBuffer.allocate(length);
@@ -88,11 +60,7 @@ public interface SnapshotStorage
         return System.nanoTime();
     }
 
-    /**
-     * Holds up the thread that writes, to limit its rate.
-     *
-     * @param nanos at most so long.
-     */
+    /** Holds up the thread that writes for at most this long, to limit its rate. */
     default void pause(final long nanos)
     {
         LockSupport.parkNanos(nanos);
@@ -104,19 +72,10 @@ public interface SnapshotStorage
         /** Its length in bytes. */
         long length() throws IOException;
 
-        /**
-         * Reads bytes.
-         *
-         * @param into is filled from its position to its limit, or to the end of the file.
-         */
+        /** Fills a buffer from its position to its limit, or to the end of the file. */
         void read(long offset, ByteBuffer into) throws IOException;
 
-        /**
-         * Writes bytes.
-         *
-         * @param offset in the file; at most its length.
-         * @param from   all bytes from its position to its limit.
-         */
+        /** Writes all remaining bytes of a buffer, at an offset that is at most the length of the file. */
         void write(long offset, ByteBuffer from) throws IOException;
 
         /** Makes durable what was written, and the length of the file. */

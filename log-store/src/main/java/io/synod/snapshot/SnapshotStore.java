@@ -46,10 +46,9 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Opens the snapshots of a member, and removes what a crash has left unfinished.
+     * Opens the snapshots of a member, and removes what a crash has left unfinished. No other process or store may use
+     * the directory. Forced files survive a failure of the machine.
      *
-     * @param storage  the directory, which no other process or store may use.
-     * @param isForced whether files are forced to the disk, so that they survive a failure of the machine.
      * @throws StorageFault if the directory cannot be read or forced.
      */
     public static SnapshotStore open(final SnapshotStorage storage, final boolean isForced)
@@ -74,10 +73,9 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Opens the snapshots of a member to look at them, also while the member runs. Changes nothing.
+     * Opens the snapshots of a member only to list, read and verify them, also while the member runs. The directory may
+     * be missing.
      *
-     * @param storage the directory; it may be missing.
-     * @return a store that can only list, read and verify.
      * @throws IOException if the directory cannot be read.
      */
     public static SnapshotStore inspect(final SnapshotStorage storage) throws IOException
@@ -104,20 +102,15 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /**
-     * The complete snapshots whose heads and ends are sound. Does not touch the disk.
-     *
-     * @return newest first.
-     */
+    /** The complete snapshots whose heads and ends are sound, newest first. Does not touch the disk. */
     public List<SnapshotInfo> list()
     {
         return catalog.sound();
     }
 
     /**
-     * The snapshots that cannot be used. Those that are damaged inside are known only after they were read or verified.
-     *
-     * @return the first damage of each, sorted by name.
+     * The first damage of each snapshot that cannot be used, sorted by name. Those that are damaged inside are known
+     * only after they were read or verified.
      */
     public synchronized List<SnapshotDamage> damaged()
     {
@@ -125,9 +118,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Begins a new snapshot. Only one can be written at a time.
+     * Begins a new snapshot. Only one can be written at a time, and its writer must be closed.
      *
-     * @return a writer, which must be closed.
      * @throws SnapshotDiskFull if there is no room for it.
      */
     public synchronized SnapshotWriter create(final SnapshotHead head) throws IOException
@@ -151,9 +143,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * How long the next snapshot may be: a quarter more than the last one. Does not touch the disk.
-     *
-     * @return in bytes; 0 if there is none yet.
+     * How many bytes the next snapshot may have: a quarter more than the last one, or 0 if there is none yet. Does not
+     * touch the disk.
      */
     public long expectedLength()
     {
@@ -162,10 +153,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Opens a snapshot for reading.
+     * Opens a snapshot of {@link #list}. The reader must be closed.
      *
-     * @param info one of {@link #list}.
-     * @return a reader, which must be closed.
      * @throws SnapshotDamage if the file is damaged or not there any more.
      */
     public SnapshotReader open(final SnapshotInfo info) throws IOException
@@ -198,9 +187,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Checks every byte of a snapshot. One that is damaged is not listed any more.
+     * Checks every byte of a snapshot of {@link #list}. One that is damaged is not listed any more.
      *
-     * @param info one of {@link #list}.
      * @throws SnapshotDamage if it is damaged.
      */
     public void verify(final SnapshotInfo info) throws IOException
@@ -213,9 +201,8 @@ public final class SnapshotStore implements AutoCloseable
 
     /**
      * Deletes the files that are older than the newest ones, also if they are damaged or were received in part, but
-     * none that is in use.
+     * none that is in use. The count of sound snapshots that stay must be at least 1.
      *
-     * @param count number of sound snapshots that stay, at least 1.
      * @throws StorageFault if a file cannot be deleted.
      */
     public synchronized void keepNewest(final int count)
@@ -269,11 +256,7 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /**
-     * Sets how much of the disk is kept for the next snapshot, in the file {@code reserve}.
-     *
-     * @param length of the file; 0 at first.
-     */
+    /** Sets how many bytes of the disk are kept for the next snapshot, in the file {@code reserve}; 0 at first. */
     public void reserve(final long length)
     {
         reserve.want(length);
@@ -288,20 +271,15 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /**
-     * Length of the reserve.
-     *
-     * @return in bytes; 0 if it is not there.
-     */
+    /** Length of the reserve; 0 if it is not there. */
     public long reservedBytes()
     {
         return reserve.length();
     }
 
     /**
-     * What others must leave free until the reserve is there. Does not touch the disk.
-     *
-     * @return in bytes; 0 if it is there, or if none is wanted.
+     * The bytes that others must leave free until the reserve is there; 0 if it is, or if none is wanted. Does not
+     * touch the disk.
      */
     public long lackingReserve()
     {
@@ -310,10 +288,9 @@ public final class SnapshotStore implements AutoCloseable
 
     /**
      * Receives a snapshot of a peer, and continues it if a part of the same one is there: then that part is read and
-     * checked first. Parts of others are deleted. Only one can be received at a time.
+     * checked first. Parts of others are deleted. Only one can be received at a time. The result must be closed.
      *
-     * @return where the bytes go; it must be closed.
-     * @throws SnapshotDamage   if there can be no such snapshot.
+     * @throws SnapshotDamage if there can be no such snapshot.
      * @throws SnapshotDiskFull if there is no room for it.
      */
     public IncomingSnapshot receive(final SnapshotInfo offered) throws IOException

@@ -50,9 +50,8 @@ public final class SnapshotWriter implements AutoCloseable
     }
 
     /**
-     * Limits the rate from now on: the thread that writes is held up.
-     *
-     * @param limit at least {@link #MIN_BYTES_PER_SECOND}; {@link Long#MAX_VALUE} for no limit.
+     * Limits the rate from now on: the thread that writes is held up. The limit is at least
+     * {@link #MIN_BYTES_PER_SECOND}, or {@link Long#MAX_VALUE} for none.
      */
     public void bytesPerSecond(final long limit)
     {
@@ -65,11 +64,9 @@ public final class SnapshotWriter implements AutoCloseable
     }
 
     /**
-     * Begins a section, and ends the one before it.
-     *
-     * @param id from 0; each only once.
-     * @return a stream that buffers. It throws an {@link IOException} if the snapshot cannot be written; a
-     * {@link SnapshotDiskFull} if the disk is full. Closing it ends the section, and flushing it does nothing.
+     * Begins a section, and ends the one before it. Ids count from 0, and each is used only once. The stream buffers:
+     * closing it ends the section, and flushing it does nothing. It throws an {@link IOException} if the snapshot
+     * cannot be written; a {@link SnapshotDiskFull} if the disk is full.
      */
     public OutputStream section(final int id) throws IOException
     {

@@ -15,9 +15,9 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
 /**
- * Writes a new file from its begin to its end, past the system's cache. A snapshot is as long as the state. In the
- * cache it would take memory that the machine has to find first; and as soon as much there waits for the disk, Linux
- * writes out all files, and whoever stores into a page of the journal then waits, for a second and more.
+ * Writes a new file from start to end, past the system's cache. A snapshot is as long as the state. In the cache it
+ * would take memory that the machine has to find first; and as soon as much there waits for the disk, Linux writes out
+ * all files, and whoever stores into a page of the journal then waits, for a second and more.
  * <p>
  * Only whole blocks can be written so. The rest of the last one goes through the cache, with the next {@link #flush}.
  * So does everything if the file system has no other way.
@@ -25,7 +25,10 @@ import org.agrona.CloseHelper;
 final class UncachedOutput implements AutoCloseable
 {
     private static final int MAX_LENGTH = 1 << 20;
-    /** Of nearly all file systems. If it is wrong the system refuses the first write, and the cache takes it. */
+    /**
+     * The block length of nearly all file systems. If it is wrong the system refuses the first write, and the cache
+     * takes it.
+     */
     private static final int USUAL_BLOCK_LENGTH = 4096;
 
     private final FileChannel cached;
@@ -39,9 +42,7 @@ final class UncachedOutput implements AutoCloseable
     private FileChannel uncached;
 
     /**
-     * Opens an empty file a second time.
-     *
-     * @param cached the same file, open for writing; closed by its owner, later.
+     * Opens an empty file a second time. The caller has it open for writing as {@code cached}, and closes that later.
      */
     UncachedOutput(final Path path, final FileChannel cached) throws IOException
     {

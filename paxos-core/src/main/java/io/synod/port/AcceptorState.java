@@ -13,12 +13,7 @@ public final class AcceptorState extends LogReach
     private long chainFrom;
     private long timeNs;
 
-    /**
-     * Sets what was promised, and the chain of what was accepted.
-     *
-     * @param newChainFrom       its first slot, at least 1.
-     * @param newAcceptedThrough its last slot.
-     */
+    /** Sets what was promised, and the chain of what was accepted, with its first slot (at least 1) and its last. */
     public AcceptorState chain(
         final long newPromisedBallot, final long newChainBallot, final long newChainFrom, final long newAcceptedThrough)
     {
@@ -29,12 +24,7 @@ public final class AcceptorState extends LogReach
         return this;
     }
 
-    /**
-     * Sets what is decided.
-     *
-     * @param newDecidedThrough this member holds the decided entries of all slots up to this one.
-     * @param newTimeNs         replicated time of the last of them.
-     */
+    /** Sets the slot up to which this member holds all decided entries, and the replicated time of that slot. */
     public AcceptorState decided(final long newDecidedThrough, final long newTimeNs)
     {
         decidedThrough = newDecidedThrough;

@@ -10,7 +10,8 @@ import io.synod.protocol.Entry;
  * the replica's thread writes.
  * <p>
  * A record can be read as soon as it is appended. It is <em>durable</em> when the host calls {@code Replica.onDurable}
- * with a position at or above the end of the record.
+ * with a position at or above the end of the record. Each append returns that end position, or {@link #FULL}, and keeps
+ * none of its arguments.
  */
 public interface Journal extends JournalRecords
 {
@@ -21,10 +22,8 @@ public interface Journal extends JournalRecords
     int NO_ROOM = -1;
 
     /**
-     * Asks for room, so that {@link #openBody} finds it soon.
-     *
-     * @param maxLength bytes of the body.
-     * @return whether there is room now; a journal that is never full need not say anything else.
+     * Asks for room for a body of this length, so that {@link #openBody} finds it soon. Returns whether there is room
+     * now.
      */
     default boolean prepareRoom(final int maxLength)
     {
@@ -32,83 +31,46 @@ public interface Journal extends JournalRecords
     }
 
     /**
-     * Reserves room at the tail for the body of an entry, so that it is written in place and never copied.
-     *
-     * @param maxLength bytes that may be written.
-     * @return offset in {@link #bodyBuffer()}, or {@link #NO_ROOM}.
+     * Reserves room at the tail for the body of an entry, so that it is written in place and never copied. Returns its
+     * offset in {@link #bodyBuffer()}, or {@link #NO_ROOM}.
      */
     int openBody(int maxLength);
 
-    /**
-     * The buffer into which the open body is written.
-     *
-     * @return valid until the next append.
-     */
+    /** The buffer into which the open body is written. It is valid until the next append. */
     MutableDirectBuffer bodyBuffer();
 
     /**
-     * Appends the record of the open body. Computes the checksum of the value and sets it in the entry.
-     *
-     * @param chainFrom first slot of the chain the entry is accepted in.
-     * @param fence     last recovered slot of that chain.
-     * @param entry     with all fields but the checksum; its length says how much of the open body was written.
+     * Appends the record of the open body, as {@link #appendAccept} does. The entry has all fields but the checksum,
+     * which is computed and set here; its length says how much of the open body was written.
      */
     long closeBody(long chainFrom, long fence, Entry entry);
 
     /**
-     * Appends an accepted entry with its body.
-     *
-     * @param chainFrom first slot of the stream it came in.
-     * @param fence     last recovered slot of that ballot.
-     * @return end position of the record, or {@link #FULL}.
+     * Appends an accepted entry with its body. {@code chainFrom} is the first slot of the stream it came in,
+     * {@code fence} the last recovered slot of its ballot.
      */
     long appendAccept(long chainFrom, long fence, Entry entry);
 
-    /**
-     * Appends that the value of a slot was accepted again at a higher ballot, without the body.
-     *
-     * @param chainFrom first slot of the stream it came in.
-     * @param fence     last recovered slot of that ballot.
-     * @param slot      that holds the value.
-     * @return end position of the record, or {@link #FULL}.
-     */
+    /** As {@link #appendAccept}, but without the body: the value of a slot was accepted again at a higher ballot. */
     long appendReAccept(long ballot, long chainFrom, long fence, long slot);
 
-    /**
-     * Appends an entry that a peer knows to be decided, with the ballot at which the peer had accepted it.
-     *
-     * @return end position of the record, or {@link #FULL}.
-     */
+    /** Appends an entry that a peer knows to be decided, with the ballot at which the peer had accepted it. */
     long appendDecidedEntry(Entry entry);
 
-    /**
-     * Appends a promise.
-     *
-     * @return end position of the record, or {@link #FULL}.
-     */
     long appendPromise(long ballot);
 
-    /**
-     * Appends a note for the next start: this member holds the decided entries of all slots up to this one.
-     *
-     * @param decidedThrough inclusive.
-     * @return end position of the record, or {@link #FULL}.
-     */
+    /** Appends a note for the next start: this member holds the decided entries of all slots through this one. */
     long appendDecidedMark(long decidedThrough);
 
     /**
      * Appends the state of the acceptor, so that the records before it can be removed one day. It is a decided mark,
      * too.
-     *
-     * @param state copied.
-     * @return end position of the record, or {@link #FULL}.
      */
     long appendState(AcceptorState state);
 
     /**
-     * Whether the journal needs the state of the acceptor now, because it has none yet in its newest file.
-     *
-     * @return true until {@link #appendState} is called.
+     * Whether the journal needs the state of the acceptor now, because it has none yet in its newest file. Stays true
+     * until {@link #appendState} is called.
      */
     boolean isStateDue();
 
@@ -121,12 +83,6 @@ public interface Journal extends JournalRecords
         return false;
     }
 
-    /**
-     * Appends that a snapshot now stands for all slots up to one.
-     *
-     * @param ballot greatest ballot of the entries that it stands for.
-     * @param slot   the last of them.
-     * @return end position of the record, or {@link #FULL}.
-     */
+    /** Appends that a snapshot now stands for all slots through one, whose entries have at most this ballot. */
     long appendSnapshot(long ballot, long slot);
 }

@@ -10,25 +10,15 @@ import io.synod.protocol.Entry;
  */
 public interface JournalRecords
 {
-    /**
-     * Makes the last record appended (or replayed) the one that counts for its slot.
-     *
-     * @param slot of that record.
-     */
+    /** Makes the last record appended (or replayed) the one that counts for its slot. */
     void place(long slot);
 
-    /**
-     * Keeps the last record appended (or replayed) aside. The record that counts for its slot does not change yet.
-     *
-     * @param slot of that record.
-     */
+    /** Keeps the last record appended (or replayed) aside. The record that counts for its slot does not change yet. */
     void stage(long slot);
 
     /**
-     * Makes the records kept aside for a range of slots count, and forgets all others that are kept aside.
-     *
-     * @param fromSlot    inclusive.
-     * @param throughSlot inclusive; lower than {@code fromSlot} if there is none.
+     * Makes the records kept aside for the slots in {@code [fromSlot, throughSlot]} count, and forgets all others that
+     * are kept aside. The range may be empty.
      */
     void adopt(long fromSlot, long throughSlot);
 
@@ -38,63 +28,40 @@ public interface JournalRecords
     /**
      * Removes the entries above a slot that were accepted below a ballot. Others above the slot are known to be
      * decided, and stay.
-     *
-     * @param slot   the last one that is not touched.
-     * @param ballot lowest ballot of the entries that stay.
      */
     void dropAbove(long slot, long ballot);
 
     /**
-     * Removes all entries up to a slot. From now on they count as truncated, also for records that are appended later.
-     *
-     * @param slot inclusive.
+     * Removes all entries up to and including a slot. From now on they count as truncated, also for records that are
+     * appended later.
      */
     void dropThrough(long slot);
 
     /**
-     * Reads the entry that counts for a slot.
-     *
-     * @param into filled; its body stays valid until the next read or append.
-     * @return false if the slot holds no entry, or a damaged one.
+     * Reads the entry that counts for a slot. Its body stays valid until the next read or append. Returns false if the
+     * slot holds no entry, or a damaged one.
      */
     boolean read(long slot, Entry into);
 
-    /**
-     * Reads the record kept aside for a slot.
-     *
-     * @param into filled; its body stays valid until the next read or append.
-     */
+    /** Reads the record kept aside for a slot. Its body stays valid until the next read or append. */
     boolean readStaged(long slot, Entry into);
 
     /**
-     * Reads the entry that counts for a slot without its body, which may be damaged.
-     *
-     * @return false if the slot holds no entry.
+     * Reads the entry that counts for a slot without its body, which may be damaged. Returns false if the slot holds no
+     * entry.
      */
     boolean readHeader(long slot, Entry into);
 
     /** Whether the body of the entry that counts for a slot is damaged. */
     boolean isFaulty(long slot);
 
-    /**
-     * First slot that is not truncated.
-     *
-     * @return at least 1.
-     */
+    /** First slot that is not truncated; at least 1. */
     long firstSlotKept();
 
-    /**
-     * Greatest slot with an entry that counts.
-     *
-     * @return {@code firstSlotKept() - 1} if there is none.
-     */
+    /** Greatest slot with an entry that counts; {@code firstSlotKept() - 1} if there is none. */
     long lastSlot();
 
-    /**
-     * End of the last record.
-     *
-     * @return position in bytes.
-     */
+    /** The position in bytes at which the last record ends. */
     long tailPosition();
 
     /**

@@ -20,13 +20,7 @@ public final class Ballot
     {
     }
 
-    /**
-     * The ballot of a round and a member.
-     *
-     * @param round    from 1 to {@link #MAX_ROUND}.
-     * @param memberId from 0 to {@link #MAX_MEMBER_ID}.
-     * @return the packed ballot, greater than {@link #NONE}.
-     */
+    /** The ballot of a round, from 1 to {@link #MAX_ROUND}, and a member id, from 0 to {@link #MAX_MEMBER_ID}. */
     public static long pack(final long round, final int memberId)
     {
         return round << 8 | memberId;
@@ -37,43 +31,25 @@ public final class Ballot
         return ballot >> 8;
     }
 
-    /**
-     * The member that alone may propose at this ballot.
-     *
-     * @param ballot a ballot other than {@link #NONE}.
-     */
+    /** The member that alone may propose at this ballot, which must not be {@link #NONE}. */
     public static int memberId(final long ballot)
     {
         return (int)(ballot & 0xFF);
     }
 
-    /**
-     * The ballot of a member in the round after that of another ballot.
-     *
-     * @param seen     the greatest ballot seen so far, or {@link #NONE}.
-     * @param memberId of the member that needs a ballot.
-     * @return a ballot greater than {@code seen}.
-     */
+    /** The ballot of a member in the round after the greatest ballot seen so far, which may be {@link #NONE}. */
     public static long nextAbove(final long seen, final int memberId)
     {
         return pack(round(seen) + 1, memberId);
     }
 
-    /**
-     * Whether a number from a message or a file can be a ballot.
-     *
-     * @return true if it has a round and a member id in range.
-     */
+    /** Whether a number from a message or a file can be a ballot: its round and member id are in range. */
     public static boolean isValid(final long ballot)
     {
         return ballot > NONE && round(ballot) > 0 && (ballot & 0xFF) <= MAX_MEMBER_ID;
     }
 
-    /**
-     * The readable form of a ballot.
-     *
-     * @return {@code "round.member"}, or {@code "none"}.
-     */
+    /** The readable form of a ballot: {@code "round.member"}, or {@code "none"}. */
     public static String toString(final long ballot)
     {
         return ballot == NONE ? "none" : round(ballot) + "." + memberId(ballot);

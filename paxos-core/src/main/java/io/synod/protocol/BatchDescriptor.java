@@ -64,12 +64,7 @@ public final class BatchDescriptor
         return buffer.getInt(offset + LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
-    /**
-     * Writes the header of a command, and the zeros after the command.
-     *
-     * @param sessionId whose request it is.
-     * @param length    of the command's bytes.
-     */
+    /** Writes the header of a command of this length, and the zeros after the command. */
     public static void putHeader(
         final MutableDirectBuffer buffer,
         final int offset,
@@ -90,10 +85,7 @@ public final class BatchDescriptor
     }
 
     /**
-     * Writes the body of a {@link EntryKind#SESSION_CLOSE} entry.
-     *
-     * @param sessionId to close.
-     * @param reason    {@link #CLOSED} or {@link #EXPIRED}.
+     * Writes the body of a {@link EntryKind#SESSION_CLOSE} entry. The reason is {@link #CLOSED} or {@link #EXPIRED}.
      */
     public static void putClose(
         final MutableDirectBuffer buffer, final int offset, final long sessionId, final int reason)
@@ -110,11 +102,8 @@ public final class BatchDescriptor
     }
 
     /**
-     * Whether the body of an entry fits its kind and command count. Checked before an entry from a message is stored,
-     * so that later readers can rely on it.
-     *
-     * @param entry with its body.
-     * @return true if every command lies inside the body and the body ends with the last one.
+     * Whether the body of an entry fits its kind and command count: every command lies inside it, and it ends with the
+     * last one. Checked before an entry from a message is stored, so that later readers can rely on it.
      */
     public static boolean isWellFormed(final Entry entry)
     {

@@ -39,11 +39,7 @@ public final class Entry
         return this;
     }
 
-    /**
-     * The ballot at which the value was last accepted, or is proposed now.
-     *
-     * @return a ballot; at least {@link #originBallot()}.
-     */
+    /** The ballot at which the value was last accepted, or is proposed now; at least {@link #originBallot()}. */
     public long ballot()
     {
         return ballot;
@@ -67,11 +63,7 @@ public final class Entry
         return this;
     }
 
-    /**
-     * The sequence of its first command; if it has none, that of the next command in the log.
-     *
-     * @return at least 1.
-     */
+    /** The sequence of its first command; if it has none, that of the next command in the log. At least 1. */
     public long firstSequence()
     {
         return firstSequence;
@@ -84,9 +76,8 @@ public final class Entry
     }
 
     /**
-     * Replicated time: taken from the clock of the leader that made the value, but never less than in the slot before.
-     *
-     * @return nanoseconds since 1970.
+     * Replicated time in nanoseconds since 1970: taken from the clock of the leader that made the value, but never less
+     * than in the slot before.
      */
     public long timeNs()
     {
@@ -99,11 +90,7 @@ public final class Entry
         return this;
     }
 
-    /**
-     * The number of the membership that is valid for this slot.
-     *
-     * @return at least 1.
-     */
+    /** The number of the membership that is valid for this slot, from 1. */
     public int epoch()
     {
         return epoch;
@@ -126,11 +113,7 @@ public final class Entry
         return this;
     }
 
-    /**
-     * The CRC32C of the value: see {@link EntryChecksum}.
-     *
-     * @return may be any number.
-     */
+    /** The CRC32C of the value: see {@link EntryChecksum}. */
     public int checksum()
     {
         return checksum;
@@ -193,11 +176,7 @@ public final class Entry
         return body(EMPTY, 0, 0);
     }
 
-    /**
-     * The sequence of the first command after this entry.
-     *
-     * @return at least 1.
-     */
+    /** The sequence of the first command after this entry. */
     public long nextSequence()
     {
         return firstSequence + commandCount;

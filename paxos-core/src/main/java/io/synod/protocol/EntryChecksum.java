@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
-
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
@@ -28,12 +27,7 @@ public final class EntryChecksum
     private final byte[] bytes = new byte[HEADER_LENGTH + SMALL_LENGTH];
     private final UnsafeBuffer header = new UnsafeBuffer(bytes);
 
-    /**
-     * Computes the checksum of an entry. Its {@code checksum} field is not read.
-     *
-     * @param entry with its body.
-     * @return may be any number.
-     */
+    /** Computes the checksum of an entry. Its {@code checksum} field is not read. */
     public int compute(final Entry entry)
     {
         header.putLong(0, entry.slot(), LITTLE_ENDIAN);
@@ -56,11 +50,7 @@ public final class EntryChecksum
         return crc.value();
     }
 
-    /**
-     * Whether an entry has the checksum that its {@code checksum} field says.
-     *
-     * @param entry with its body.
-     */
+    /** Whether an entry has the checksum that its {@code checksum} field says. */
     public boolean matches(final Entry entry)
     {
         return compute(entry) == entry.checksum();

@@ -36,9 +36,7 @@ public final class EntryKind
     }
 
     /**
-     * Whether a number from a message or a file is the kind of an entry that a slot can hold.
-     *
-     * @return false also for {@link #FAULTY}.
+     * Whether a number from a message or a file is the kind of an entry that a slot can hold, unlike {@link #FAULTY}.
      */
     public static boolean isStorable(final int kind)
     {

@@ -41,12 +41,7 @@ public final class Heartbeat extends LogReach
         return this;
     }
 
-    /**
-     * Sets how far the sender's log reaches.
-     *
-     * @param newAcceptedThrough last slot of its chain.
-     * @param newDecidedThrough  last slot up to which it holds all decided entries.
-     */
+    /** Sets how far the sender's log reaches: the last slot of its chain, and of the decided entries that it holds. */
     public Heartbeat log(final long newChainBallot, final long newAcceptedThrough, final long newDecidedThrough)
     {
         chainBallot = newChainBallot;
@@ -77,11 +72,7 @@ public final class Heartbeat extends LogReach
         return this;
     }
 
-    /**
-     * Sets whether the sender's journal has no room for commands.
-     *
-     * @param newLacksRoom false of members that do not say so.
-     */
+    /** Sets whether the sender's journal has no room for commands; false for members that do not say. */
     public Heartbeat lacksRoom(final boolean newLacksRoom)
     {
         lacksRoom = newLacksRoom;

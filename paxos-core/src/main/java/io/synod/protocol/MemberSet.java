@@ -21,23 +21,13 @@ public final class MemberSet
     {
     }
 
-    /**
-     * The set of one member.
-     *
-     * @param memberId from 0 to {@link Ballot#MAX_MEMBER_ID}.
-     * @return a set of size 1.
-     */
+    /** The set of one member, whose id is from 0 to {@link Ballot#MAX_MEMBER_ID}. */
     public static long of(final int memberId)
     {
         return 1L << memberId;
     }
 
-    /**
-     * The set of members 0 to {@code count - 1}.
-     *
-     * @param count from 0 to 64.
-     * @return a set of that size.
-     */
+    /** The set of members 0 to {@code count - 1}, for a count from 0 to 64. */
     public static long ofFirst(final int count)
     {
         return count == 0 ? EMPTY : -1L >>> Long.SIZE - count;
@@ -53,11 +43,7 @@ public final class MemberSet
         return members & ~of(memberId);
     }
 
-    /**
-     * Whether a member is in a set.
-     *
-     * @return false also for a number that is no member id.
-     */
+    /** Whether a member is in a set; false also for a number that is no member id. */
     public static boolean contains(final long members, final int memberId)
     {
         return memberId >= 0 && memberId <= Ballot.MAX_MEMBER_ID && (members & of(memberId)) != 0;
@@ -68,22 +54,15 @@ public final class MemberSet
         return Long.bitCount(members);
     }
 
-    /**
-     * The member with the lowest id.
-     *
-     * @return {@link #NOBODY} if the set is empty.
-     */
+    /** The member with the lowest id; {@link #NOBODY} if the set is empty. */
     public static int first(final long members)
     {
         return members == EMPTY ? NOBODY : Long.numberOfTrailingZeros(members);
     }
 
     /**
-     * The member with the lowest id above another one.
-     *
-     * @param members  the set; may have changed between two calls.
-     * @param memberId from 0 to {@link Ballot#MAX_MEMBER_ID}; need not be in the set.
-     * @return {@link #NOBODY} if there is none above it.
+     * The member with the lowest id above another one; {@link #NOBODY} if there is none. The other id is from 0 to
+     * {@link Ballot#MAX_MEMBER_ID} and need not be in the set, which may change between two calls.
      */
     public static int next(final long members, final int memberId)
     {
@@ -91,10 +70,8 @@ public final class MemberSet
     }
 
     /**
-     * The next member in turn: as {@link #next}, but the lowest id follows the highest one.
-     *
-     * @param memberId whose turn it was; {@link #NOBODY} if it was nobody's yet.
-     * @return {@link #NOBODY} only if the set is empty.
+     * The next member in turn: as {@link #next}, but the lowest id follows the highest one. Pass {@link #NOBODY} for
+     * the first turn; it is returned only if the set is empty.
      */
     public static int nextInTurn(final long members, final int memberId)
     {
@@ -102,11 +79,7 @@ public final class MemberSet
         return next == NOBODY ? first(members) : next;
     }
 
-    /**
-     * For people.
-     *
-     * @return the ids, as in {@code 0, 1, 2}.
-     */
+    /** The ids for people, as in {@code 0, 1, 2}. */
     public static String toString(final long members)
     {
         final StringBuilder ids = new StringBuilder();

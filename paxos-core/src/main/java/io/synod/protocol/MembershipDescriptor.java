@@ -78,14 +78,8 @@ public final class MembershipDescriptor
     }
 
     /**
-     * Writes what stands before the members.
-     *
-     * @param epoch    number of the membership, from 1.
-     * @param phase1   size of a phase-1 quorum.
-     * @param phase2   size of a phase-2 quorum.
-     * @param voters   a {@link MemberSet}.
-     * @param learners a {@link MemberSet}.
-     * @return length of what was written: the first member follows there.
+     * Writes what stands before the members, and returns its length. The epoch counts from 1, the phases are sizes of
+     * quorums, and voters and learners are each a {@link MemberSet}.
      */
     public static int putHeader(
         final MutableDirectBuffer buffer,
@@ -104,13 +98,7 @@ public final class MembershipDescriptor
         return HEADER_LENGTH;
     }
 
-    /**
-     * Writes a member.
-     *
-     * @param offset  at which the member before it ends.
-     * @param address of the member, in ASCII; may be empty.
-     * @return length of what was written: the next member follows there.
-     */
+    /** Writes a member where the one before it ends, and returns its length. The address is ASCII and may be empty. */
     public static int putMember(
         final MutableDirectBuffer buffer, final int offset, final long digest, final String address)
     {
@@ -122,11 +110,7 @@ public final class MembershipDescriptor
         return length;
     }
 
-    /**
-     * Gives a member that was written a priority.
-     *
-     * @param priority from 0 to {@link #MAX_PRIORITY}; {@link #OWN_PRIORITY} if its own option counts.
-     */
+    /** Gives a member that was written a priority from 0 to {@link #MAX_PRIORITY}, or {@link #OWN_PRIORITY}. */
     public static void setPriority(final MutableDirectBuffer buffer, final int offset, final int priority)
     {
         buffer.putByte(offset + RANK_OFFSET, (byte)(priority + 1));
@@ -138,11 +122,7 @@ public final class MembershipDescriptor
         buffer.putByte(offset + PLAN_OFFSET, (byte)1);
     }
 
-    /**
-     * Length of a member.
-     *
-     * @param addressLength bytes of its address.
-     */
+    /** Length of a member whose address has this many bytes. */
     public static int memberLength(final int addressLength)
     {
         return BitUtil.align(ADDRESS_OFFSET + addressLength, 8);
@@ -153,41 +133,25 @@ public final class MembershipDescriptor
         return buffer.getLong(offset, LITTLE_ENDIAN);
     }
 
-    /**
-     * The priority that an operator has given a member.
-     *
-     * @return {@link #OWN_PRIORITY} if none did.
-     */
+    /** The priority that an operator has given a member; {@link #OWN_PRIORITY} if none did. */
     public static int priority(final DirectBuffer buffer, final int offset)
     {
         return buffer.getByte(offset + RANK_OFFSET) - 1;
     }
 
-    /**
-     * Whether a learner is to vote when it has caught up.
-     *
-     * @return false for one that stays a learner, and for voters.
-     */
+    /** Whether a learner is to vote when it has caught up; false for voters. */
     public static boolean isNextVoter(final DirectBuffer buffer, final int offset)
     {
         return buffer.getByte(offset + PLAN_OFFSET) != 0;
     }
 
-    /**
-     * The address of a member.
-     *
-     * @return may be empty.
-     */
+    /** The address of a member, which may be empty. */
     public static String address(final DirectBuffer buffer, final int offset)
     {
         return buffer.getStringWithoutLengthAscii(offset + ADDRESS_OFFSET, addressLength(buffer, offset));
     }
 
-    /**
-     * Where the next member begins.
-     *
-     * @return offset of the next one, or the end of the body.
-     */
+    /** The offset of the next member, or the end of the body. */
     public static int nextMember(final DirectBuffer buffer, final int offset)
     {
         return offset + memberLength(addressLength(buffer, offset));
@@ -199,10 +163,7 @@ public final class MembershipDescriptor
     }
 
     /**
-     * Where a member stands.
-     *
-     * @param buffer with such a body, from its first byte on; may be empty.
-     * @return its offset; -1 if it is no member.
+     * The offset of a member, or -1 if it is none. The buffer holds such a body from its first byte on, or is empty.
      */
     public static int find(final DirectBuffer buffer, final int memberId)
     {
@@ -219,14 +180,7 @@ public final class MembershipDescriptor
         return at;
     }
 
-    /**
-     * Whether bytes from a message are such a body.
-     *
-     * @param buffer with the bytes.
-     * @param offset of the first one.
-     * @param length number of bytes.
-     * @return false if a reader could not rely on them.
-     */
+    /** Whether bytes from a message are such a body, so that readers can rely on them. */
     public static boolean isWellFormed(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < HEADER_LENGTH || epoch(buffer, offset) < 1)

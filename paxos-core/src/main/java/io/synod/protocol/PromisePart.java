@@ -8,7 +8,7 @@ package io.synod.protocol;
  */
 public final class PromisePart extends LogReach
 {
-    /** With so many headers the message fits into one datagram of 1,408 bytes. */
+    /** With this many headers the message fits into one datagram of 1,408 bytes. */
     public static final int MAX_HEADERS = 32;
 
     private final long[] slots = new long[MAX_HEADERS];
@@ -47,13 +47,7 @@ public final class PromisePart extends LogReach
         return this;
     }
 
-    /**
-     * Sets which slots this part covers.
-     *
-     * @param newFromSlot  inclusive.
-     * @param newSlotLimit exclusive.
-     * @param last         whether the acceptor holds nothing at or above the limit.
-     */
+    /** Sets which slots this part covers, and whether the acceptor holds nothing at or above the exclusive limit. */
     public PromisePart range(final long newFromSlot, final long newSlotLimit, final boolean last)
     {
         fromSlot = newFromSlot;
@@ -63,12 +57,8 @@ public final class PromisePart extends LogReach
     }
 
     /**
-     * Adds the header of an entry.
-     *
-     * @param slot         above that of the last header.
-     * @param ballot       at which the entry was accepted.
-     * @param originBallot whose leader made the value.
-     * @param kind         one of {@link EntryKind}; {@link EntryKind#FAULTY} if the body is damaged.
+     * Adds the header of an entry whose slot is above that of the last header. The kind is one of {@link EntryKind}:
+     * {@link EntryKind#FAULTY} if the body is damaged.
      */
     public void add(
         final long slot, final long ballot, final long originBallot, final int checksum, final byte kind)

@@ -2,9 +2,8 @@
 package io.synod.protocol;
 
 /**
- * Finds the last slot for which a condition holds that holds for all slots before it too. Begins where the last search
- * has ended: mostly the answer has moved on by little, and then few slots are read, which somebody else has read
- * lately.
+ * Finds the last slot that meets a condition which, where it holds, holds for all earlier slots too. Begins where the
+ * last search ended: the answer has usually moved little, so only a few recently used slots are read.
  */
 public final class SlotSearch
 {
@@ -12,34 +11,19 @@ public final class SlotSearch
     @FunctionalInterface
     public interface Condition
     {
-        /**
-         * Whether the condition holds.
-         *
-         * @return false for all slots behind the first one for which it is false.
-         */
+        /** Once false for a slot, it is false for all later ones. */
         boolean holdsFor(long slot);
     }
 
     private final Condition condition;
     private long found;
 
-    /**
-     * Creates a search that begins anywhere.
-     *
-     * @param condition if it holds for a slot, it holds for those before it.
-     */
     public SlotSearch(final Condition condition)
     {
         this.condition = condition;
     }
 
-    /**
-     * Searches.
-     *
-     * @param fromSlot    first slot to look at.
-     * @param throughSlot last slot to look at.
-     * @return the slot before the first one if the condition does not hold there.
-     */
+    /** The last slot in {@code [fromSlot, throughSlot]} that meets the condition, or else {@code fromSlot - 1}. */
     public long last(final long fromSlot, final long throughSlot)
     {
         final boolean isFoundLeft = found >= fromSlot && found <= throughSlot && condition.holdsFor(found);

@@ -34,11 +34,7 @@ public final class SubscriptionDescriptor
     {
     }
 
-    /**
-     * Length of a body.
-     *
-     * @param nameLength bytes of its name.
-     */
+    /** Length of a body whose name has this many bytes. */
     public static int alignedLength(final int nameLength)
     {
         return BitUtil.align(HEADER_LENGTH + nameLength, 8);
@@ -54,13 +50,7 @@ public final class SubscriptionDescriptor
         return buffer.getInt(offset + LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
-    /**
-     * Writes a body.
-     *
-     * @param nextSequence that the subscription needs, or {@link #REMOVED}.
-     * @param name         with the bytes of the name.
-     * @param nameLength   from 1 to {@link #MAX_NAME_LENGTH}.
-     */
+    /** Writes a body. The next sequence may be {@link #REMOVED}; the name has 1 to {@link #MAX_NAME_LENGTH} bytes. */
     public static void put(
         final MutableDirectBuffer buffer,
         final int offset,
@@ -75,14 +65,7 @@ public final class SubscriptionDescriptor
         buffer.putBytes(offset + HEADER_LENGTH, name, nameOffset, nameLength);
     }
 
-    /**
-     * Whether bytes from a message are such a body.
-     *
-     * @param buffer with the bytes.
-     * @param offset of the first one.
-     * @param length number of bytes.
-     * @return false if a reader could not rely on them.
-     */
+    /** Whether bytes from a message are such a body, so that readers can rely on them. */
     static boolean isWellFormed(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < HEADER_LENGTH || nextSequence(buffer, offset) < REMOVED ||

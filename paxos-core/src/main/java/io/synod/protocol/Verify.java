@@ -18,12 +18,7 @@ public final class Verify
         }
     }
 
-    /**
-     * As {@link #that(boolean, String)}, with the two numbers that were compared.
-     *
-     * @param holds what must be true.
-     * @param a     the first number.
-     */
+    /** As {@link #that(boolean, String)}, with the two numbers that were compared. */
     public static void that(final boolean holds, final String what, final long a, final long b)
     {
         if (!holds)

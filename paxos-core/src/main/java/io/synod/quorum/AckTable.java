@@ -28,9 +28,7 @@ public final class AckTable
 
     /**
      * A member has accepted the chain up to a slot. A lower slot than before comes from an old message, and is ignored.
-     *
-     * @param memberId        any member; only voters count.
-     * @param acceptedThrough inclusive.
+     * Only voters count.
      */
     public void onAccepted(final int memberId, final long acceptedThrough)
     {
@@ -47,9 +45,7 @@ public final class AckTable
     }
 
     /**
-     * The greatest slot that a phase-2 quorum of the present voters has accepted.
-     *
-     * @return {@code Slot.NONE} if there is none.
+     * The greatest slot that a phase-2 quorum of the present voters has accepted; {@code Slot.NONE} if there is none.
      */
     public long quorumThrough()
     {

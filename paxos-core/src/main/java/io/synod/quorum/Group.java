@@ -23,22 +23,16 @@ public final class Group
     private long fromSlot = Slot.NONE;
     private long leaving;
 
-    /**
-     * A group whose members are known by their ids alone.
-     *
-     * @param membership the first one.
-     */
+    /** A group whose members are known by their ids alone. */
     public Group(final Membership membership)
     {
         this.membership = membership;
     }
 
     /**
-     * A group whose membership can change.
-     *
-     * @param description the first one, as in {@link MembershipDescriptor}.
-     * @param fromSlot    whose entry made it; {@link Slot#NONE} if none did. A member that was admitted begins with a
-     *                    membership that its log has not reached yet.
+     * A group whose membership can change. It begins with a {@link MembershipDescriptor} and the slot whose entry made
+     * that, or {@link Slot#NONE} if none did. A member that was admitted begins with a membership that its log has not
+     * reached yet.
      */
     public Group(final DirectBuffer description, final long fromSlot)
     {
@@ -47,10 +41,8 @@ public final class Group
     }
 
     /**
-     * Takes the next decided entry that replaces the membership. One that is not newer changes nothing: a member that
-     * has been admitted knows more than the old log that it reads.
-     *
-     * @param entry of kind {@code MEMBERSHIP}, with its body.
+     * Takes the next decided entry of kind {@code MEMBERSHIP}. One that is not newer changes nothing: a member that has
+     * been admitted knows more than the old log that it reads.
      */
     public void onEntry(final Entry entry)
     {
@@ -69,10 +61,8 @@ public final class Group
     }
 
     /**
-     * Takes the membership of a snapshot.
-     *
-     * @param newDescription as in {@link MembershipDescriptor}; empty if the first membership was still in force.
-     * @param slot           that the snapshot stands for: the entry was this one or an earlier one.
+     * Takes the {@link MembershipDescriptor} of a snapshot, which is empty if the first membership was still in force.
+     * Its entry lies at or before the snapshot's slot.
      */
     public void load(final DirectBuffer newDescription, final long slot)
     {
@@ -93,11 +83,7 @@ public final class Group
         digests = digestsIn(copy);
     }
 
-    /**
-     * Reads a membership.
-     *
-     * @param description as in {@link MembershipDescriptor}, well-formed.
-     */
+    /** Reads the membership in a well-formed {@link MembershipDescriptor}. */
     public static Membership membershipIn(final DirectBuffer description)
     {
         final long voters = MembershipDescriptor.voters(description, 0);
@@ -110,10 +96,8 @@ public final class Group
     }
 
     /**
-     * Reads the incarnations of all members.
-     *
-     * @param description as in {@link MembershipDescriptor}, well-formed.
-     * @return digests by member id; 0 where there is no member.
+     * Reads the digests of incarnations in a well-formed {@link MembershipDescriptor}, by member id; 0 where there is
+     * no member.
      */
     public static long[] digestsIn(final DirectBuffer description)
     {
@@ -170,31 +154,21 @@ public final class Group
     }
 
     /**
-     * The slot whose entry made this membership, or a later one if it came with a snapshot.
-     *
-     * @return {@link Slot#NONE} if no entry in this member's log did.
+     * The slot whose entry made this membership, or a later one if it came with a snapshot; {@link Slot#NONE} if no
+     * entry in this member's log made it.
      */
     public long fromSlot()
     {
         return fromSlot;
     }
 
-    /**
-     * The digest of the incarnation of a member, or of one that was just removed.
-     *
-     * @return 0 if it is not known.
-     */
+    /** The digest of the incarnation of a member, or of one that was just removed; 0 if it is not known. */
     public long digest(final int memberId)
     {
         return digests[memberId];
     }
 
-    /**
-     * The priority of a member.
-     *
-     * @param otherwise its own option, which counts if no operator has said anything else since.
-     * @return from 0, the most preferred as leader.
-     */
+    /** The priority that an operator has given a member, or else its own option. 0 is most preferred as leader. */
     public int priority(final int memberId, final int otherwise)
     {
         final int at = MembershipDescriptor.find(description, memberId);
@@ -203,9 +177,8 @@ public final class Group
     }
 
     /**
-     * The membership with incarnations and addresses.
-     *
-     * @return as in {@link MembershipDescriptor}; empty if only the ids are known.
+     * The membership with incarnations and addresses, as a {@link MembershipDescriptor}; empty if only the ids are
+     * known.
      */
     public DirectBuffer description()
     {

@@ -44,9 +44,8 @@ final class Candidate extends ReplicaPart
     }
 
     /**
-     * Begins a campaign at a new ballot. The prepares leave when this member's promise to itself is durable.
-     *
-     * @return false if the journal is full: no campaign has begun.
+     * Begins a campaign at a new ballot. The prepares leave when this member's promise to itself is durable. Returns
+     * false, and begins none, if the journal is full.
      */
     boolean start()
     {

@@ -22,7 +22,7 @@ final class Heartbeats extends ReplicaPart
     private long answeredRound;
     private long nextNs = Long.MIN_VALUE;
     private long due;
-    /** At the last step. */
+    /** How far the log was decided at the last step. */
     private long decidedThrough;
     private boolean wasHelping;
     private boolean hadLost;

@@ -88,9 +88,8 @@ final class LocalLog
     }
 
     /**
-     * Promises a ballot; the candidate gets the answer when the promise is durable.
-     *
-     * @return false if the journal is full: nothing was promised.
+     * Promises a ballot; the candidate gets the answer when the promise is durable. Returns false, with nothing
+     * promised, if the journal is full.
      */
     boolean promise(final long ballot, final long fromSlot)
     {
@@ -110,9 +109,8 @@ final class LocalLog
     }
 
     /**
-     * Accepts an entry that {@link Acceptor#fit} found to be the next one.
-     *
-     * @return false if the journal is full: nothing was accepted.
+     * Accepts an entry that {@link Acceptor#fit} found to be the next one. Returns false, with nothing accepted, if the
+     * journal is full.
      */
     boolean accept(final long streamFrom, final long fence, final Entry entry)
     {
@@ -134,9 +132,8 @@ final class LocalLog
     }
 
     /**
-     * Stores the entry of the next slot, which a peer knows to be decided.
-     *
-     * @return false if the journal is full: nothing was stored.
+     * Stores the entry of the next slot, which a peer knows to be decided. Returns false, with nothing stored, if the
+     * journal is full.
      */
     boolean storeDecided(final Entry entry)
     {
@@ -152,9 +149,8 @@ final class LocalLog
     }
 
     /**
-     * As {@link #storeDecided}, for a value that this member holds already.
-     *
-     * @param ballot the greatest one at which a member has accepted it.
+     * As {@link #storeDecided}, for a value that this member holds already, and the greatest ballot at which any member
+     * has accepted it.
      */
     boolean storeHeld(final long slot, final long ballot)
     {
@@ -173,9 +169,8 @@ final class LocalLog
     }
 
     /**
-     * Goes on behind a snapshot of a peer, which is on this member's disk already.
-     *
-     * @return false if the journal is full: nothing has changed.
+     * Goes on behind a snapshot of a peer, which is on this member's disk already. Returns false, with nothing changed,
+     * if the journal is full.
      */
     boolean install(final LogState snapshot)
     {
@@ -221,9 +216,8 @@ final class LocalLog
     }
 
     /**
-     * Begins to copy the state of the log as it is now. Ends an earlier copy.
-     *
-     * @return its slot; {@code Slot.NONE} if there is nothing to copy yet, or if the journal is full.
+     * Begins to copy the state of the log as it is now. Ends an earlier copy. Returns its slot, or {@code Slot.NONE} if
+     * there is nothing to copy yet or the journal is full.
      */
     long startCopy()
     {
@@ -237,7 +231,7 @@ final class LocalLog
         return learner.decidedThrough();
     }
 
-    /** Who has begun a copy waits for it: it ends before what it copies is replaced. */
+    /** Completes a pending copy before what it copies is replaced, because its caller waits for it. */
     private void finishCopy()
     {
         while (workCopy() > 0)

@@ -21,11 +21,8 @@ final class LogStateCopy
     private boolean isWhole;
 
     /**
-     * Begins a copy.
-     *
-     * @param positions    of named subscriptions: so few that they are copied at once.
-     * @param group        with the membership behind the slot.
-     * @param markPosition end of the record that says that the slot is decided.
+     * Begins a copy. Positions are so few that they are copied at once. {@code markPosition} is the end of the record
+     * that says that the slot is decided.
      */
     LogStateCopy(
         final Learner learner,

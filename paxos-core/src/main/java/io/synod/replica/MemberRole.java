@@ -42,7 +42,7 @@ final class MemberRole extends ReplicaPart
         return role;
     }
 
-    /** Of the last campaign, or of the end of leadership if that was later. */
+    /** The cause of the last campaign, or of the end of leadership if that was later. */
     RoleCause cause()
     {
         return cause;
@@ -54,10 +54,8 @@ final class MemberRole extends ReplicaPart
     }
 
     /**
-     * Begins a campaign.
-     *
-     * @return false if this member is no follower, if its journal is full, or if its log lacks the entry that made the
-     * membership: the quorums of that one would not know what earlier ones have decided.
+     * Begins a campaign. Returns false if this member is no follower, if its journal is full, or if its log lacks the
+     * entry that made the membership: the quorums of that one would not know what earlier ones have decided.
      */
     boolean campaign(final RoleCause newCause)
     {

@@ -17,10 +17,8 @@ import io.synod.role.Pipeline;
 record MembershipRules(ReplicaConfig config, Group group, Step step, Links links)
 {
     /**
-     * Looks at a membership.
-     *
-     * @param description as in {@link io.synod.protocol.MembershipDescriptor}, well-formed.
-     * @return 0 if it may be proposed, else a code of {@link Proposal}.
+     * Returns 0 if a well-formed {@link io.synod.protocol.MembershipDescriptor} may be proposed, else a code of
+     * {@link Proposal}.
      */
     long judge(final DirectBuffer description, final Pipeline pipeline)
     {

@@ -22,9 +22,8 @@ final class NeededSlots
     }
 
     /**
-     * How far the log may be truncated without cutting a position off. One that is cut off already keeps nothing.
-     *
-     * @return inclusive; at most the given slot.
+     * The last slot, at most the given one, that may be truncated without cutting a position off. One that is cut off
+     * already keeps nothing.
      */
     long unneededThrough(final long slot)
     {

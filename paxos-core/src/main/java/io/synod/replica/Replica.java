@@ -40,11 +40,7 @@ public final class Replica extends ReplicaPart
     private final PeerInputs peerInputs;
     private final ReplicaSnapshots snapshots;
 
-    /**
-     * Starts a member from its journal.
-     *
-     * @param journal is replayed here; everything in it counts as durable.
-     */
+    /** Starts a member from its journal, which is replayed here; everything in it counts as durable. */
     public Replica(final ReplicaConfig config, final Journal journal, final Outbox outbox)
     {
         this(config, new Group(config.membership()), journal, outbox, LogState.EMPTY);
@@ -64,11 +60,11 @@ public final class Replica extends ReplicaPart
     /**
      * Starts a member that knows its peers by their incarnations, so that the membership can change.
      *
-     * @param group    with the membership that the log begins with. Belongs to the replica from now on.
-     * @param journal  is replayed here; everything in it counts as durable.
-     * @param snapshot the newest one on this member's disk.
+     * @param group        with the membership that the log begins with. Belongs to the replica from now on.
+     * @param journal      is replayed here; everything in it counts as durable.
+     * @param snapshot     the newest one on this member's disk.
      * @param restoredSlot the first slot behind the backup that the cluster was restored from: whoever leads proposes a
-     *                 {@link io.synod.protocol.EntryKind#RESTORED} there. {@link Slot#NONE} if there was no backup.
+     *                     {@link io.synod.protocol.EntryKind#RESTORED} there. {@link Slot#NONE} if there was no backup.
      */
     public Replica(
         final ReplicaConfig config,
@@ -100,11 +96,7 @@ public final class Replica extends ReplicaPart
         return peerInputs;
     }
 
-    /**
-     * The disk has the journal up to a position: answers that waited for it may leave.
-     *
-     * @param position in bytes, exclusive; never falls.
-     */
+    /** The disk has the journal up to a position, which never falls: answers that waited for it may leave. */
     public void onDurable(final long position)
     {
         leader.beginInput();
@@ -113,14 +105,10 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Appends a command, if this member leads. Commands that are offered one directly after the other share a batch.
-     *
-     * @param sessionId open session whose request it is.
-     * @param requestId the one after the session's last, or an older one again.
-     * @param buffer    with the command, read during the call.
-     * @param length    of the command, from 0 to {@code maxCommandLength}.
-     * @return its sequence, or a code of {@link Proposal}. The sequence is final when {@link #decidedSequence()}
-     * reaches it while this member still leads the same ballot.
+     * Appends a command of up to {@code maxCommandLength} bytes, if this member leads. Commands that are offered one
+     * directly after the other share a batch. The request id is the one after the session's last, or an older one
+     * again. The buffer is read only during the call. Returns the command's sequence, or a code of {@link Proposal}.
+     * The sequence is final when {@link #decidedSequence()} reaches it while this member still leads the same ballot.
      */
     public long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
@@ -137,12 +125,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Opens a session.
-     *
-     * @param owner a number of 32 bits for whose it is, which members of the first releases do not know; 0 if it is
-     *              anybody's.
-     * @return its id, or a code of {@link Proposal}. The session is open when {@link #decidedThrough()} reaches the id
-     * while this member still leads the same ballot.
+     * Opens a session and returns its id, or a code of {@link Proposal}. The session is open when
+     * {@link #decidedThrough()} reaches the id while this member still leads the same ballot. The owner is a number of
+     * 32 bits, which members of the first releases do not know, or 0 if the session is anybody's.
      */
     public long openSession(final long owner)
     {
@@ -151,10 +136,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Closes a session.
-     *
-     * @param reason {@code BatchDescriptor.CLOSED} or {@code EXPIRED}.
-     * @return the slot of the entry, or a code of {@link Proposal}.
+     * Closes a session as {@code BatchDescriptor.CLOSED} or {@code EXPIRED}. Returns the slot of the entry, or a code
+     * of {@link Proposal}.
      */
     public long closeSession(final long sessionId, final int reason)
     {
@@ -163,12 +146,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Moves or removes the position of a named subscription.
-     *
-     * @param name         with the bytes of the name.
-     * @param length       of the name, from 1 to {@code SubscriptionDescriptor.MAX_NAME_LENGTH}.
-     * @param nextSequence the next one that the subscription needs; 0 removes the name.
-     * @return the slot of the entry, or a code of {@link Proposal}.
+     * Saves the next sequence that a named subscription needs; 0 removes the name. A name has 1 to
+     * {@code SubscriptionDescriptor.MAX_NAME_LENGTH} bytes. Returns the slot of the entry, or a code of
+     * {@link Proposal}.
      */
     public long savePosition(final DirectBuffer name, final int offset, final int length, final long nextSequence)
     {
@@ -178,10 +158,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Replaces the membership. Commands wait until that is decided; then the new members take part.
-     *
-     * @param description as in {@link io.synod.protocol.MembershipDescriptor}, with the epoch after the present one.
-     * @return the slot of the entry, or a code of {@link Proposal}.
+     * Replaces the membership by a {@link io.synod.protocol.MembershipDescriptor} of the next epoch. Commands wait
+     * until that is decided; then the new members take part. Returns the slot of the entry, or a code of
+     * {@link Proposal}.
      */
     public long changeMembership(final DirectBuffer description)
     {
@@ -190,9 +169,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Appends an entry without commands, so that replicated time moves on while no client appends anything.
-     *
-     * @return the slot of the entry, or a code of {@link Proposal}.
+     * Appends an entry without commands, so that replicated time moves on while no client appends anything. Returns its
+     * slot, or a code of {@link Proposal}.
      */
     public long tick()
     {
@@ -201,10 +179,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Hands leadership over to a peer as soon as it has accepted the whole log. Until then nothing new is proposed.
-     *
-     * @param to a voter other than this member.
-     * @return the slot that the peer must reach first, or {@link Proposal#NOT_LEADER} or {@link Proposal#NOT_A_VOTER}.
+     * Hands leadership over to another voter as soon as that has accepted the whole log. Until then nothing new is
+     * proposed. Returns the slot that the voter must reach first, or {@link Proposal#NOT_LEADER} or
+     * {@link Proposal#NOT_A_VOTER}.
      */
     public long transferLeadership(final int to)
     {
@@ -213,9 +190,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Campaigns now, even if there is a leader: for operators and tests.
-     *
-     * @return false if this member leads, campaigns or does not vote, or if its journal is full.
+     * Campaigns now, even if there is a leader: for operators and tests. Returns false if this member leads, campaigns
+     * or does not vote, or if its journal is full.
      */
     public boolean campaign()
     {
@@ -227,10 +203,7 @@ public final class Replica extends ReplicaPart
 
     /**
      * Does what is due at a time: sends answers, entries and heartbeats, and starts or ends campaigns. The work of one
-     * call is bounded.
-     *
-     * @param wallNs wall clock, nanoseconds since 1970; may step.
-     * @return how much was done; 0 if there was nothing to do.
+     * call is bounded. The wall clock is in nanoseconds since 1970, and may step. Returns 0 if there was nothing to do.
      */
     public int doWork(final long nowNs, final long wallNs)
     {
@@ -256,11 +229,7 @@ public final class Replica extends ReplicaPart
         return workCount;
     }
 
-    /**
-     * Replicated time at the last {@link #doWork}: an entry has it if this member leads.
-     *
-     * @return nanoseconds since 1970.
-     */
+    /** Replicated time at the last {@link #doWork}, in nanoseconds since 1970: an entry has it if this member leads. */
     public long timeNs()
     {
         return step.timeNs();
@@ -277,60 +246,39 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Why this member campaigned last, or why it ceased to lead if that was later.
-     *
-     * @return {@link RoleCause#NONE} if it has done neither since its start.
+     * Why this member campaigned last, or why it ceased to lead if that was later; {@link RoleCause#NONE} if it has
+     * done neither since its start.
      */
     public RoleCause roleCause()
     {
         return memberRole.cause();
     }
 
-    /**
-     * The ballot of the leader that this member follows; its own if it leads.
-     *
-     * @return {@link Ballot#NONE} if it follows none.
-     */
+    /** The ballot of the leader that this member follows, its own if it leads, or else {@link Ballot#NONE}. */
     public long leaderBallot()
     {
         return elector.followedBallot();
     }
 
-    /**
-     * The last slot up to which this member holds all decided entries.
-     *
-     * @return inclusive; falls only by a restart.
-     */
+    /** The last slot up to which this member holds all decided entries. It falls only by a restart. */
     public long decidedThrough()
     {
         return log.decidedThrough();
     }
 
-    /**
-     * The sequence of the last command in the slots up to {@link #decidedThrough()}.
-     *
-     * @return 0 if there is none.
-     */
+    /** The sequence of the last command in the slots up to {@link #decidedThrough()}; 0 if there is none. */
     public long decidedSequence()
     {
         return log.learner.nextSequence() - 1;
     }
 
-    /**
-     * The table of sessions at {@link #decidedThrough()}.
-     *
-     * @return only for reading, and only on the replica's thread.
-     */
+    /** The table of sessions at {@link #decidedThrough()}. Read only, on the replica's thread. */
     public SessionTable sessions()
     {
         return log.sessions;
     }
 
-    /**
-     * Positions of named subscriptions at {@link #decidedThrough()}.
-     *
-     * @return only for reading, and only on the replica's thread.
-     */
+    /** Positions of named subscriptions at {@link #decidedThrough()}. Read only, on the replica's thread. */
     public SavedPositions positions()
     {
         return log.positions;
@@ -355,9 +303,8 @@ public final class Replica extends ReplicaPart
 
     /**
      * Whether this member leads, but can take no commands because its disk is full, and no other member can lead in its
-     * place. While the next file is only late, or leadership is handed over, commands need only wait.
-     *
-     * @return true until somebody makes room, here or at another member.
+     * place. While the next file is only late, or leadership is handed over, commands need only wait. Stays true until
+     * room is made, here or at another member.
      */
     public boolean isJournalFull()
     {

@@ -22,10 +22,9 @@ public final class ReplicaReads
     }
 
     /**
-     * Lets leaders answer reads for a while without asking a quorum for each. Call this before the first input.
-     *
-     * @param durationNs for how long this member decides nothing when it is elected, because another one may still
-     *                   answer. A leader uses the least of all voters. 0, the default: no leases.
+     * Lets leaders answer reads for a while without asking a quorum for each. Call this before the first input. When it
+     * is elected, this member decides nothing for the duration, because another one may still answer. A leader uses the
+     * least duration of all voters. The default, 0, means no leases.
      */
     public void leases(final long durationNs)
     {
@@ -33,12 +32,10 @@ public final class ReplicaReads
     }
 
     /**
-     * Begins a read. All that was acknowledged to anybody before is in the slots up to {@link Replica#decidedThrough()}
-     * as it is now. The read may be answered from there when {@link #confirmed()} reaches the result while this member
-     * still leads the same ballot.
-     *
-     * @return a number, or a code of {@link Proposal}: {@code WINDOW_FULL} if this leader does not know yet what
-     * earlier ones have decided.
+     * Begins a read and returns its number. All that was acknowledged to anybody before is in the slots up to
+     * {@link Replica#decidedThrough()} as it is now. The read may be answered from there when {@link #confirmed()}
+     * reaches the number while this member still leads the same ballot. Otherwise returns a code of {@link Proposal}:
+     * {@code WINDOW_FULL} if this leader does not know yet what earlier ones have decided.
      */
     public long start()
     {
@@ -50,10 +47,8 @@ public final class ReplicaReads
     }
 
     /**
-     * Whether a read that has just begun may be answered at once, because a lease lasts.
-     *
-     * @param nowNs a time of the replica's clock that was taken after the read came.
-     * @return false if it has to wait for {@link #confirmed()}.
+     * Whether a read that has just begun may be answered at once, because a lease lasts. If not, it has to wait for
+     * {@link #confirmed()}. The time is of the replica's clock, and must be taken after the read came.
      */
     public boolean isCovered(final long nowNs)
     {
@@ -61,9 +56,8 @@ public final class ReplicaReads
     }
 
     /**
-     * The last read for which a quorum has confirmed that this member led when it began.
-     *
-     * @return as {@link #start}; 0 if there is none.
+     * The number of the last read for which a quorum has confirmed that this member led when it began; 0 if there is
+     * none.
      */
     public long confirmed()
     {

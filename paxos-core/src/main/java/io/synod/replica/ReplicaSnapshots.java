@@ -19,10 +19,9 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * Begins to copy the state of the log as it is now. {@link Replica#doWork} goes on with it in small steps.
-     *
-     * @return the last slot that it stands for; {@link Slot#NONE} if nothing is decided, if the journal is full, or if
-     * this member was admitted by a membership that its log has not reached yet.
+     * Begins to copy the state of the log as it is now. {@link Replica#doWork} goes on with it in small steps. Returns
+     * the last slot that it stands for; {@link Slot#NONE} if nothing is decided, if the journal is full, or if this
+     * member was admitted by a membership that its log has not reached yet.
      */
     public long start()
     {
@@ -31,9 +30,8 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * The state that {@link #start} began to copy. Its slot is durably known to be decided here.
-     *
-     * @return null until it is complete, and after it was taken.
+     * The state that {@link #start} began to copy. Its slot is durably known to be decided here. Returns null until the
+     * copy is complete, and after it was taken.
      */
     public LogState take()
     {
@@ -44,11 +42,9 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * Goes on behind a snapshot of a peer, because peers have truncated slots that this member lacks.
-     *
-     * @param snapshot is durable on this member's disk: the next start gets it, or a newer one.
-     * @return false if it was not needed any more, or if this member campaigns or its disk is behind or full: then
-     * nothing has changed.
+     * Goes on behind a snapshot of a peer, because peers have truncated slots that this member lacks. The snapshot must
+     * be durable on this member's disk, so that the next start gets it or a newer one. Returns false, with nothing
+     * changed, if it is not needed any more, if this member campaigns, or if its disk is behind or full.
      */
     public boolean install(final LogState snapshot)
     {
@@ -60,11 +56,7 @@ public final class ReplicaSnapshots extends ReplicaPart
         return isInstalled;
     }
 
-    /**
-     * How far this member's log may be truncated without cutting off a named subscription.
-     *
-     * @return inclusive; at most the given slot.
-     */
+    /** The last slot, at most the given one, that may be truncated here without cutting off a named subscription. */
     public long unneededThrough(final long slot)
     {
         return log.neededSlots.unneededThrough(slot);

@@ -53,11 +53,7 @@ public final class ReplicaView extends ReplicaPart
         return log.hasHole();
     }
 
-    /**
-     * The ballot that this member leads, or led last.
-     *
-     * @return {@code Ballot.NONE} if it has not led since its start.
-     */
+    /** The ballot that this member leads, or led last; {@code Ballot.NONE} if it has not led since its start. */
     public long ledBallot()
     {
         return leader.ballot();
@@ -99,21 +95,13 @@ public final class ReplicaView extends ReplicaPart
         return elector.isLeaderAlive(step.nowNs());
     }
 
-    /**
-     * How far the journal says that the log is decided: a restart begins there.
-     *
-     * @return inclusive.
-     */
+    /** How far the journal says that the log is decided: a restart begins there. */
     public long markedThrough()
     {
         return log.marks.markedThrough();
     }
 
-    /**
-     * The end of the record that says so.
-     *
-     * @return position in bytes: it counts when it is durable.
-     */
+    /** The position at which the record that says so ends. The record counts when it is durable. */
     public long markPosition()
     {
         return log.marks.markPosition();
@@ -129,31 +117,19 @@ public final class ReplicaView extends ReplicaPart
         return group.membership();
     }
 
-    /**
-     * Whether this member was removed, or another incarnation has its place.
-     *
-     * @return true as soon as it knows that.
-     */
+    /** Whether this member knows that it was removed, or that another incarnation has its place. */
     public boolean isRemoved()
     {
         return farewell.isRemoved();
     }
 
-    /**
-     * Whether this member was removed, and the others need its help no longer.
-     *
-     * @return true if it may stop for good.
-     */
+    /** Whether this member was removed, and the others need its help no longer, so that it may stop for good. */
     public boolean isDismissed()
     {
         return farewell.checkOver();
     }
 
-    /**
-     * The membership in force, with incarnations and addresses.
-     *
-     * @return read only.
-     */
+    /** The membership in force, with incarnations and addresses. Read only. */
     public Group group()
     {
         return group;
@@ -165,60 +141,39 @@ public final class ReplicaView extends ReplicaPart
         return links.isHeard(peer, step.nowNs());
     }
 
-    /**
-     * How long ago the last heartbeat of a peer came.
-     *
-     * @return in nanoseconds; very long if none came since the start.
-     */
+    /** How long ago the last heartbeat of a peer came; very long if none came since the start. */
     public long silenceNs(final int peer)
     {
         return links.silenceNs(peer, step.nowNs());
     }
 
-    /**
-     * The members that a peer hears, by its last heartbeat.
-     *
-     * @return a {@link io.synod.protocol.MemberSet}.
-     */
+    /** The {@link io.synod.protocol.MemberSet} that a peer hears, by its last heartbeat. */
     public long heardBy(final int peer)
     {
         return links.heardBy(peer);
     }
 
-    /**
-     * The ballot of the leader that a peer follows, by its last heartbeat.
-     *
-     * @return {@code Ballot.NONE} if it follows none.
-     */
+    /** The ballot of the leader that a peer follows, by its last heartbeat; {@code Ballot.NONE} if there is none. */
     public long leaderBallotOf(final int peer)
     {
         return links.leaderBallot(peer);
     }
 
-    /**
-     * The last slot of a peer's chain, by its last heartbeat.
-     *
-     * @return inclusive.
-     */
+    /** The last slot of a peer's chain, by its last heartbeat. */
     public long acceptedThroughOf(final int peer)
     {
         return links.acceptedThrough(peer);
     }
 
-    /**
-     * The last slot up to which a peer holds all decided entries, by its last heartbeat.
-     *
-     * @return inclusive.
-     */
+    /** The last slot up to which a peer holds all decided entries, by its last heartbeat. */
     public long decidedThroughOf(final int peer)
     {
         return links.decidedThrough(peer);
     }
 
     /**
-     * A line for people who ask why there is a campaign, or why there is none.
-     *
-     * @return the voters with good links as bits, how many of them have lost the leader, the campaign's stage.
+     * A line for people who ask why there is a campaign, or why there is none: the voters with good links as bits, how
+     * many of them have lost the leader, and the campaign's stage.
      */
     public String describeElection()
     {

@@ -9,7 +9,7 @@ import io.synod.protocol.MemberSet;
  */
 final class Successor extends ReplicaPart
 {
-    /** Of the pause, which doubles with each try: the first may only have been too slow. */
+    /** How often the pause doubles at most. It starts short, because the first try may only have been too slow. */
     private static final int MAX_BACKOFF = 6;
     private static final int LAST_CHOICE = 1 << 20;
 

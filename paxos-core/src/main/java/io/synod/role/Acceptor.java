@@ -22,7 +22,8 @@ import io.synod.protocol.Verify;
  * </pre>
  * Every change is one record of the journal, and {@code onXRecord} is the only code that makes it: a live step appends
  * the record and then calls it, a restart calls it again for each record. So the state after a crash is the state that
- * the durable records were written in.
+ * the durable records were written in. A live step returns the end position of its record, or {@link Journal#FULL}, in
+ * which case nothing has changed.
  * <p>
  * Invariants: {@code chainBallot <= promisedBallot}; {@code stagedBallot <= promisedBallot};
  * {@code chainFrom <= acceptedThrough + 1}; promisedBallot never falls; at one chainBallot neither chainFrom nor
@@ -77,11 +78,8 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * How an entry fits what is stored.
-     *
-     * @param ballot     at which it is to be accepted; not below {@link #promisedBallot()}.
-     * @param streamFrom first slot of the stream it came in.
-     * @return {@link Fit#NEXT} if it may be stored.
+     * How an entry fits what is stored. Its ballot must not be below {@link #promisedBallot()}; {@code streamFrom} is
+     * the first slot of the stream it came in.
      */
     public Fit fit(final long ballot, final long slot, final long streamFrom)
     {
@@ -100,9 +98,7 @@ public final class Acceptor implements RecordHandler
 
     /**
      * The slot that this member needs next from the leader of a ballot: the one that continues the stream, or the first
-     * one with a damaged entry.
-     *
-     * @return {@link Slot#NONE} if nothing of that ballot is stored.
+     * one with a damaged entry. {@link Slot#NONE} if nothing of that ballot is stored.
      */
     public long expectedSlot(final long ballot)
     {
@@ -114,11 +110,7 @@ public final class Acceptor implements RecordHandler
         return through == Slot.NONE ? Slot.NONE : through + 1;
     }
 
-    /**
-     * Whether this member holds the value that an entry without a body names.
-     *
-     * @return true if the slot holds that value, undamaged.
-     */
+    /** Whether this member holds the value that an entry without a body names, undamaged. */
     public boolean holdsValue(final Entry entry)
     {
         return journal.read(entry.slot(), scratch) &&
@@ -127,11 +119,8 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * Stores an entry that is {@link Fit#NEXT}, and raises the promise to its ballot.
-     *
-     * @param streamFrom first slot of the stream it came in.
-     * @param fence      last recovered slot of its ballot.
-     * @return end position of its record, or {@link Journal#FULL}.
+     * Stores an entry that is {@link Fit#NEXT}, and raises the promise to its ballot. {@code streamFrom} is the first
+     * slot of the stream it came in, {@code fence} the last recovered slot of its ballot.
      */
     public long accept(final long streamFrom, final long fence, final Entry entry)
     {
@@ -148,15 +137,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /**
-     * As {@link #accept}, for a value that is stored already.
-     *
-     * @param ballot     at which it is accepted now.
-     * @param streamFrom first slot of the stream it came in.
-     * @param fence      last recovered slot of the ballot.
-     * @param slot       whose value was checked by {@link #holdsValue}.
-     * @return end position of its record, or {@link Journal#FULL}.
-     */
+    /** As {@link #accept}, for a value that is stored already, as {@link #holdsValue} has checked. */
     public long reAccept(final long ballot, final long streamFrom, final long fence, final long slot)
     {
         Verify.that(
@@ -169,12 +150,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /**
-     * As {@link #accept}, for an entry of this member as leader, whose body lies open at the journal's tail.
-     *
-     * @param streamFrom first slot of its own chain.
-     * @param fence      last recovered slot of its ballot.
-     */
+    /** As {@link #accept}, for an entry of this member as leader, whose body lies open at the journal's tail. */
     public long acceptOwn(final long streamFrom, final long fence, final Entry entry)
     {
         final long position = writer.closeBody(streamFrom, fence, entry);
@@ -182,12 +158,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /**
-     * Promises a ballot.
-     *
-     * @param ballot above {@link #promisedBallot()}.
-     * @return end position of its record, or {@link Journal#FULL}: nothing was promised then.
-     */
+    /** Promises a ballot above {@link #promisedBallot()}. */
     public long promise(final long ballot)
     {
         Verify.that(ballot > promisedBallot, "a new promise is above the last one", ballot, promisedBallot);
@@ -200,12 +171,10 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * Stores an entry that a peer knows to be decided. It replaces what was accepted for the slot at an older ballot,
-     * and raises the promise to its own ballot, so that no leader below that ballot can undo the decision. The same
-     * value is stored again if its ballot is higher now: a member that fetches it from here must raise its promise too.
-     *
-     * @param entry of the slot after the last one known decided.
-     * @return end position of its record, or {@link Journal#FULL}.
+     * Stores an entry that a peer knows to be decided, of the slot after the last one known decided here. It replaces
+     * what was accepted for the slot at an older ballot, and raises the promise to its own ballot, so that no leader
+     * below that ballot can undo the decision. The same value is stored again if its ballot is higher now: a member
+     * that fetches it from here must raise its promise too.
      */
     public long takeDecided(final Entry entry)
     {
@@ -223,11 +192,9 @@ public final class Acceptor implements RecordHandler
 
     /**
      * A snapshot stands for all slots up to one from now on: as if each of them had been filled in by a peer. Accepted
-     * entries above it stay, and so does the ballot of the chain. Staged slots go, because they may begin below it.
-     *
-     * @param ballot greatest ballot of the entries that it stands for: no leader below it can undo their decision.
-     * @param slot   the last of them; not below {@link #decidedHint()}.
-     * @return end position of its record, or {@link Journal#FULL}: nothing has changed then.
+     * entries above it stay, and so does the ballot of the chain. Staged slots go, because they may begin below it. The
+     * slot must not be below {@link #decidedHint()}. The ballot is the greatest of the snapshot's entries: no leader
+     * below it can undo their decision.
      */
     public long install(final long ballot, final long slot)
     {
@@ -240,9 +207,8 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * Fills in the state with which a journal can begin.
-     *
-     * @return false while recovered slots are staged: their records are needed.
+     * Fills in the state with which a journal can begin. Returns false while recovered slots are staged: their records
+     * are needed.
      */
     public boolean describe(final AcceptorState into)
     {
@@ -315,9 +281,8 @@ public final class Acceptor implements RecordHandler
     /**
      * The last slot that this member may vouch for at its chain's ballot; never one from the first damaged entry on.
      * Slots that were filled in count too while no ballot above the chain's is promised: the chain's leader has the
-     * same values in them. An entry decided at a higher ballot may be one that this leader does not know.
-     *
-     * @return {@link Slot#NONE} if there is none.
+     * same values in them. An entry decided at a higher ballot may be one that this leader does not know. Returns
+     * {@link Slot#NONE} if there is no such slot.
      */
     public long vouchedThrough()
     {
@@ -348,11 +313,7 @@ public final class Acceptor implements RecordHandler
         return acceptedThrough;
     }
 
-    /**
-     * The ballot whose recovered slots are staged.
-     *
-     * @return {@link Ballot#NONE} if there are none.
-     */
+    /** The ballot whose recovered slots are staged; {@link Ballot#NONE} if there are none. */
     public long stagedBallot()
     {
         return staged.ballot();
@@ -363,11 +324,7 @@ public final class Acceptor implements RecordHandler
         return staged.through();
     }
 
-    /**
-     * The last slot that is decided for certain, by the records of the journal. More slots may be decided.
-     *
-     * @return inclusive.
-     */
+    /** The last slot that is decided for certain, by the records of the journal. More slots may be decided. */
     public long decidedHint()
     {
         return decidedHint;

@@ -63,10 +63,8 @@ public final class Campaign
     }
 
     /**
-     * Begins a campaign.
-     *
-     * @param newBallot   a ballot of this member, which its own acceptor has promised.
-     * @param newFromSlot first slot whose decided value this member does not hold.
+     * Begins a campaign at a ballot that this member's own acceptor has promised, from the first slot whose decided
+     * value it does not hold.
      */
     public void start(final long newBallot, final long newFromSlot, final long nowNs)
     {
@@ -125,11 +123,10 @@ public final class Campaign
     }
 
     /**
-     * Whether the values of all recovered slots are known. That takes whole promises of a phase-1 quorum, and for a
-     * slot whose value nobody can send any more, such a quorum without the members that have it damaged. If a promise
-     * of a higher chain has only begun, it must become whole first: its first slots alone would mix two chains.
-     *
-     * @return true if {@link #recover} may be called.
+     * Whether the values of all recovered slots are known, so that {@link #recover} may be called. That takes whole
+     * promises of a phase-1 quorum, and for a slot whose value nobody can send any more, such a quorum without the
+     * members that have it damaged. If a promise of a higher chain has only begun, it must become whole first: its
+     * first slots alone would mix two chains.
      */
     public boolean hasQuorum()
     {
@@ -153,9 +150,7 @@ public final class Campaign
 
     /**
      * Whether a voter has truncated slots that the candidate does not hold. The decided entries of these slots may
-     * exist no more, and what other voters report for them may be older values.
-     *
-     * @return true if the campaign must be given up.
+     * exist no more, and what other voters report for them may be older values. The campaign must be given up then.
      */
     public boolean isBelowTruncation()
     {
@@ -199,11 +194,7 @@ public final class Campaign
         stage = Stage.RECOVERING;
     }
 
-    /**
-     * The value of the next recovered slot.
-     *
-     * @param into gets slot, originBallot and checksum of the value, and the campaign's ballot.
-     */
+    /** Fills in slot, origin and checksum of the next recovered value, and the campaign's ballot. */
     public void nextValue(final Entry into)
     {
         into.slot(nextSlot)
@@ -213,12 +204,10 @@ public final class Campaign
     }
 
     /**
-     * Whether the next recovered slot turned out to be decided. That is so up to an entry that replaces the membership,
-     * if others follow it: nobody proposes them before that one is decided. The promises of this campaign say nothing
-     * certain of those others, because new members decide them. So the campaign ends when the entry is stored, and the
-     * next one is among the new members.
-     *
-     * @return true if its value must be stored as a decided one.
+     * Whether the next recovered slot turned out to be decided, and must be stored as such. That is so up to an entry
+     * that replaces the membership, if others follow it: nobody proposes them before that one is decided. The promises
+     * of this campaign say nothing certain of those others, because new members decide them. So the campaign ends when
+     * the entry is stored, and the next one is among the new members.
      */
     public boolean isNextCertain()
     {
@@ -248,11 +237,7 @@ public final class Campaign
         }
     }
 
-    /**
-     * The members that hold the value of a recovered slot.
-     *
-     * @param slot in {@code [fromSlot, fence]}.
-     */
+    /** The members that hold the value of a recovered slot in {@code [fromSlot, fence]}. */
     public long holders(final long slot)
     {
         return recovered.holders(slot);
@@ -308,21 +293,13 @@ public final class Campaign
         return fence;
     }
 
-    /**
-     * The recovered slot to be stored next.
-     *
-     * @return above {@link #fence()} when all are.
-     */
+    /** The recovered slot to be stored next; above {@link #fence()} when all are stored. */
     public long nextSlot()
     {
         return nextSlot;
     }
 
-    /**
-     * When a part of a promise was last taken, or a value last stored.
-     *
-     * @return nanoseconds of the clock that {@link #start} was given.
-     */
+    /** When a part of a promise was last taken, or a value last stored, by the clock that {@link #start} was given. */
     public long progressNs()
     {
         return progressNs;

@@ -63,9 +63,7 @@ public final class CatchUp
     }
 
     /**
-     * The next slot has come from a peer: it is still sending, so the next fetch can wait.
-     *
-     * @param decidedThrough with that slot.
+     * The next slot, now the last decided one, has come from a peer: it is still sending, so the next fetch can wait.
      */
     public void onFilled(final long decidedThrough, final long nowNs)
     {
@@ -76,8 +74,6 @@ public final class CatchUp
     /**
      * Another slot than the next one has come. If it is a later one, the next one was lost: it is fetched again at
      * once, but only once for each slot.
-     *
-     * @param slot that has come.
      */
     public void onOther(final long slot, final long decidedThrough)
     {

@@ -36,11 +36,7 @@ public final class DurabilityGate
     private long promisePosition;
     private long promiseBallot = Ballot.NONE;
 
-    /**
-     * An empty gate.
-     *
-     * @param capacity acknowledgements that can wait for the disk, a power of two.
-     */
+    /** An empty gate with room for this many acknowledgements, a power of two. */
     public DurabilityGate(final int memberId, final int capacity, final Outbox outbox, final PromiseStream promises)
     {
         this.memberId = memberId;
@@ -54,8 +50,7 @@ public final class DurabilityGate
 
     /**
      * Starts from a recovered journal: everything in it is durable, and is acknowledged again if a leader asks.
-     *
-     * @param chainThrough last slot that the acceptor vouches for.
+     * {@code chainThrough} is the last slot that the acceptor vouches for.
      */
     public void recovered(final long position, final long chainBallot, final long chainThrough)
     {
@@ -70,12 +65,7 @@ public final class DurabilityGate
         return tail - head > mask;
     }
 
-    /**
-     * Holds an acknowledgement.
-     *
-     * @param position end of the record it vouches for.
-     * @param through  last slot that may be vouched for with that record.
-     */
+    /** Holds the acknowledgement of the slots through one, until the record that ends at a position is durable. */
     public void holdAccepted(final long position, final long ballot, final long through)
     {
         Verify.that(!isFull(), "the gate has room");
@@ -87,11 +77,7 @@ public final class DurabilityGate
         heldPosition = position;
     }
 
-    /**
-     * Holds a promise. It replaces an earlier one, whose ballot can no longer win.
-     *
-     * @param fromSlot first slot whose header is wanted.
-     */
+    /** Holds a promise with the headers from a slot on. It replaces an earlier one, whose ballot can no longer win. */
     public void holdPromise(final long position, final long ballot, final long fromSlot)
     {
         promisePosition = position;
@@ -108,11 +94,8 @@ public final class DurabilityGate
     }
 
     /**
-     * A candidate asks again because parts of the promise were lost: sends them again.
-     *
-     * @param ballot       was promised by this member, perhaps before its last restart.
-     * @param fromSlot     first slot whose header is wanted.
-     * @param tailPosition of the journal, which holds the promise.
+     * A candidate asks again because parts of the promise were lost: sends the headers from a slot on again. The
+     * promise may be older than this member's last restart; the journal holds it before its tail.
      */
     public void repeatPromise(final long ballot, final long fromSlot, final long tailPosition)
     {
@@ -132,11 +115,7 @@ public final class DurabilityGate
         isAcceptedDue |= ballot == acceptedBallot;
     }
 
-    /**
-     * The disk has the journal up to a position.
-     *
-     * @param position exclusive; never falls.
-     */
+    /** The disk has the journal up to a position, which never falls. */
     public void onDurable(final long position)
     {
         Verify.that(position >= durablePosition, "the durable position never falls", position, durablePosition);
@@ -151,11 +130,7 @@ public final class DurabilityGate
         }
     }
 
-    /**
-     * Whether a promise of this member is durable.
-     *
-     * @return true if it may be sent.
-     */
+    /** Whether a promise of this member is durable, and so may be sent. */
     public boolean isPromiseDurable(final long ballot)
     {
         return ballot == promiseBallot && promisePosition <= durablePosition;
@@ -189,12 +164,7 @@ public final class DurabilityGate
         return sent;
     }
 
-    /**
-     * The acknowledgement of a leader's own entries, if one is due.
-     *
-     * @param ballot that this member leads.
-     * @return the last slot, inclusive, or {@link Slot#NONE}.
-     */
+    /** The last of its own slots that the leader of a ballot may acknowledge now; {@link Slot#NONE} if none is due. */
     public long takeOwnAccepted(final long ballot)
     {
         if (isAcceptedDue && acceptedBallot == ballot)
@@ -205,11 +175,7 @@ public final class DurabilityGate
         return Slot.NONE;
     }
 
-    /**
-     * The next part of this member's promise to itself, if that is durable.
-     *
-     * @return null if there is none.
-     */
+    /** The next part of this member's promise to itself, if that is durable; else null. */
     public PromisePart takeOwnPromise(final Acceptor acceptor, final long decidedThrough)
     {
         if (!promises.isActive() || Ballot.memberId(promiseBallot) != memberId || !isPromiseDurable(promiseBallot))

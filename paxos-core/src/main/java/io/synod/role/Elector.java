@@ -41,11 +41,8 @@ public final class Elector
     private boolean isAtOnce;
 
     /**
-     * A member that follows no leader yet.
-     *
-     * @param priority   from 0: each step makes the member wait longer before it campaigns. What the membership says of
-     *                   it comes first.
-     * @param jitter     with a seed that no other member has.
+     * A member that follows no leader yet. Each step of the priority, from 0, makes it wait longer before it campaigns;
+     * a priority in the membership comes first. No other member may have the jitter's seed.
      */
     public Elector(
         final int memberId,
@@ -66,9 +63,7 @@ public final class Elector
     }
 
     /**
-     * The leader of a ballot was heard, or this member leads at it.
-     *
-     * @param ballot is followed from now on if it is higher than the last one.
+     * The leader of a ballot was heard, or this member leads at it. It is followed if it is higher than the last one.
      */
     public void follow(final long ballot)
     {
@@ -143,9 +138,8 @@ public final class Elector
     }
 
     /**
-     * Whether this member could decide as leader. That takes a phase-2 quorum only, which may be the smaller one.
-     *
-     * @return true if it has good links to such a quorum.
+     * Whether this member could decide as leader. That takes good links to a phase-2 quorum only, which may be the
+     * smaller one.
      */
     public boolean isQuorumConnectedLeader(final long nowNs)
     {
@@ -153,9 +147,7 @@ public final class Elector
     }
 
     /**
-     * Whether this member could win a campaign and then decide, which takes quorums of both phases.
-     *
-     * @return true if it votes, and has good links to such quorums.
+     * Whether this member could win a campaign and then decide: it votes, and has good links to quorums of both phases.
      */
     public boolean isQuorumConnectedCandidate(final long nowNs)
     {
@@ -188,9 +180,7 @@ public final class Elector
     }
 
     /**
-     * What a leader should do now.
-     *
-     * @return {@link Advice#STEP_DOWN} after a leader timeout without a quorum, and if it does not vote any more.
+     * What a leader should do now: step down after a leader timeout without a quorum, or if it does not vote any more.
      */
     public Advice adviseLeader(final long nowNs)
     {
@@ -212,11 +202,8 @@ public final class Elector
     }
 
     /**
-     * What a follower should do now.
-     *
-     * @param acceptedThrough last slot of its chain.
-     * @param hasHole         whether it lacks decided slots that a peer can send: then it waits longer.
-     * @return {@link Advice#CAMPAIGN} when its wait is over.
+     * What a follower should do now: campaign when its wait is over. It waits longer if it has a hole, that is, if it
+     * lacks decided slots that a peer can send.
      */
     public Advice adviseFollower(
         final long nowNs, final long chainBallot, final long acceptedThrough, final boolean hasHole)
@@ -264,9 +251,8 @@ public final class Elector
     }
 
     /**
-     * The other voters that have room for commands and could lead.
-     *
-     * @return a {@link MemberSet}; empty if those with room are too few to decide anything.
+     * The {@link MemberSet} of other voters that have room for commands and could lead; empty if those with room are
+     * too few to decide anything.
      */
     public long successors(final long nowNs)
     {
@@ -286,12 +272,7 @@ public final class Elector
         return followedBallot;
     }
 
-    /**
-     * How many voters have lost the leader.
-     *
-     * @param good voters that this member has good links to.
-     * @return at least 1: this member is counted too.
-     */
+    /** How many of the voters with good links have lost the leader. This member always counts. */
     public int countLeaderLost(final long good)
     {
         int count = 1;

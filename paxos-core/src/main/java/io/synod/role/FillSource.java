@@ -32,11 +32,8 @@ public final class FillSource
     }
 
     /**
-     * A peer fetches entries. If the first one is truncated here, the others are of no use to it: it then tries other
-     * members, or gets a snapshot.
-     *
-     * @param fromSlot  inclusive.
-     * @param slotLimit exclusive; at most {@code fetchSlots} of them are sent.
+     * A peer fetches the entries in {@code [fromSlot, slotLimit)}, of which at most {@code fetchSlots} are sent. If the
+     * first one is truncated here, the others are of no use to it: it then tries other members, or gets a snapshot.
      */
     public void onFetch(final int from, final long fromSlot, final long slotLimit)
     {

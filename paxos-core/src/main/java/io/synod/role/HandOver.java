@@ -41,11 +41,7 @@ public final class HandOver
         return to;
     }
 
-    /**
-     * Whether to ask the peer now: it has accepted every slot, and every slot is decided.
-     *
-     * @return false also after {@link #asked}.
-     */
+    /** Whether to ask the peer now: it was not asked yet, has accepted every slot, and every slot is decided. */
     public boolean isReady(final long ackedThrough, final long decidedThrough, final long proposedThrough)
     {
         return !isAsked && ackedThrough == proposedThrough && decidedThrough == proposedThrough;

@@ -13,12 +13,7 @@ public final class Jitter
         state = seed;
     }
 
-    /**
-     * A number in {@code [0, bound)}.
-     *
-     * @param bound at least 1.
-     * @return evenly distributed, except for a bias that is too small to matter for timeouts.
-     */
+    /** A number in {@code [0, bound)}, for a positive bound. Its bias is too small to matter for timeouts. */
     public long below(final long bound)
     {
         state += GOLDEN_GAMMA;

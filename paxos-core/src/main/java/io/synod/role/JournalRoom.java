@@ -21,11 +21,7 @@ public final class JournalRoom
     private boolean isExcused;
     private boolean isFull;
 
-    /**
-     * A journal that counts as having room.
-     *
-     * @param maxBatchLength of the longest entry: a leader needs that much to take any command.
-     */
+    /** Begins as having room. A leader needs room for the longest entry to take any command. */
     public JournalRoom(final Journal journal, final int maxBatchLength)
     {
         this.journal = journal;

@@ -43,11 +43,7 @@ public final class Learner
         this.group = group;
     }
 
-    /**
-     * Goes on behind a snapshot.
-     *
-     * @param state of the log, for a slot that is not below {@link #decidedThrough()}.
-     */
+    /** Goes on behind a snapshot whose slot is not below {@link #decidedThrough()}. */
     public void load(final LogState state)
     {
         Verify.that(
@@ -63,10 +59,8 @@ public final class Learner
 
     /**
      * Learns that the values held up to a slot are the decided ones. Stops before a damaged slot, which must be filled
-     * in first, and before a truncated one, which takes a snapshot.
-     *
-     * @param slot inclusive; not below {@link #decidedThrough()}.
-     * @return bytes of the bodies of the newly decided slots.
+     * in first, and before a truncated one, which takes a snapshot. The slot must not be below
+     * {@link #decidedThrough()}. Returns the bytes of the bodies of the newly decided slots.
      */
     public long advanceTo(final long slot)
     {
@@ -92,10 +86,7 @@ public final class Learner
     /**
      * How far this member may call slots decided when a leader says how far it has decided. Only the chain of the same
      * ballot holds that leader's values. If slots below the chain are missing, nothing behind them counts, even if the
-     * journal holds older entries there.
-     *
-     * @param leaderDecided last slot that the leader has decided.
-     * @return inclusive; {@link #decidedThrough()} if nothing new is decided.
+     * journal holds older entries there. Returns {@link #decidedThrough()} if nothing new is decided.
      */
     public long provedBy(final Acceptor acceptor, final long ballot, final long leaderDecided)
     {
@@ -111,30 +102,21 @@ public final class Learner
         return decidedThrough;
     }
 
-    /**
-     * The sequence of the first command after {@link #decidedThrough()}.
-     *
-     * @return at least 1.
-     */
+    /** The sequence of the first command after {@link #decidedThrough()}; at least 1. */
     public long nextSequence()
     {
         return nextSequence;
     }
 
-    /**
-     * Replicated time at {@link #decidedThrough()}.
-     *
-     * @return nanoseconds since 1970.
-     */
+    /** Replicated time at {@link #decidedThrough()}, in nanoseconds since 1970. */
     public long lastTimeNs()
     {
         return lastTimeNs;
     }
 
     /**
-     * The greatest ballot at which the entries up to {@link #decidedThrough()} were accepted here.
-     *
-     * @return {@link Ballot#NONE} if there are none.
+     * The greatest ballot at which the entries up to {@link #decidedThrough()} were accepted here; {@link Ballot#NONE}
+     * if there are none.
      */
     public long greatestBallot()
     {

@@ -80,11 +80,7 @@ public final class Links
         excused |= toExcuse;
     }
 
-    /**
-     * The members heard within the leader timeout.
-     *
-     * @return a {@link MemberSet} with this member in it.
-     */
+    /** The {@link MemberSet} heard within the leader timeout, this member included. */
     public long heard(final long nowNs)
     {
         final long peers = group.peersOf(memberId);
@@ -99,11 +95,7 @@ public final class Links
         return heard;
     }
 
-    /**
-     * The members that this member has a good link to.
-     *
-     * @return a {@link MemberSet} with this member in it.
-     */
+    /** The {@link MemberSet} that this member has good links to, itself included. */
     public long good(final long nowNs)
     {
         final long heard = heard(nowNs);
@@ -142,21 +134,13 @@ public final class Links
         return nowNs - heardNs[peer] < leaderTimeoutNs && digests[peer] == group.digest(peer);
     }
 
-    /**
-     * The peers that could lead, as far as their links go.
-     *
-     * @return a {@link MemberSet}, by their last heartbeats.
-     */
+    /** The {@link MemberSet} of peers whose links would let them lead, by their last heartbeats. */
     public long quorumConnected()
     {
         return quorumConnected;
     }
 
-    /**
-     * How long ago a peer was heard.
-     *
-     * @return very long if it was not heard since the start.
-     */
+    /** How long ago a peer was heard; very long if it was not heard since the start. */
     public long silenceNs(final int peer, final long nowNs)
     {
         return nowNs - heardNs[peer];
@@ -182,11 +166,7 @@ public final class Links
         return acceptedThroughs[peer];
     }
 
-    /**
-     * The members that a peer hears.
-     *
-     * @return a {@link MemberSet}, by its last heartbeat.
-     */
+    /** The {@link MemberSet} that a peer hears, by its last heartbeat. */
     public long heardBy(final int peer)
     {
         return heardBy[peer];
@@ -197,23 +177,15 @@ public final class Links
         return decidedThroughs[peer];
     }
 
-    /**
-     * The last read round of a leader.
-     *
-     * @param leader owner of the ballot.
-     * @param ballot at which it leads.
-     * @return 0 if it was not heard at that ballot.
-     */
+    /** The last read round of the leader of a ballot; 0 if it was not heard at that ballot. */
     public long readRound(final int leader, final long ballot)
     {
         return leaderBallots[leader] == ballot ? readRounds[leader] : 0;
     }
 
     /**
-     * The peers that have answered a read round of this member, and had promised nobody else a higher ballot then.
-     *
-     * @param ballot at which this member leads.
-     * @param round  the least that counts.
+     * The peers that have answered this read round or a later one at the ballot that this member leads, and had
+     * promised nobody else a higher ballot then.
      */
     public long confirming(final long ballot, final long round)
     {
@@ -229,21 +201,13 @@ public final class Links
         return confirming;
     }
 
-    /**
-     * For how long a peer decides nothing if it is elected.
-     *
-     * @return 0 if it has not said so.
-     */
+    /** For how long a peer decides nothing if it is elected; 0 if it has not said. */
     public long holdsBackNs(final int peer)
     {
         return digests[peer] == group.digest(peer) ? holdsBackNs[peer] : 0;
     }
 
-    /**
-     * The greatest ballot that a peer has promised.
-     *
-     * @return {@link Ballot#NONE} if there is none.
-     */
+    /** The greatest ballot that a peer has promised; {@link Ballot#NONE} if there is none. */
     public long greatestBallot()
     {
         long greatest = Ballot.NONE;
@@ -256,8 +220,6 @@ public final class Links
 
     /**
      * Whether a peer has a log that ends later than a given one, by the ballot of its chain and then by its last slot.
-     *
-     * @return true if there is such a peer.
      */
     public boolean anyBetterLog(final long members, final long chainBallot, final long acceptedThrough)
     {

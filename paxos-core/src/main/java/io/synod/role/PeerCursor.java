@@ -18,7 +18,7 @@ public final class PeerCursor
     /** As in TCP's fast retransmit (RFC 5681, 3.2): one or two gaps may come from reordering, three mean a loss. */
     private static final int GAPS_TO_REWIND = 3;
 
-    /** After so many nanoseconds without an accept, a heartbeat tells the peer how far the leader has decided. */
+    /** After this many nanoseconds without an accept, a heartbeat tells the peer how far the leader has decided. */
     private static final long LONE_DECIDED_NS = 100_000;
 
     private final int peer;
@@ -53,11 +53,7 @@ public final class PeerCursor
         this.retransmitIntervalNs = timing.retransmitIntervalNs();
     }
 
-    /**
-     * Begins a leadership: the stream starts at the first slot of the chain.
-     *
-     * @param firstUndecided first slot of the chain.
-     */
+    /** Begins a leadership: the stream starts at the first slot of the chain. */
     public void start(final long firstUndecided, final long nowNs)
     {
         ackedThrough = Slot.NONE;
@@ -68,11 +64,7 @@ public final class PeerCursor
         startStream(firstUndecided, nowNs);
     }
 
-    /**
-     * The peer has accepted the chain up to a slot.
-     *
-     * @param acceptedThrough inclusive.
-     */
+    /** The peer has accepted the chain up to a slot. */
     public void onAccepted(final long acceptedThrough, final long nowNs)
     {
         ackedThrough = Math.max(ackedThrough, acceptedThrough);
@@ -82,9 +74,7 @@ public final class PeerCursor
 
     /**
      * The peer says which slot it needs next: because later ones came, or because it stores recovered slots and must
-     * not acknowledge them yet.
-     *
-     * @param slot {@link Slot#NONE} if it has nothing of this stream.
+     * not acknowledge them yet. {@link Slot#NONE} means that it has nothing of this stream.
      */
     public void onGap(final long slot, final Pipeline pipeline, final long nowNs)
     {
@@ -111,9 +101,8 @@ public final class PeerCursor
     }
 
     /**
-     * Sends entries as far as the window allows.
-     *
-     * @param campaign that won the ballot: it knows which peer holds which recovered value.
+     * Sends entries as far as the window allows. The campaign that won the ballot knows which peer holds which
+     * recovered value.
      */
     public int send(final Pipeline pipeline, final Campaign campaign, final long nowNs)
     {
@@ -144,10 +133,8 @@ public final class PeerCursor
     }
 
     /**
-     * Whether a heartbeat must tell the peer how far the leader has decided. That waits a little, because the next
-     * accept usually says it.
-     *
-     * @return true if the peer was not told, and no accept was sent to it for a while.
+     * Whether a heartbeat must tell the peer how far the leader has decided. That waits until no accept was sent to it
+     * for a while, because the next accept usually says it.
      */
     public boolean isDecidedUntold(final long decidedThrough, final long nowNs)
     {

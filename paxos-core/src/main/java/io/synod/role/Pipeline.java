@@ -28,11 +28,8 @@ public final class Pipeline
     }
 
     /**
-     * Begins a leadership.
-     *
-     * @param firstUndecided first slot of its chain.
-     * @param newFence       last recovered slot; {@code firstUndecided - 1} if there is none.
-     * @param recoveredBytes bytes of the bodies of the recovered slots.
+     * Begins a leadership with the recovered slots in {@code [firstUndecided, newFence]}, and the bytes of their
+     * bodies. The range may be empty.
      */
     public void start(final long newBallot, final long firstUndecided, final long newFence, final long recoveredBytes)
     {
@@ -45,12 +42,7 @@ public final class Pipeline
         acks.reset();
     }
 
-    /**
-     * Whether one more slot may be undecided.
-     *
-     * @param bytes of the body that would fill it.
-     * @return false if the window is full in slots or bytes.
-     */
+    /** Whether the window has room, in slots and in bytes, for one more undecided slot with a body of this length. */
     public boolean hasRoom(final int bytes)
     {
         return proposedThrough - decidedThrough < limits.windowSlots() &&
@@ -70,10 +62,8 @@ public final class Pipeline
     }
 
     /**
-     * A member has accepted the chain of exactly this ballot up to a slot.
-     *
-     * @param through inclusive; not above {@link #proposedThrough()}.
-     * @return the last slot that a phase-2 quorum has accepted; not below {@link #decidedThrough()}.
+     * A member has accepted the chain of exactly this ballot up to a slot, at most {@link #proposedThrough()}. Returns
+     * {@link #acceptedThrough()}.
      */
     public long onAccepted(final int from, final long through)
     {
@@ -87,21 +77,13 @@ public final class Pipeline
         return acks.ackedThrough(memberId);
     }
 
-    /**
-     * How far a phase-2 quorum has accepted.
-     *
-     * @return a slot; not below {@link #decidedThrough()}.
-     */
+    /** The last slot that a phase-2 quorum has accepted; not below {@link #decidedThrough()}. */
     public long acceptedThrough()
     {
         return Math.max(decidedThrough, acks.quorumThrough());
     }
 
-    /**
-     * The leader has learned that slots are decided.
-     *
-     * @param slot inclusive.
-     */
+    /** The leader has learned that the slots through this one are decided. */
     public void onDecided(final long slot, final long bytes)
     {
         decidedThrough = slot;

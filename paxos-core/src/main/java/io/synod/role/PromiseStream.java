@@ -27,11 +27,7 @@ public final class PromiseStream
         this.journal = journal;
     }
 
-    /**
-     * Begins a promise, or goes on from a slot because parts were lost.
-     *
-     * @param fromSlot first slot wanted.
-     */
+    /** Begins a promise, or goes on from a slot because parts were lost. */
     public void start(final long newBallot, final long fromSlot)
     {
         ballot = newBallot;

@@ -21,7 +21,8 @@ import io.synod.session.SessionTable;
 /**
  * Makes a leader's entries: numbers the commands, and writes a batch of them in place at the journal's tail. Requests
  * that the chain has already are found in a table of sessions and not appended again. That table covers undecided slots
- * too: a client may repeat a request before its first try is decided.
+ * too: a client may repeat a request before its first try is decided. Each {@code make} method returns an entry with
+ * all but the checksum, which the journal adds, or null if the journal is full.
  */
 public final class Proposer
 {
@@ -41,11 +42,7 @@ public final class Proposer
     private long batchTimeNs;
     private long membershipSlot;
 
-    /**
-     * A proposer that does not lead yet.
-     *
-     * @param group with the membership in force.
-     */
+    /** A proposer that does not lead yet. */
     public Proposer(final Journal journal, final Limits limits, final Group group)
     {
         this.journal = journal;
@@ -56,8 +53,6 @@ public final class Proposer
 
     /**
      * Begins a leadership from the decided state. Afterwards {@link #onRecovered} adds each recovered slot, in order.
-     *
-     * @param decidedSessions the table at {@code decidedThrough}.
      */
     public void start(final long newBallot, final SessionTable decidedSessions, final Learner learner)
     {
@@ -70,10 +65,7 @@ public final class Proposer
     }
 
     /**
-     * Adds the next recovered slot of the chain.
-     *
-     * @param slot which the journal holds at this ballot.
-     * @return bytes of its body.
+     * Adds the next recovered slot of the chain, which the journal holds at this ballot. Returns the bytes of its body.
      */
     public int onRecovered(final long slot)
     {
@@ -95,11 +87,8 @@ public final class Proposer
     }
 
     /**
-     * Adds a command to the open batch, or opens one; a request that the chain has already is only looked up.
-     *
-     * @param sessionId whose request it is.
-     * @param buffer    with the command.
-     * @return its sequence, or a code of {@link Proposal}.
+     * Adds a command to the open batch, or opens one; a request that the chain has already is only looked up. Returns
+     * its sequence, or a code of {@link Proposal}.
      */
     public long offer(
         final long sessionId,
@@ -127,12 +116,7 @@ public final class Proposer
         return nextSequence + commandCount++;
     }
 
-    /**
-     * Looks a request up in the chain.
-     *
-     * @param sessionId whose request it is.
-     * @return as {@link SessionTable#lookUp}.
-     */
+    /** Looks a request up in the chain, as {@link SessionTable#lookUp} does. */
     public long lookUp(final long sessionId, final long requestId)
     {
         return chainSessions.lookUp(sessionId, requestId);
@@ -153,11 +137,7 @@ public final class Proposer
         return isOpen;
     }
 
-    /**
-     * Whether a command still fits the open batch.
-     *
-     * @return true if it fits, or if no batch is open.
-     */
+    /** Whether a command still fits the open batch; true if none is open. */
     public boolean fits(final int length)
     {
         return !isOpen || bodyLength + BatchDescriptor.alignedLength(length) <= limits.maxBatchLength();
@@ -174,12 +154,7 @@ public final class Proposer
         isOpen = false;
     }
 
-    /**
-     * Makes an entry of the open batch.
-     *
-     * @param slot that it gets.
-     * @return all but body and checksum, which the journal adds.
-     */
+    /** Makes an entry of the open batch, with all but body and checksum, which the journal adds. */
     public Entry closeBatch(final long slot)
     {
         isOpen = false;
@@ -189,11 +164,8 @@ public final class Proposer
     }
 
     /**
-     * Makes an entry without a body.
-     *
-     * @param slot that it gets.
-     * @param kind {@link EntryKind#NO_OP}, {@link EntryKind#SESSION_OPEN} or {@link EntryKind#RESTORED}.
-     * @return null if the journal is full; else all but the checksum, which the journal adds.
+     * Makes an entry without a body: {@link EntryKind#NO_OP}, {@link EntryKind#SESSION_OPEN} or
+     * {@link EntryKind#RESTORED}.
      */
     public Entry makeEmpty(final long slot, final byte kind, final long timeNs)
     {
@@ -207,13 +179,7 @@ public final class Proposer
         return entry;
     }
 
-    /**
-     * Makes an entry that opens a session.
-     *
-     * @param slot  that it gets.
-     * @param owner as in {@link SessionTable#ownerOf}.
-     * @return null if the journal is full; else all but the checksum, which the journal adds.
-     */
+    /** Makes an entry that opens a session for an owner, as in {@link SessionTable#ownerOf}. */
     public Entry makeOpen(final long slot, final long owner, final long timeNs)
     {
         if (owner == 0)
@@ -232,13 +198,7 @@ public final class Proposer
         return entry;
     }
 
-    /**
-     * Makes an entry that closes a session.
-     *
-     * @param slot   that it gets.
-     * @param reason one of {@link BatchDescriptor#CLOSED}, {@link BatchDescriptor#EXPIRED}.
-     * @return null if the journal is full; else all but the checksum, which the journal adds.
-     */
+    /** Makes an entry that closes a session as {@link BatchDescriptor#CLOSED} or {@link BatchDescriptor#EXPIRED}. */
     public Entry makeClose(final long slot, final long sessionId, final int reason, final long timeNs)
     {
         final int offset = journal.openBody(BatchDescriptor.CLOSE_LENGTH);
@@ -253,14 +213,7 @@ public final class Proposer
         return entry;
     }
 
-    /**
-     * Makes an entry that moves the position of a named subscription.
-     *
-     * @param slot           that it gets.
-     * @param neededSequence the next one that the subscription needs; 0 removes the name.
-     * @param name           with the bytes of the name.
-     * @return null if the journal is full; else all but the checksum, which the journal adds.
-     */
+    /** Makes an entry that saves the next sequence that a named subscription needs; 0 removes the name. */
     public Entry makeSubscription(
         final long slot,
         final long neededSequence,
@@ -281,13 +234,7 @@ public final class Proposer
         return entry.body(journal.bodyBuffer(), offset, length);
     }
 
-    /**
-     * Makes an entry that replaces the membership.
-     *
-     * @param slot   that it gets.
-     * @param buffer with a {@link io.synod.protocol.MembershipDescriptor}.
-     * @return null if the journal is full; else all but the checksum, which the journal adds.
-     */
+    /** Makes an entry that replaces the membership by a {@link io.synod.protocol.MembershipDescriptor}. */
     public Entry makeMembership(
         final long slot, final DirectBuffer buffer, final int offset, final int length, final long timeNs)
     {
@@ -304,21 +251,15 @@ public final class Proposer
     }
 
     /**
-     * The last slot of this chain whose entry replaces the membership. Nothing is proposed behind it until it is
-     * decided, because other members decide that.
-     *
-     * @return {@link Slot#NONE} if there is none.
+     * The last slot of this chain whose entry replaces the membership, or {@link Slot#NONE}. Nothing is proposed behind
+     * it until it is decided, because other members decide that.
      */
     public long membershipSlot()
     {
         return membershipSlot;
     }
 
-    /**
-     * The sequence of the first command behind the chain.
-     *
-     * @return at least 1; only valid while no batch is open.
-     */
+    /** The sequence of the first command behind the chain, at least 1. Valid only while no batch is open. */
     public long nextSequence()
     {
         return nextSequence;

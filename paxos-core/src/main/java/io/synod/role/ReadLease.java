@@ -12,7 +12,7 @@ import io.synod.quorum.Group;
  */
 public final class ReadLease
 {
-    /** The clocks of two members may differ by one part of so many. */
+    /** The clocks of two members may differ by one part in this many. */
     private static final int DRIFT_PARTS = 16;
 
     private static final long NOT_YET = Long.MIN_VALUE;
@@ -29,12 +29,6 @@ public final class ReadLease
     private long electedNs;
     private long heldFromNs;
 
-    /**
-     * No lease, and nothing to hold back for.
-     *
-     * @param group with the voters.
-     * @param links with what the others hold back for.
-     */
     public ReadLease(final int memberId, final Group group, final Links links)
     {
         this.memberId = memberId;
@@ -42,11 +36,7 @@ public final class ReadLease
         this.links = links;
     }
 
-    /**
-     * Sets for how long this member holds back when it is elected.
-     *
-     * @param newDurationNs 0 if leaders are to ask for each read.
-     */
+    /** Sets for how long this member holds back when it is elected; 0 makes leaders ask for each read. */
     public void duration(final long newDurationNs)
     {
         durationNs = newDurationNs;
@@ -57,11 +47,7 @@ public final class ReadLease
         return durationNs;
     }
 
-    /**
-     * This member has won a ballot.
-     *
-     * @param nowNs the last time that it knows. The promises may have come long after.
-     */
+    /** This member has won a ballot. The time is the last one that it knows: the promises may have come long after. */
     public void onElected(final long nowNs)
     {
         // An earlier leader may have heard of an option that this member has no longer. Whoever confirmed its lease has
@@ -80,11 +66,7 @@ public final class ReadLease
         heldFromNs = NOT_YET;
     }
 
-    /**
-     * Whether a leader before this one may still answer reads, so that nothing new may be decided.
-     *
-     * @return false most of the time.
-     */
+    /** Whether a leader before this one may still answer reads, so that nothing new may be decided. */
     public boolean checkHolding(final long nowNs)
     {
         if (holdNs > 0)
@@ -102,10 +84,8 @@ public final class ReadLease
     }
 
     /**
-     * A quorum has confirmed that this member led.
-     *
-     * @param ballot  at which it leads.
-     * @param askedNs when it had not begun to ask yet. The answers say nothing of any later time.
+     * A quorum has confirmed that this member led at a ballot. {@code askedNs} is a time before it began to ask: the
+     * answers say nothing of any later time.
      */
     void grant(final long ballot, final long askedNs)
     {
@@ -122,10 +102,7 @@ public final class ReadLease
     }
 
     /**
-     * Whether nobody else can have decided anything up to now.
-     *
-     * @param ballot at which this member leads.
-     * @return false if a quorum has to be asked.
+     * Whether nobody but this leader of a ballot can have decided anything up to now. If not, a quorum has to be asked.
      */
     public boolean covers(final long ballot, final long nowNs)
     {

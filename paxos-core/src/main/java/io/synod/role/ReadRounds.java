@@ -26,13 +26,7 @@ public final class ReadRounds
     private long sentNs;
     private long answered;
 
-    /**
-     * No read waits.
-     *
-     * @param group   with the quorums.
-     * @param links   with the answers.
-     * @param retryNs a round without an answer is sent again after this time.
-     */
+    /** A round without an answer is sent again after {@code retryNs}. */
     public ReadRounds(
         final int memberId, final Group group, final Links links, final ReadLease lease, final long retryNs)
     {
@@ -44,9 +38,8 @@ public final class ReadRounds
     }
 
     /**
-     * A read begins.
-     *
-     * @return the round that it waits for: the next one, because heartbeats of the present one may have left before.
+     * Begins a read and returns the round that it waits for: the next one, because heartbeats of the present one may
+     * have left before.
      */
     public long start()
     {
@@ -54,21 +47,15 @@ public final class ReadRounds
         return wanted;
     }
 
-    /**
-     * The round that heartbeats of a leader have.
-     *
-     * @return 0 before the first one.
-     */
+    /** The round that heartbeats of a leader have; 0 before the first one. */
     public long current()
     {
         return asked;
     }
 
     /**
-     * Counts answers, and begins the next round if a read waits for it.
-     *
-     * @param ballot at which this member leads.
-     * @return true if a heartbeat is due to each voter.
+     * Counts answers to the ballot that this member leads, and begins the next round if a read waits for it. Returns
+     * true if a heartbeat is due to each voter.
      */
     public boolean work(final long ballot, final long nowNs)
     {
@@ -118,10 +105,8 @@ public final class ReadRounds
     }
 
     /**
-     * The last round that a quorum has answered, or that needed no answer. It counts for a read only if this member
-     * still leads the ballot at which the read began.
-     *
-     * @return 0 if there is none.
+     * The last round that a quorum has answered, or that needed no answer; 0 if there is none. It counts for a read
+     * only if this member still leads the ballot at which the read began.
      */
     public long confirmed()
     {

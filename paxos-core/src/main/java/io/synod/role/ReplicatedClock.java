@@ -14,11 +14,8 @@ public final class ReplicatedClock
     private long fromTimeNs;
 
     /**
-     * Tells the time.
-     *
-     * @param wallNs     wall clock, nanoseconds since 1970; may step.
-     * @param lastTimeNs of the last decided entry.
-     * @return nanoseconds since 1970; not before lastTimeNs. May fall otherwise: no entry has that time yet.
+     * The time in nanoseconds since 1970, from a wall clock that may step. It is never before {@code lastTimeNs}, that
+     * of the last decided entry. It may fall otherwise: no entry has that time yet.
      */
     public long timeNs(final long nowNs, final long wallNs, final long lastTimeNs)
     {

@@ -40,11 +40,7 @@ public final class SavedPositions
 
     private Saved[] all = {};
 
-    /**
-     * Takes the next decided entry that moves or removes a position.
-     *
-     * @param entry of kind {@code SUBSCRIPTION}, with its body.
-     */
+    /** Takes the next decided entry of kind {@code SUBSCRIPTION}, which moves or removes a position. */
     public void onEntry(final Entry entry)
     {
         take(entry.buffer(), entry.offset(), entry.timeNs());
@@ -88,12 +84,7 @@ public final class SavedPositions
         return all.length >= MAX_NAMES;
     }
 
-    /**
-     * Finds a name.
-     *
-     * @param name with its bytes.
-     * @return its index, which holds until the next entry, or {@link #NOT_FOUND}.
-     */
+    /** The index of a name, which holds until the next entry, or {@link #NOT_FOUND}. */
     public int find(final DirectBuffer name, final int offset, final int length)
     {
         for (int i = 0; i < all.length; i++)
@@ -118,12 +109,7 @@ public final class SavedPositions
         return i < 0;
     }
 
-    /**
-     * Finds the next name in ascending order.
-     *
-     * @param after names up to this one are left out; empty for the first one.
-     * @return its index, which holds until the next entry, or {@link #NOT_FOUND}.
-     */
+    /** As {@link #find}, for the next name in ascending order. The first one comes after the empty name. */
     public int findNext(final DirectBuffer after)
     {
         int found = NOT_FOUND;
@@ -138,42 +124,25 @@ public final class SavedPositions
         return found;
     }
 
-    /**
-     * The bytes of a name.
-     *
-     * @param i index from 0 to {@link #size}, exclusive.
-     */
+    /** The bytes of the name at an index below {@link #size}. */
     public DirectBuffer name(final int i)
     {
         return all[i].name;
     }
 
-    /**
-     * The sequence of the next command that a subscription needs.
-     *
-     * @return at least 1.
-     */
+    /** The sequence of the next command that a subscription needs; at least 1. */
     public long nextSequence(final int i)
     {
         return all[i].nextSequence;
     }
 
-    /**
-     * Replicated time at which a position was saved last.
-     *
-     * @return nanoseconds since 1970.
-     */
+    /** Replicated time at which a position was saved last, in nanoseconds since 1970. */
     public long timeNs(final int i)
     {
         return all[i].timeNs;
     }
 
-    /**
-     * The least position that is not below a sequence.
-     *
-     * @param sequence of the first command that the log still has.
-     * @return {@code Long.MAX_VALUE} if there is none.
-     */
+    /** The least position that is not below a sequence; {@code Long.MAX_VALUE} if there is none. */
     public long leastFrom(final long sequence)
     {
         long least = Long.MAX_VALUE;
@@ -189,9 +158,8 @@ public final class SavedPositions
     }
 
     /**
-     * A copy for a snapshot: of each position its time (8 bytes) and then a {@link SubscriptionDescriptor}.
-     *
-     * @return to be loaded by {@link #load}.
+     * A copy for a snapshot and for {@link #load}: of each position its time (8 bytes) and then a
+     * {@link SubscriptionDescriptor}.
      */
     public DirectBuffer copy()
     {

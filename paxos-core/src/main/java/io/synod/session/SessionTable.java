@@ -38,10 +38,8 @@ public final class SessionTable
     private SessionsCopy copy;
 
     /**
-     * An empty table.
-     *
-     * @param maxSessions        sessions that may be open at once, at least 1.
-     * @param rememberedRequests requests of each session whose sequence is kept, a power of two.
+     * An empty table for at least one open session. It keeps the sequences of each session's last
+     * {@code rememberedRequests}, a power of two.
      */
     public SessionTable(final int maxSessions, final int rememberedRequests)
     {
@@ -71,32 +69,19 @@ public final class SessionTable
         return find(sessionId) != NOT_FOUND;
     }
 
-    /**
-     * Number of places in the table, to go through all sessions.
-     *
-     * @return more than the sessions that may be open.
-     */
+    /** Number of places in the table, to go through all sessions; more than may be open. */
     public int capacity()
     {
         return ids.length;
     }
 
-    /**
-     * The session at a place.
-     *
-     * @param place in {@code [0, capacity)}.
-     * @return its id; 0 if the place is free.
-     */
+    /** The id of the session at a place below {@link #capacity}; 0 if the place is free. */
     public long sessionIdAt(final int place)
     {
         return ids[place];
     }
 
-    /**
-     * The request id that a session must use next.
-     *
-     * @return at least 1, or {@link Proposal#SESSION_UNKNOWN}.
-     */
+    /** The request id that a session must use next, from 1, or {@link Proposal#SESSION_UNKNOWN}. */
     public long expectedRequestId(final long sessionId)
     {
         final int i = find(sessionId);
@@ -104,9 +89,8 @@ public final class SessionTable
     }
 
     /**
-     * The replicated time of the last request of a session, or of its opening.
-     *
-     * @return nanoseconds since 1970, or {@link Proposal#SESSION_UNKNOWN}.
+     * The replicated time of the last request of a session, or of its opening, in nanoseconds since 1970; or
+     * {@link Proposal#SESSION_UNKNOWN}.
      */
     public long lastTimeNs(final long sessionId)
     {
@@ -122,11 +106,8 @@ public final class SessionTable
     }
 
     /**
-     * Looks a request up.
-     *
-     * @param sessionId whose request it is.
-     * @return its sequence if it is in the log; 0 if it is the next one and may be appended; else one of
-     * {@link Proposal#SESSION_UNKNOWN}, {@link Proposal#REQUEST_GAP}, {@link Proposal#REQUEST_FORGOTTEN}.
+     * The sequence of a request that is in the log; 0 if it is the next one and may be appended; else
+     * {@link Proposal#SESSION_UNKNOWN}, {@link Proposal#REQUEST_GAP} or {@link Proposal#REQUEST_FORGOTTEN}.
      */
     public long lookUp(final long sessionId, final long requestId)
     {
@@ -149,10 +130,8 @@ public final class SessionTable
     }
 
     /**
-     * Adds a request that is in the log now.
-     *
-     * @param sessionId whose request it is.
-     * @param requestId the one after the session's last; any other would be a duplicate or a gap in the log.
+     * Adds a request that is in the log now. It must be the one after the session's last: any other would be a
+     * duplicate or a gap in the log.
      */
     public void onCommand(final long sessionId, final long requestId, final long sequence, final long timeNs)
     {
@@ -166,11 +145,7 @@ public final class SessionTable
         sequenceAt(i, requestId, sequence);
     }
 
-    /**
-     * Takes the next entry of the log: its commands, or the session that it opens or closes.
-     *
-     * @param entry with its body.
-     */
+    /** Takes the next entry of the log: its commands, or the session that it opens or closes. */
     public void onEntry(final Entry entry)
     {
         switch (entry.kind())
@@ -185,11 +160,7 @@ public final class SessionTable
         }
     }
 
-    /**
-     * Copies another table.
-     *
-     * @param other constructed with the same arguments.
-     */
+    /** Copies another table that was constructed with the same arguments. */
     public void copyFrom(final SessionTable other)
     {
         System.arraycopy(other.ids, 0, ids, 0, ids.length);
@@ -205,9 +176,8 @@ public final class SessionTable
     }
 
     /**
-     * Begins a copy of the open sessions as they are now. It ends an earlier one.
-     *
-     * @return to be completed by its steps, on the thread of this table.
+     * Begins a copy of the open sessions as they are now. It ends an earlier one. Its steps must run on the thread of
+     * this table.
      */
     public SessionsCopy startCopy()
     {
@@ -221,11 +191,7 @@ public final class SessionTable
         copy = null;
     }
 
-    /**
-     * Replaces all sessions by those of a copy.
-     *
-     * @param from a complete {@link SessionsCopy}, perhaps of another member.
-     */
+    /** Replaces all sessions by those of a complete {@link SessionsCopy}, perhaps of another member. */
     public void load(final DirectBuffer from)
     {
         Arrays.fill(ids, FREE);

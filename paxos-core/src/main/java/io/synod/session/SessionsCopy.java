@@ -46,11 +46,7 @@ public final class SessionsCopy
         buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.toIntExact(total)));
     }
 
-    /**
-     * Copies some more sessions.
-     *
-     * @return true if all are copied.
-     */
+    /** Copies some more sessions. Returns true if all are copied. */
     public boolean step()
     {
         final int lengthLimit = length + STEP_LENGTH;
@@ -62,11 +58,7 @@ public final class SessionsCopy
         return nextPlace == isPending.length;
     }
 
-    /**
-     * The copy, when it is complete.
-     *
-     * @return to be loaded by {@link SessionTable#load}.
-     */
+    /** The copy, when it is complete, for {@link SessionTable#load}. */
     public UnsafeBuffer buffer()
     {
         return buffer;

@@ -7,12 +7,7 @@ import io.synod.protocol.MemberSet;
 /** Checks that a frame is for this member and comes from a peer. The sender's incarnation is checked elsewhere. */
 record AddressCheck(MemberIdentity own)
 {
-    /**
-     * Checks the addresses in the order of {@link FrameError}.
-     *
-     * @param members whose frames are taken: a {@link MemberSet}.
-     * @return {@link FrameError#NONE} if its sender is a member and not this one.
-     */
+    /** Checks the addresses in the order of {@link FrameError}. Only senders in the {@link MemberSet} are taken. */
     FrameError check(final FrameHeaderDecoder header, final long members)
     {
         if (header.clusterId() != own.clusterId())

@@ -26,11 +26,7 @@ public final class AdmissionAdapter extends CountedFrames
     private final AddressCheck addresses;
     private final Admissions inbox;
 
-    /**
-     * Creates an adapter for one member of one group.
-     *
-     * @param own cluster, group and id of this member.
-     */
+    /** Creates an adapter for one member of one group. */
     public AdmissionAdapter(final MemberIdentity own, final Admissions inbox)
     {
         addresses = new AddressCheck(own);
@@ -43,12 +39,7 @@ public final class AdmissionAdapter extends CountedFrames
         return templateId == ApplicationDecoder.TEMPLATE_ID || templateId == AdmissionDecoder.TEMPLATE_ID;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);

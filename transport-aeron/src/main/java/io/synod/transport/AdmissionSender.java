@@ -18,22 +18,15 @@ public final class AdmissionSender
     private final BufferCrc crc = new BufferCrc();
     private final FrameHead head;
 
-    /**
-     * Creates a sender for one member of one group.
-     *
-     * @param own       cluster, group and id of this member.
-     * @param ownDigest of this member's incarnation; not 0.
-     */
+    /** Creates a sender for one member of one group. The digest of its incarnation must not be 0. */
     public AdmissionSender(final MemberIdentity own, final long ownDigest, final FrameSink sink)
     {
         head = new FrameHead(own, ownDigest, sink);
     }
 
     /**
-     * Asks to be admitted, or to be found at another address.
-     *
-     * @param address    {@code host:port}.
-     * @param autoReplace whether to take the place of the member with this id, even if no operator says so.
+     * Asks to be admitted, or to be found at another {@code host:port}. With {@code autoReplace} it takes the place of
+     * the member with its id, even if no operator says so.
      */
     public boolean sendApplication(final int to, final String address, final boolean autoReplace)
     {
@@ -45,13 +38,7 @@ public final class AdmissionSender
             to, ApplicationEncoder.TEMPLATE_ID, ApplicationEncoder.BLOCK_LENGTH, application.limit(), body);
     }
 
-    /**
-     * Tells a member that was admitted who the members are.
-     *
-     * @param fromSlot    whose entry has made them the members.
-     * @param formation   which cluster this is, for clients.
-     * @param description as in {@link io.synod.protocol.MembershipDescriptor}.
-     */
+    /** Tells a member that was admitted who the members are, as {@link Admissions#onAdmission} describes. */
     public boolean sendAdmission(
         final int to, final long fromSlot, final long formation, final DirectBuffer description)
     {

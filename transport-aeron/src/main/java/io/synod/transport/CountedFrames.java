@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-/** Counts the frames that it takes, and those that it refuses by their {@link FrameError}. Not thread-safe. */
+/**
+ * Counts the frames that it takes, and those that it refuses by their {@link FrameError}. Adapters take frames in
+ * buffers over an array or a {@link java.nio.ByteBuffer}. Not thread-safe.
+ */
 public abstract class CountedFrames
 {
     private final long[] counts = new long[FrameError.COUNT];
@@ -19,11 +22,7 @@ public abstract class CountedFrames
         return counts[refusal.id()];
     }
 
-    /**
-     * Returns how many frames were refused.
-     *
-     * @return number of frames, without the accepted ones.
-     */
+    /** Returns how many frames were refused, for any reason. */
     public final long refused()
     {
         long sum = 0;

@@ -25,12 +25,7 @@ public final class DigestAdapter extends CountedFrames
         this.inbox = inbox;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);

@@ -17,12 +17,8 @@ public final class DigestEncoder
     }
 
     /**
-     * Sends digests of the last commands.
-     *
-     * @param lastSequence sequence of the command after which the last digest was taken.
-     * @param digests      one for each command, in the order of the commands.
-     * @param offset       index of the first one that is sent.
-     * @param count        from 0 to {@link StateDigests#MAX_DIGESTS}, not above {@code lastSequence}.
+     * Sends {@code count} digests from an offset on, one for each of the last commands in their order, through
+     * {@code lastSequence}. The count is at most {@link StateDigests#MAX_DIGESTS}, and not above that sequence.
      */
     public boolean sendStateDigest(
         final int to, final long lastSequence, final long[] digests, final int offset, final int count)

@@ -31,12 +31,8 @@ final class EntryCodec
     }
 
     /**
-     * Reads an entry and checks it.
-     *
-     * @param ballot     a valid one, at which the entry was accepted or is proposed.
-     * @param bodyOffset of its first byte.
-     * @param bodyLength bytes of the body, which must lie inside the frame.
-     * @return {@link FrameError#NONE} if {@link #entry} may be stored.
+     * Reads and checks an entry that was accepted or is proposed at a valid ballot. Its body must lie inside the frame.
+     * Returns {@link FrameError#NONE} if {@link #entry} may be stored.
      */
     FrameError decode(
         final EntryHeaderDecoder header,

@@ -19,11 +19,7 @@ public final class FieldRules
         return slot >= Slot.FIRST && slot <= MAX_SLOT;
     }
 
-    /**
-     * Whether a number is a slot or {@link Slot#NONE}, which a watermark is before the first slot.
-     *
-     * @return true if it is one of the two.
-     */
+    /** Whether a number is a slot or {@link Slot#NONE}, which a watermark is before the first slot. */
     public static boolean isSlotOrNone(final long slot)
     {
         return slot >= Slot.NONE && slot <= MAX_SLOT;
@@ -39,12 +35,7 @@ public final class FieldRules
         return ballot == Ballot.NONE || Ballot.isValid(ballot);
     }
 
-    /**
-     * Checks that a ballot belongs to the only member that may use it in this message.
-     *
-     * @param memberId of the member that must own the ballot.
-     * @return {@link FrameError#NONE} if it does.
-     */
+    /** Checks that a ballot belongs to the given member, the only one that may use it in this message. */
     static FrameError checkOwned(final long ballot, final int memberId)
     {
         if (!Ballot.isValid(ballot))
@@ -54,11 +45,7 @@ public final class FieldRules
         return Ballot.memberId(ballot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
     }
 
-    /**
-     * Checks the ballot at which a value was made: it is never above the ballot at which the value is accepted.
-     *
-     * @return {@link FrameError#NONE} if both are possible.
-     */
+    /** Checks the ballot at which a value was made: it is never above the ballot at which the value is accepted. */
     static FrameError checkOrigin(final long ballot, final long originBallot)
     {
         if (!Ballot.isValid(originBallot))
@@ -69,9 +56,8 @@ public final class FieldRules
     }
 
     /**
-     * Checks the fields that describe a leader's stream in each accept.
-     *
-     * @return {@link FrameError#NONE} if they are slots, and the slot lies in the stream.
+     * Checks the fields that describe a leader's stream in each accept: they must be slots, and the slot must lie in
+     * the stream.
      */
     static FrameError checkStream(final long slot, final long chainFrom, final long fence, final long decidedThrough)
     {

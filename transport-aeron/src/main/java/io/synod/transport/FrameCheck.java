@@ -32,12 +32,7 @@ final class FrameCheck
         return whole.layout();
     }
 
-    /**
-     * Does all checks in the order of {@link FrameError}.
-     *
-     * @param offset of its first byte.
-     * @return {@link FrameError#NONE} if its message can be read.
-     */
+    /** Does all checks in the order of {@link FrameError}. */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError unharmed = whole.check(buffer, offset, length);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.FrameHeaderEncoder;
@@ -20,12 +19,9 @@ public final class FrameChecksum
     private final BufferCrc crc = new BufferCrc();
 
     /**
-     * Computes the checksum of a frame that lies in one buffer. The checksum field itself is not part of it.
-     *
-     * @param offset    of its first byte.
-     * @param bodyFrom  offset in the frame of the first byte to leave out; the frame's length if there is none.
-     * @param bodyLimit offset in the frame of the end of the bytes to leave out, exclusive.
-     * @return may be any number.
+     * Computes the checksum of a frame that lies in one buffer, without the checksum field and without
+     * {@code [bodyFrom, bodyLimit)}. These count from the frame's first byte, and are its length if nothing is left
+     * out.
      */
     public int compute(
         final DirectBuffer buffer, final int offset, final int bodyFrom, final int bodyLimit, final int length)
@@ -37,16 +33,7 @@ public final class FrameChecksum
             .value();
     }
 
-    /**
-     * Computes the checksum of a whole frame whose head and body lie in two buffers.
-     *
-     * @param head       buffer with the head at offset 0.
-     * @param headLength bytes of the head.
-     * @param body       buffer with the body; any buffer if there is no body.
-     * @param bodyOffset in {@code body}.
-     * @param bodyLength may be 0.
-     * @return may be any number.
-     */
+    /** Computes the checksum of a whole frame whose head and body lie in two buffers, as in {@link FrameSink#offer}. */
     public int compute(
         final DirectBuffer head,
         final int headLength,

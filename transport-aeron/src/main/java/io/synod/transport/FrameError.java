@@ -134,11 +134,7 @@ public enum FrameError
         this.id = id;
     }
 
-    /**
-     * The number of the reason's counter.
-     *
-     * @return in {@code [0, COUNT)}.
-     */
+    /** The number of the reason's counter, in {@code [0, COUNT)}. */
     public int id()
     {
         return id;

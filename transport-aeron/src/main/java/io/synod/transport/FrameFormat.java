@@ -18,7 +18,7 @@ public final class FrameFormat
     final int headerLength;
     final boolean isBodyUnderChecksum;
     private final int[] blockLengths = new int[TEMPLATE_LIMIT];
-    /** Of those blocks that have grown: the first version with the present length, and the length before. */
+    /** For each block that has grown: the first version with the present length, and the length before. */
     private final int[] grownAt = new int[TEMPLATE_LIMIT];
     private final int[] formerBlockLengths = new int[TEMPLATE_LIMIT];
     private final int[] groupEntryLengths = new int[TEMPLATE_LIMIT];
@@ -35,21 +35,13 @@ public final class FrameFormat
         Arrays.fill(blockLengths, UNKNOWN);
     }
 
-    /**
-     * Creates a format of frames whose checksum covers every byte.
-     *
-     * @param headerLength bytes before the block.
-     */
+    /** Creates a format of frames whose checksum covers every byte. */
     public static FrameFormat checkedWhole(final int schemaId, final int schemaVersion, final int headerLength)
     {
         return new FrameFormat(schemaId, schemaVersion, headerLength, true);
     }
 
-    /**
-     * Creates a format of frames whose checksum does not cover the body, which has its own.
-     *
-     * @param headerLength bytes before the block.
-     */
+    /** Creates a format of frames whose checksum does not cover the body, which has its own. */
     public static FrameFormat checkedWithoutBody(final int schemaId, final int schemaVersion, final int headerLength)
     {
         return new FrameFormat(schemaId, schemaVersion, headerLength, false);
@@ -69,12 +61,7 @@ public final class FrameFormat
         return with(templateId, blockLength);
     }
 
-    /**
-     * Adds a message with a group after its block.
-     *
-     * @param entryLength bytes of an entry of the group in this version.
-     * @param maxCount    entries that the group may have.
-     */
+    /** Adds a message with a group after its block: up to {@code maxCount} entries, of this length in this version. */
     public FrameFormat withGroup(
         final int templateId, final int blockLength, final int entryLength, final int maxCount)
     {
@@ -84,11 +71,8 @@ public final class FrameFormat
     }
 
     /**
-     * Tells how long the block of a message was before it grew. Those that are not told have not grown.
-     *
-     * @param templateId  of a message that was added before.
-     * @param version     the first one with the present length.
-     * @param blockLength of all versions before.
+     * Tells how long the block of a message that was added before was until it grew in a version. Blocks for which this
+     * is not called have not grown.
      */
     public FrameFormat grownAt(final int templateId, final int version, final int blockLength)
     {

@@ -35,7 +35,7 @@ final class FrameHead
         this(identity.own, identity.digest(identity.memberId()), identity, sink);
     }
 
-    /** Of frames that belong to no membership. */
+    /** A head for frames that belong to no membership. */
     FrameHead(final MemberIdentity own, final long digest, final FrameSink sink)
     {
         this(own, digest, null, sink);
@@ -55,17 +55,13 @@ final class FrameHead
             .reserved(0);
     }
 
-    /**
-     * Sends a frame without a body.
-     *
-     * @param headLength end of the bytes that were written.
-     */
+    /** Sends a frame without a body. */
     boolean send(final int to, final int templateId, final int blockLength, final int headLength)
     {
         return send(to, templateId, blockLength, headLength, buffer, 0, 0);
     }
 
-    /** As the other one, with a whole buffer as body: its length is written behind the block. */
+    /** Sends a frame with a whole buffer as its body: its length is written behind the block. */
     boolean sendWithBody(
         final int to, final int templateId, final int blockLength, final int blockLimit, final DirectBuffer body)
     {
@@ -74,14 +70,7 @@ final class FrameHead
             to, templateId, blockLength, blockLimit + AcceptEncoder.bodyHeaderLength(), body, 0, body.capacity());
     }
 
-    /**
-     * Sends a frame.
-     *
-     * @param headLength end of the bytes that were written.
-     * @param body       buffer with the body; any buffer if there is no body.
-     * @param bodyOffset in {@code body}.
-     * @param bodyLength may be 0.
-     */
+    /** Sends the head that was written, with a body as in {@link FrameSink#offer}. */
     boolean send(
         final int to,
         final int templateId,

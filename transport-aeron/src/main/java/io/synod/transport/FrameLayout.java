@@ -51,11 +51,7 @@ public final class FrameLayout
         return blockLength;
     }
 
-    /**
-     * Offset of the first byte of the body.
-     *
-     * @return the frame's length if the message has none.
-     */
+    /** Offset of the first byte of the body; the frame's length if the message has none. */
     public int bodyFrom()
     {
         return bodyFrom;
@@ -80,10 +76,8 @@ public final class FrameLayout
 
     /**
      * Finds the body by the lengths in the header, so that the checksum can be computed. They are not verified yet,
-     * except that the body must lie inside the frame.
-     *
-     * @param offset of its first byte.
-     * @return {@link FrameError#NONE} if the message is known, and its body, if it has one, lies inside the frame.
+     * except that the body must lie inside the frame. Returns {@link FrameError#NONE} if it does, or if a known message
+     * has no body.
      */
     FrameError locate(final FrameHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -118,10 +112,8 @@ public final class FrameLayout
     }
 
     /**
-     * Checks the layout of the frame against its version. To be called after the checksum was found right.
-     *
-     * @param offset of its first byte.
-     * @return {@link FrameError#NONE} if the message can be read without further checks of lengths.
+     * Checks the layout of the frame against its version. To be called after the checksum was found right. After
+     * {@link FrameError#NONE} the message can be read without further checks of lengths.
      */
     public FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {

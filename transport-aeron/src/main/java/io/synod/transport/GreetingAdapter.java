@@ -27,11 +27,7 @@ public final class GreetingAdapter extends CountedFrames
     private final long members;
     private final Greetings inbox;
 
-    /**
-     * Creates an adapter for one member of one group.
-     *
-     * @param own cluster, group and id of this member.
-     */
+    /** Creates an adapter for one member of one group. */
     public GreetingAdapter(final MemberIdentity own, final long members, final Greetings inbox)
     {
         PeerIdentity.requireMember(members, own.memberId());
@@ -40,12 +36,7 @@ public final class GreetingAdapter extends CountedFrames
         this.inbox = inbox;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);

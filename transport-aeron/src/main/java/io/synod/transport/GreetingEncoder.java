@@ -13,25 +13,14 @@ public final class GreetingEncoder
     private final HelloEncoder hello = new HelloEncoder();
     private final FrameHead head;
 
-    /**
-     * Creates an encoder for one member of one group.
-     *
-     * @param own       cluster, group and id of this member.
-     * @param ownDigest of this member's incarnation; not 0.
-     */
+    /** Creates an encoder for one member of one group. The digest of its incarnation must not be 0. */
     public GreetingEncoder(final MemberIdentity own, final long ownDigest, final FrameSink sink)
     {
         MemberIdentity.require(ownDigest != 0, "ownDigest", ownDigest, "must not be 0");
         head = new FrameHead(own, ownDigest, sink);
     }
 
-    /**
-     * Sends the incarnations that this member knows, and its own.
-     *
-     * @param wantsAnswer whether this member does not know all incarnations yet.
-     * @param origin      of the log that this member began with; 0 for an empty one.
-     * @param digests     by member id, {@link PeerIdentity#DIGESTS_LENGTH} of them; 0 where none is known.
-     */
+    /** Sends the incarnations that this member knows, and its own, as {@link Greetings#onHello} describes. */
     public boolean sendHello(final int to, final boolean wantsAnswer, final long origin, final long[] digests)
     {
         Verify.that(digests.length == PeerIdentity.DIGESTS_LENGTH, "digests by member id");

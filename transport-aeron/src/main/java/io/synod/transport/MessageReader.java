@@ -52,12 +52,7 @@ final class MessageReader
         this.inbox = inbox;
     }
 
-    /**
-     * Reads a message.
-     *
-     * @param offset of the frame's first byte.
-     * @return {@link FrameError#NONE} if the inbox was called.
-     */
+    /** Reads a message. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int from)
     {
         final int block = offset + FrameHeaderDecoder.ENCODED_LENGTH;

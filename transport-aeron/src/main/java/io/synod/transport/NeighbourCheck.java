@@ -15,23 +15,15 @@ public final class NeighbourCheck
     private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private final AddressCheck addresses;
 
-    /**
-     * Creates a check for one member of one group.
-     *
-     * @param own cluster, group and id of this member.
-     */
+    /** Creates a check for one member of one group. */
     public NeighbourCheck(final MemberIdentity own)
     {
         addresses = new AddressCheck(own);
     }
 
     /**
-     * Looks at a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}.
-     * @param offset of the frame's first byte.
-     * @return the id of the member that sends what members of a cluster send each other, to this one; else
-     * {@link MemberSet#NOBODY}.
+     * The id of the member that has sent this one a frame of a running cluster; {@link MemberSet#NOBODY} for any other
+     * frame.
      */
     public int speakerOf(final DirectBuffer buffer, final int offset, final int length)
     {

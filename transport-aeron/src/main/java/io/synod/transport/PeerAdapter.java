@@ -29,10 +29,8 @@ public final class PeerAdapter extends CountedFrames
     }
 
     /**
-     * Reads the type of a frame's message, without any other check, to choose the adapter that takes it.
-     *
-     * @param offset of its first byte.
-     * @return template id; -1 if the frame is too short or has another schema.
+     * Reads the template id of a frame, without any other check, to choose the adapter that takes it. Returns -1 if the
+     * frame is too short or has another schema.
      */
     public static int templateId(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -49,12 +47,7 @@ public final class PeerAdapter extends CountedFrames
         return buffer.getShort(offset, FrameHeaderDecoder.BYTE_ORDER) & 0xFFFF;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}; the inbox gets the body of an entry in this buffer.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. The inbox gets the body of an entry in this buffer. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         FrameError refusal = check.check(buffer, offset, length);
@@ -70,9 +63,8 @@ public final class PeerAdapter extends CountedFrames
     }
 
     /**
-     * The members that speak version 0 of the schema: they know no entry that saves the position of a subscription.
-     *
-     * @return a {@link MemberSet}, as far as members have said anything.
+     * The {@link MemberSet} that was heard to speak version 0 of the schema: those members know no entry that saves the
+     * position of a subscription.
      */
     public long speakersOfFirstVersion()
     {

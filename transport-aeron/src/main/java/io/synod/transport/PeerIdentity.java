@@ -23,12 +23,7 @@ public final class PeerIdentity
     final MemberIdentity own;
     private final Group group;
 
-    /**
-     * The identity of a member whose membership can change.
-     *
-     * @param own   cluster, group and id of this member.
-     * @param group that its replica works with, with the incarnation of each member.
-     */
+    /** The identity of a member whose membership can change: it follows the group that its replica works with. */
     public PeerIdentity(final MemberIdentity own, final Group group)
     {
         requireMember(group.membership().members(), own.memberId());
@@ -39,7 +34,6 @@ public final class PeerIdentity
     /**
      * Checks and copies the arguments.
      *
-     * @param own     cluster, group and id of this member.
      * @param epoch   number of the membership, from 1.
      * @param members a {@link MemberSet} of all members whose frames are accepted, and this one.
      * @param digests 64-bit digest of each member's incarnation, by member id; {@link #DIGESTS_LENGTH} of them, not 0
@@ -97,21 +91,13 @@ public final class PeerIdentity
         return group.known();
     }
 
-    /**
-     * Whether a number is the id of a member.
-     *
-     * @return true for all members, including this one.
-     */
+    /** Whether a number is the id of a member, this one included. */
     public boolean isMember(final int id)
     {
         return MemberSet.contains(group.known(), id);
     }
 
-    /**
-     * The digest of a member's incarnation.
-     *
-     * @return not 0.
-     */
+    /** The digest of a member's incarnation; not 0. */
     public long digest(final int id)
     {
         return group.digest(id);

@@ -23,11 +23,8 @@ final class PromiseReader
     }
 
     /**
-     * Reads a part and checks it.
-     *
-     * @param layout   of the frame: already checked, with the count of the group.
-     * @param memberId id of this member, which must own the ballot.
-     * @return {@link FrameError#NONE} if {@link #part} is valid.
+     * Reads and checks a part whose layout, with the count of the group, was checked already. This member must own the
+     * ballot. Returns {@link FrameError#NONE} if {@link #part} is valid.
      */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
     {

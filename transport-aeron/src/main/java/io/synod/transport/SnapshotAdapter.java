@@ -33,12 +33,7 @@ public final class SnapshotAdapter extends CountedFrames
             templateId == ReleasedDecoder.TEMPLATE_ID;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         FrameError refusal = check.check(buffer, offset, length);

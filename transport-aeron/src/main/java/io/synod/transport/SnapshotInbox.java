@@ -16,19 +16,9 @@ public interface SnapshotInbox
      */
     void onSnapshotRequest(int from, long neededSlot, long digest, long offset, boolean isAlways);
 
-    /**
-     * A peer sends bytes of a snapshot.
-     *
-     * @param buffer with the bytes, read during the call.
-     * @param index  of the first one.
-     * @param length number of bytes.
-     */
+    /** A peer sends bytes of a snapshot. The buffer is valid only during the call. */
     void onSnapshotPiece(int from, SnapshotPart part, DirectBuffer buffer, int index, int length);
 
-    /**
-     * The application of a peer needs old commands no longer.
-     *
-     * @param throughSequence of the last one.
-     */
+    /** The application of a peer no longer needs the commands through a sequence. */
     void onReleased(int from, long throughSequence);
 }

@@ -8,22 +8,16 @@ public interface StateDigests
     int MAX_DIGESTS = 64;
 
     /**
-     * Digests of a peer's state machine have come, one for each of its last commands.
-     *
-     * @param from         the sender: a peer with the expected incarnation.
-     * @param lastSequence sequence of the command after which the last digest was taken; 0 if there is none.
-     * @param count        number of digests, up to {@link #MAX_DIGESTS} and not above {@code lastSequence}.
+     * Digests of a peer's state machine have come, one for each of its last commands, through {@code lastSequence},
+     * which is 0 if there is none. The count is at most {@link #MAX_DIGESTS}, and not above that sequence. The peer has
+     * the expected incarnation.
      */
     void onStateDigest(int from, long lastSequence, int count, Digests digests);
 
     /** Digests in the order of their sequences. */
     interface Digests
     {
-        /**
-         * The digest after one command.
-         *
-         * @param index from 0, for the command with the sequence {@code lastSequence - count + 1 + index}.
-         */
+        /** The digest after the command with the sequence {@code lastSequence - count + 1 + index}. */
         long digest(int index);
     }
 }

@@ -23,11 +23,7 @@ public final class WholeCheck
     private final FrameLayout layout;
     private final FrameChecksum checksum = new FrameChecksum();
 
-    /**
-     * Creates a check for one reader.
-     *
-     * @param format of the frames that the reader takes.
-     */
+    /** Creates a check for the frames that one reader takes. */
     public WholeCheck(final FrameFormat format)
     {
         this.format = format;
@@ -35,21 +31,15 @@ public final class WholeCheck
     }
 
     /**
-     * The layout of the frame checked last. {@link FrameLayout#check} must be called before the message is read.
-     *
-     * @return the same object each time, changed by each check.
+     * The layout of the frame checked last, always in the same object. {@link FrameLayout#check} must be called before
+     * the message is read.
      */
     public FrameLayout layout()
     {
         return layout;
     }
 
-    /**
-     * Does the first checks in the order of {@link FrameError}.
-     *
-     * @param offset of its first byte.
-     * @return {@link FrameError#NONE} if its addresses can be read.
-     */
+    /** Does the first checks in the order of {@link FrameError}, after which the addresses can be read. */
     public FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < format.headerLength || offset < 0 || length > buffer.capacity() - offset)

@@ -80,9 +80,7 @@ public final class ClientChannels implements AutoCloseable
 
     /**
      * The channels of clients in the process of a member that listens at another address than others have of it. They
-     * get their answers there, too, because others may reach no other port.
-     *
-     * @param driver that listens there already.
+     * get their answers there, too, because others may reach no other port. The driver must listen there already.
      */
     public ClientChannels(
         final TransportDriver driver,
@@ -194,9 +192,8 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * The sink for requests to a member that it may leave in their stream for a while: commands.
-     *
-     * @return the same each time.
+     * The sink for requests to a member that it may leave in their stream for a while: commands. Always the same
+     * object.
      */
     public LinkSink link(final int memberId)
     {
@@ -204,32 +201,20 @@ public final class ClientChannels implements AutoCloseable
         return links[memberId];
     }
 
-    /**
-     * The sink for all other requests to a member, which do not wait behind commands.
-     *
-     * @return the same each time.
-     */
+    /** The sink for all other requests to a member, which do not wait behind commands. Always the same object. */
     public LinkSink promptLink(final int memberId)
     {
         stream(memberId);
         return promptLinks[memberId];
     }
 
-    /**
-     * The length of the longest frame that fits into one datagram.
-     *
-     * @return bytes, head and body together; 0 while it is unknown.
-     */
+    /** The length of the longest frame, head and body, that fits into one datagram; 0 while it is unknown. */
     public int maxWholeLength(final int memberId)
     {
         return stream(memberId).maxWholeLength();
     }
 
-    /**
-     * Whether a member receives the requests.
-     *
-     * @return false if it has been silent for five seconds.
-     */
+    /** Whether a member receives the requests; false if it has been silent for five seconds. */
     public boolean isConnected(final int memberId)
     {
         return stream(memberId).isConnected() && promptStreams[memberId].isConnected();
@@ -241,11 +226,7 @@ public final class ClientChannels implements AutoCloseable
         return stream(memberId).count(result);
     }
 
-    /**
-     * The channel on which a member must send its answers and commands.
-     *
-     * @return a channel; null while the port is unknown.
-     */
+    /** The channel on which a member must send its answers and commands; null while the port is unknown. */
     public String responseChannel(final int memberId)
     {
         stream(memberId);
@@ -265,11 +246,7 @@ public final class ClientChannels implements AutoCloseable
         return responseChannel;
     }
 
-    /**
-     * The id of the stream for answers.
-     *
-     * @return the same for all members.
-     */
+    /** The id of the stream for answers, the same for all members. */
     public int repliesStreamId()
     {
         return repliesStreamId;
@@ -295,11 +272,7 @@ public final class ClientChannels implements AutoCloseable
         }
     }
 
-    /**
-     * Passes received answers to a handler.
-     *
-     * @return number of fragments that were read.
-     */
+    /** Passes received answers to a handler, and returns the number of fragments read. */
     public int pollReplies(final FrameHandler newHandler, final int fragmentLimit)
     {
         handler = newHandler;

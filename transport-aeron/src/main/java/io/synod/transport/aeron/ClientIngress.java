@@ -29,10 +29,8 @@ public final class ClientIngress implements AutoCloseable
     private int next;
 
     /**
-     * Binds the address of the member.
-     *
-     * @param driver that belongs to this thread.
-     * @param peers  of the member, whose own clients may have their answers at the same address.
+     * Binds the address of the member. The driver must belong to this thread. Clients inside its peers may have their
+     * answers at those peers' addresses.
      */
     public ClientIngress(
         final TransportDriver driver,
@@ -72,11 +70,8 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /**
-     * Passes received requests to a handler, and continues to open links to clients.
-     *
-     * @param taker         takes complete frames. If it has no room for one, that frame comes again, before later ones
-     *                      of the same client.
-     * @return number of fragments that were read.
+     * Passes received requests to a taker, and continues to open links to clients. Returns the number of fragments
+     * read.
      */
     public int poll(final FrameTaker taker, final int fragmentLimit)
     {
@@ -109,11 +104,7 @@ public final class ClientIngress implements AutoCloseable
         }
     }
 
-    /**
-     * Who has sent the frame that {@link #poll} passes just now.
-     *
-     * @return a member, who may do everything, if there are no keys.
-     */
+    /** Who has sent the frame that {@link #poll} is passing. Without keys it is a member, who may do everything. */
     public Party sender()
     {
         final Session client = requests.sender(driver.sealed);
@@ -135,12 +126,8 @@ public final class ClientIngress implements AutoCloseable
     /**
      * Begins to open a stream to a client, for the handler of its request. The channel and the stream id come from the
      * client and are not trusted: only the endpoint of the channel is used, and the stream must not be one that members
-     * listen to.
-     *
-     * @param channel    {@code aeron:udp?endpoint=host:port} or {@code aeron:ipc}, as in
-     *                   {@link ClientChannels#responseChannel}.
-     * @param termLength bytes of a term, from the configuration.
-     * @return a link that is not connected yet; null if channel or stream id is refused.
+     * listen to. Returns a link that is not connected yet, or null if they are refused. A channel is
+     * {@code aeron:udp?endpoint=host:port} or {@code aeron:ipc}, as in {@link ClientChannels#responseChannel}.
      */
     public ResponseLink openResponse(final String channel, final int streamId, final int termLength)
     {
@@ -158,7 +145,7 @@ public final class ClientIngress implements AutoCloseable
         return link;
     }
 
-    /** Wakes whoever has to go on with a frame: a client of this process, or the thread that runs the driver. */
+    /** Wakes the thread that takes a frame next: a client of this process, or the thread that runs the driver. */
     void onSent(final boolean isLocal)
     {
         if (driver.sleeper() == null)

@@ -19,13 +19,7 @@ public final class CommandsStream implements AutoCloseable
         return streamId;
     }
 
-    /**
-     * Passes received commands to a handler.
-     *
-     * @param taker         takes complete frames. If it has no room for one, that frame comes again, before later ones
-     *                      of the same member.
-     * @return number of fragments that were read.
-     */
+    /** Passes received commands to a taker, and returns the number of fragments read. */
     public int poll(final FrameTaker taker, final int fragmentLimit)
     {
         return subscriptions.poll(taker, fragmentLimit);

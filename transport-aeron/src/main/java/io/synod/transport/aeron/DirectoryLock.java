@@ -25,10 +25,9 @@ record DirectoryLock(String property, FileChannel channel) implements AutoClosea
     private static final String PROPERTY = "io.synod.driver.lock:";
 
     /**
-     * Locks a file, without waiting.
+     * Locks a file without waiting, and creates it if need be. Returns null if a running process holds the lock, which
+     * may be this one.
      *
-     * @param file is created if it does not exist.
-     * @return null if a running process holds the lock, which may be this one.
      * @throws IOException if the file cannot be created or locked.
      */
     static DirectoryLock take(final Path file) throws IOException
@@ -66,9 +65,8 @@ record DirectoryLock(String property, FileChannel channel) implements AutoClosea
     }
 
     /**
-     * Reads the id of the process whose files may still be in the directory.
+     * Reads the id of the process whose files may still be in the directory; 0 if there was none.
      *
-     * @return 0 if there was none.
      * @throws IOException if the file cannot be read.
      */
     long readOwner() throws IOException

@@ -22,9 +22,8 @@ final class DriverClock implements EpochClock
     private long changedNs;
 
     /**
-     * Creates a clock that counts from 0 until the client is connected.
-     *
-     * @param clock measures the time since the last heartbeat.
+     * Creates a clock that counts from 0 until the client is connected. The given clock measures the time since the
+     * last heartbeat.
      */
     DriverClock(final Aeron.Context context, final NanoClock clock)
     {

@@ -60,10 +60,8 @@ final class DriverDirectory
     }
 
     /**
-     * Makes a directory for a new driver: empty, and not used by a running one.
-     *
-     * @param configured chosen by the user; empty if it is to be chosen here.
-     * @return the directory, to be deleted when the driver is closed.
+     * Makes a directory for a new driver: empty, and not used by a running one. It is chosen here if the configured one
+     * is empty, and must be deleted when the driver is closed.
      */
     static DriverDirectory of(final String configured)
     {
@@ -239,9 +237,8 @@ final class DriverDirectory
     }
 
     /**
-     * Whether two directories are the same, or one of them contains the other.
-     *
-     * @return true if deleting one of them may delete files of the other.
+     * Whether two directories are the same, or one of them contains the other, so that deleting one may delete files of
+     * the other.
      */
     static boolean overlap(final Path one, final Path other)
     {
@@ -340,10 +337,9 @@ final class DriverDirectory
     }
 
     /**
-     * Makes what somebody else has removed from the directory of a running driver, but for the log buffers of open
-     * streams, which nobody opens again.
+     * Makes again what was removed from the directory of a running driver, except the log buffers of open streams,
+     * which are never opened again. If {@code cnc.dat} is gone, a link to the given file replaces it.
      *
-     * @param driverFile where clients find {@code cnc.dat} if it was removed.
      * @throws IOException if it cannot be made now.
      */
     boolean restore(final Path driverFile) throws IOException

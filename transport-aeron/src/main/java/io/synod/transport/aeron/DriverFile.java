@@ -27,9 +27,8 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
     private static final long FRESH_MS = 2_000;
 
     /**
-     * Reads the file without mapping it, which would use memory for pages that were never written.
-     *
-     * @return not ready if there is no such file, or only the beginning of one.
+     * Reads the file without mapping it, which would use memory for pages that were never written. The result is not
+     * ready if there is no such file, or only the beginning of one.
      */
     static DriverFile read(final Path directory)
     {
@@ -65,9 +64,8 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
 
     /**
      * Waits until a driver runs in a directory. If its process is not visible from here, or its clock differs from the
-     * wall clock, this waits for its next heartbeat.
-     *
-     * @return false if none ran within the timeout, or this thread was interrupted.
+     * wall clock, this waits for its next heartbeat. Returns false if none ran within the timeout, or if this thread
+     * was interrupted.
      */
     static boolean awaitRunning(final Path directory, final long timeoutMs)
     {

@@ -15,9 +15,9 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /**
- * Makes the directory of a media driver again when somebody else has removed it. At the last logout of a user, systemd
- * removes all his files in {@code /dev/shm}, whether their processes run or not (RemoveIPC in {@code logind.conf}), and
- * in {@code /tmp} those that look old.
+ * Makes the directory of a media driver again when another program has removed it. At the last logout of a user,
+ * systemd removes all their files in {@code /dev/shm}, whether their processes run or not (RemoveIPC in
+ * {@code logind.conf}), and in {@code /tmp} those that look old.
  * <p>
  * What is mapped stays valid, so that streams go on. But new ones need the directories, and new clients in this process
  * need {@code cnc.dat}. That file cannot be made again; but as long as this keeps it open, a link can lead there. Looks
@@ -47,9 +47,8 @@ final class DriverFilesKeeper implements AutoCloseable
     }
 
     /**
-     * Begins to keep the directory of a running driver.
-     *
-     * @return null where the system does not show open files as Linux does.
+     * Begins to keep the directory of a running driver. Returns null where the system does not show open files as Linux
+     * does.
      */
     static DriverFilesKeeper start(final DriverDirectory directory, final ErrorHandler errorHandler)
     {

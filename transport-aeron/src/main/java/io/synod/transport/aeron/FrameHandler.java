@@ -7,10 +7,6 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 public interface FrameHandler
 {
-    /**
-     * Takes a frame.
-     *
-     * @param length may be 0.
-     */
+    /** Takes a frame, which may be empty. */
     void onFrame(DirectBuffer buffer, int offset, int length);
 }

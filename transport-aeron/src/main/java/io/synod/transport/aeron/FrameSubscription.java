@@ -30,10 +30,8 @@ final class FrameSubscription implements AutoCloseable
     private int sessionId;
 
     /**
-     * Opens the subscription and waits until the driver has done so. Only for the start, because it blocks.
-     *
-     * @param aeron  client that belongs to this thread.
-     * @param option from which the channel comes, for the error message.
+     * Opens the subscription and waits until the driver has done so. Only for the start, because it blocks. The client
+     * must belong to this thread. The option from which the channel comes is for the error message.
      */
     FrameSubscription(final Aeron aeron, final String channel, final int streamId, final String option)
     {

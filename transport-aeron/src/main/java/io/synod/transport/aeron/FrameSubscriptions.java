@@ -20,11 +20,7 @@ final class FrameSubscriptions implements AutoCloseable
     private int first;
     private FrameSubscription polled;
 
-    /**
-     * Takes ownership of subscriptions.
-     *
-     * @param subscriptions null for each that there is not.
-     */
+    /** Takes ownership of subscriptions, and skips those that are null. */
     FrameSubscriptions(final FrameSubscription... subscriptions)
     {
         all = Stream.of(subscriptions).filter(Objects::nonNull).toArray(FrameSubscription[]::new);

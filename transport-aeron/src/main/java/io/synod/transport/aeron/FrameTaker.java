@@ -8,11 +8,8 @@ import org.agrona.DirectBuffer;
 public interface FrameTaker
 {
     /**
-     * Takes a frame.
-     *
-     * @param length may be 0.
-     * @return false if there is no room now: nothing was done, and a later poll passes the same frame again. Later
-     *         frames of the same sender wait for it; those of other senders do not.
+     * Takes a frame, which may be empty. Returns false if there is no room now: nothing was done, and a later poll
+     * passes the same frame again. Later frames of the same sender wait for it; those of other senders do not.
      */
     boolean onFrame(DirectBuffer buffer, int offset, int length);
 }

@@ -48,9 +48,8 @@ final class HostNames
     }
 
     /**
-     * Begins to look up a name, or returns the running lookup of the same name. Does not wait.
-     *
-     * @return a future that another thread completes.
+     * Begins to look up a name, or returns the running lookup of the same name. Does not wait: another thread completes
+     * the future.
      */
     CompletableFuture<InetAddress> find(final String host)
     {
@@ -103,11 +102,7 @@ final class HostNames
         return Endpoint.isAddress(host) ? host : resolver.resolve(host).getHostAddress();
     }
 
-    /**
-     * The same for a host from an option.
-     *
-     * @param option from which the host comes, for the error message.
-     */
+    /** The same for a host from an option, which the error message names. */
     String addressOf(final String host, final String option)
     {
         try

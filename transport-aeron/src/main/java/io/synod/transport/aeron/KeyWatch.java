@@ -23,7 +23,7 @@ final class KeyWatch implements AutoCloseable
     private final ErrorHandler errorHandler;
     private final Thread thread = new Daemon("synod-keys").newThread(this::run);
     private String seen;
-    /** Why the file was refused last; null if it was read. Other rights mend it without changing it. */
+    /** Why the file was refused last; null if it was read. New permissions can mend it without changing its state. */
     private String refusal;
     private volatile boolean isClosed;
 
@@ -67,7 +67,7 @@ final class KeyWatch implements AutoCloseable
         }
     }
 
-    /** Another one for each change. */
+    /** A text that differs after each change of the file. */
     private String state()
     {
         try

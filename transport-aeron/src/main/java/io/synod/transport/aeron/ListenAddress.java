@@ -16,9 +16,9 @@ public record ListenAddress(MemberAddress told, String host, int port, boolean i
     private static final String FORM = "; it is where this member listens, as in 0.0.0.0 or 10.0.0.1:20110";
 
     /**
-     * Reads the option {@code listen}.
+     * Reads the option {@code listen}: {@code host:port}, a host alone for the port of {@code told}, or empty for
+     * {@code told} itself.
      *
-     * @param text {@code host:port}, or a host alone, for the port of {@code told}; empty for {@code told} itself.
      * @throws ConfigException if it is neither.
      */
     public static ListenAddress of(final MemberAddress told, final String text)

@@ -7,9 +7,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Looks for work a few times more, and then sleeps until somebody has some. Whoever looks for longer takes the
- * processor from the threads that would bring the work, if there are more threads than processors. For what nobody
- * wakes it for, it looks by itself, after a silence less often.
+ * Looks for work a few times more, and then sleeps until it is woken. Looking for longer would take the processor from
+ * the threads that bring the work, if there are more threads than processors. It also wakes by itself for work that
+ * nothing announces, less often after a silence.
  */
 public final class NapIdleStrategy implements IdleStrategy
 {
@@ -27,11 +27,8 @@ public final class NapIdleStrategy implements IdleStrategy
     private long sleepNs;
 
     /**
-     * Creates a strategy for one thread.
-     *
-     * @param sleeper    that others wake.
-     * @param maxSleepNs the longest sleep: nobody wakes it for deadlines. The first one is a millisecond at most, and
-     *                   each is twice as long as the one before.
+     * Creates a strategy for one thread, whose sleeper others wake. The first sleep is a millisecond at most, and each
+     * is twice as long as the one before, up to {@code maxSleepNs}: nothing wakes the thread for deadlines.
      */
     public NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs)
     {

@@ -31,12 +31,7 @@ final class OutgoingPair implements AutoCloseable
     private boolean isLong;
     private long longSentNs;
 
-    /**
-     * Begins to open the streams.
-     *
-     * @param aeron  client that belongs to this thread.
-     * @param option with the target's term length, which limits the length of frames; for error messages.
-     */
+    /** Begins to open the streams, each as an {@link OutgoingStream} with these arguments. */
     OutgoingPair(
         final Aeron aeron,
         final HostNames names,

@@ -22,7 +22,7 @@ final class OutgoingStream implements AutoCloseable
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** While nobody receives the stream, its host is looked up so often. */
+    /** While nobody receives the stream, its host is looked up at this interval. */
     private static final long FIND_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final long[] counts = new long[SendResult.COUNT];
@@ -40,10 +40,8 @@ final class OutgoingStream implements AutoCloseable
     private long soughtNs;
 
     /**
-     * Begins to open the stream.
-     *
-     * @param aeron  client that belongs to this thread.
-     * @param option with the target's term length, which limits the length of frames; for the error message.
+     * Begins to open the stream. The client must belong to this thread. The option is for the error message: it sets
+     * the target's term length, which limits the length of frames.
      */
     OutgoingStream(
         final Aeron aeron,

@@ -66,9 +66,8 @@ public final class OwnHost
 
     /**
      * The address at which members on other machines reach this one, if the lookup of its name does not give it.
-     *
-     * @param option from which the host comes, for the error message.
-     * @return null if what the lookup gives is right: it is no loopback address, or all members are on this machine.
+     * Returns null if the lookup is right: it gives no loopback address, or all members are on this machine. The option
+     * from which the host comes is for the error message.
      */
     static String addressForOthers(
         final HostNames names, final String host, final MemberAddresses members, final String option)

@@ -26,11 +26,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     private final FrameTaker handing = this::hand;
     private FrameHandler handler;
 
-    /**
-     * Binds the address of the member. Does not wait for peers.
-     *
-     * @param driver that belongs to this thread.
-     */
+    /** Binds the address of the member. Does not wait for peers. The driver must belong to this thread. */
     public PeerChannels(
         final TransportDriver driver,
         final TransportConfig config,
@@ -72,11 +68,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         });
     }
 
-    /**
-     * Sends to a peer at an address from now on.
-     *
-     * @param peer new, or with another address than before; else nothing changes.
-     */
+    /** Sends to a peer at an address from now on. Changes nothing if it had that address before. */
     public void open(final MemberAddress peer)
     {
         if (!peer.equals(addresses[peer.memberId()]))
@@ -94,9 +86,8 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     }
 
     /**
-     * Looks up the host of a silent peer again: its name may have another address by now. Does not wait.
-     *
-     * @param memberId of the peer; may have no stream.
+     * Looks up the host of a silent peer again, if it has a stream: its name may have another address by now. Does not
+     * wait.
      */
     public void findAgain(final int memberId)
     {
@@ -119,11 +110,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return false;
     }
 
-    /**
-     * Sends nothing more to a peer.
-     *
-     * @param memberId of the peer; may have no stream.
-     */
+    /** Sends nothing more to a peer, which need not have a stream. */
     public void close(final int memberId)
     {
         CloseHelper.close(streams[memberId]);
@@ -156,10 +143,8 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     }
 
     /**
-     * Passes received frames to a handler, and continues to connect to peers.
-     *
-     * @param fragmentLimit greatest number of fragments to read: a frame that is longer than a datagram has several.
-     * @return number of fragments that were read.
+     * Passes received frames to a handler, and continues to connect to peers. Returns the number of fragments read: a
+     * frame that is longer than a datagram has several.
      */
     public int poll(final FrameHandler newHandler, final int fragmentLimit)
     {
@@ -180,11 +165,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return true;
     }
 
-    /**
-     * Whether a peer receives the frames.
-     *
-     * @return false if it has been silent for five seconds.
-     */
+    /** Whether a peer receives the frames; false if it has been silent for five seconds. */
     public boolean isConnected(final int memberId)
     {
         return stream(memberId).isConnected();

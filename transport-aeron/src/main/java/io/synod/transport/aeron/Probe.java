@@ -31,7 +31,7 @@ import io.synod.transport.keys.Sessions;
  */
 public final class Probe
 {
-    /** Asked by a command, not by a member. */
+    /** The asker is a command, not a member. */
     public static final int NOBODY = -1;
 
     static final int LENGTH = 512;
@@ -116,11 +116,7 @@ public final class Probe
         }
     }
 
-    /**
-     * What came back from an address.
-     *
-     * @param reply null unless there was one.
-     */
+    /** What came back from an address; the reply is null unless there was one. */
     public record Result(Reach reach, Reply reply)
     {
         /** Nothing came back. */

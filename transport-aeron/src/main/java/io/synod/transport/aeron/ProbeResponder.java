@@ -30,22 +30,13 @@ public final class ProbeResponder
     private volatile SealedSockets sealed;
     private volatile Supplier<Probe.Reply> replies = () -> null;
 
-    /**
-     * Replies from now on.
-     *
-     * @param newReplies makes them, on any thread.
-     */
+    /** Replies from now on with what a supplier makes, which may be called on any thread. */
     public void reply(final Supplier<Probe.Reply> newReplies)
     {
         replies = newReplies;
     }
 
-    /**
-     * Whether a datagram of another member has come, though perhaps nothing else of it.
-     *
-     * @param limitNs the longest time since.
-     * @return true if it has asked since then.
-     */
+    /** Whether a probe of another member has come within a time, though perhaps nothing else of it. */
     public boolean wasAskedBy(final int memberId, final long limitNs)
     {
         final long lastNs = askedNs.get(memberId);

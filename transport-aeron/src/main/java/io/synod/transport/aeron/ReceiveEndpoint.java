@@ -30,11 +30,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     /** Who sent the latest datagram. */
     private Session session;
 
-    /**
-     * A socket that is not open yet.
-     *
-     * @param udpChannel with the address to listen at.
-     */
+    /** A socket that is not open yet. */
     public ReceiveEndpoint(
         final UdpChannel udpChannel,
         final DataPacketDispatcher dispatcher,

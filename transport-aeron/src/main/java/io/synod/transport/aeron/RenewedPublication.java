@@ -41,11 +41,8 @@ final class RenewedPublication implements AutoCloseable
     private long askAtNs;
 
     /**
-     * Begins to open a publication.
-     *
-     * @param aeron        client that belongs to the owner's thread.
-     * @param renewAfterNs time without a receiver after which it is replaced. Aeron notices after five seconds that
-     *                     there is none.
+     * Begins to open a publication with a client that belongs to the owner's thread. It is replaced after
+     * {@code renewAfterNs} without a receiver; Aeron notices after five seconds that there is none.
      */
     RenewedPublication(
         final Aeron aeron,

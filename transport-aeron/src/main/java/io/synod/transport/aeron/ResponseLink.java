@@ -94,9 +94,8 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     }
 
     /**
-     * Whether the client receives the stream. For the thread that offers.
-     *
-     * @return false if the client has been silent for five seconds, or has not answered yet.
+     * Whether the client receives the stream; false if it has been silent for five seconds, or has not answered yet.
+     * For the thread that offers.
      */
     public boolean isConnected()
     {
@@ -104,21 +103,13 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         return current != null && current.isConnected();
     }
 
-    /**
-     * Whether the link is lost for ever. For both threads.
-     *
-     * @return true if it could not be opened or was lost, and must be closed.
-     */
+    /** Whether the link could not be opened or was lost for good, and must be closed. For both threads. */
     public boolean isFailed()
     {
         return isFailed;
     }
 
-    /**
-     * The length of the longest frame that can be offered.
-     *
-     * @return bytes, head and body together.
-     */
+    /** The length of the longest frame, head and body, that can be offered. */
     public int maxFrameLength()
     {
         return maxFrameLength;

@@ -30,10 +30,8 @@ final class RunningClock implements NanoClock, EpochClock
     private volatile long lookedNs;
 
     /**
-     * Creates a clock that starts now.
-     *
-     * @param startMs first value of {@link #time}: the time of the wall clock, because other Aeron programs expect
-     *                that.
+     * Creates a clock that starts now. The first value of {@link #time} should be that of the wall clock, because other
+     * Aeron programs expect that.
      */
     RunningClock(final NanoClock source, final long startMs)
     {

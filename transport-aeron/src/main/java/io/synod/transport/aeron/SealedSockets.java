@@ -47,9 +47,8 @@ final class SealedSockets
 
     /**
      * Has a stream sealed for a client, because the address that it names may be anybody's. This goes by the stream,
-     * whose id is random and travels sealed, and not by the socket, which all streams to one address share.
-     *
-     * @return ends this.
+     * whose id is random and travels sealed, and not by the socket, which all streams to one address share. Run the
+     * result to end this.
      */
     Runnable replyIn(final Session session, final int streamId, final int port)
     {

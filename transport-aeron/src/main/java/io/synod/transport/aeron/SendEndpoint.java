@@ -30,7 +30,7 @@ public class SendEndpoint extends SendChannelEndpoint
     private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final CachedNanoClock clock;
-    /** Of streams to clients, by the ids of stream and publication. */
+    /** The sessions of streams to clients, by the ids of stream and publication. */
     private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
     /** Null if its datagrams wake nobody. */
     private SocketSleeper sleeper;
@@ -40,11 +40,7 @@ public class SendEndpoint extends SendChannelEndpoint
     private SealedSockets sealed;
     private long nextReceiveNs;
 
-    /**
-     * A socket that is not open yet.
-     *
-     * @param udpChannel with the address to send to.
-     */
+    /** A socket that is not open yet. */
     public SendEndpoint(
         final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context)
     {

@@ -18,11 +18,7 @@ public class Sleeper
         thread = Thread.currentThread();
     }
 
-    /**
-     * Whether a sleep was announced.
-     *
-     * @return false after {@link #rise}.
-     */
+    /** Whether a sleep was announced; false after {@link #rise}. */
     public final boolean isPrepared()
     {
         return thread != null;

@@ -5,23 +5,19 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Threads of which each sleeps until there is something for it. If they run a media driver by turns, one of them waits
- * at its sockets for all.
+ * Threads that each sleep until there is work for them. If they take turns to run a media driver, one of them waits at
+ * its sockets for all.
  */
 public final class Sleepers
 {
     private final AtomicBoolean isSomebodyAtSockets = new AtomicBoolean();
     private volatile Sleeper[] all = {};
-    /** Those that have no thread here. */
+    /** Called instead of waking a thread. */
     private volatile Runnable[] listeners = {};
     /** Null if none of these threads runs a media driver now. */
     private volatile Sleeper sockets;
 
-    /**
-     * Adds a thread. It cannot be removed.
-     *
-     * @return for this thread alone.
-     */
+    /** Adds a thread, and returns a sleeper for it alone. It cannot be removed. */
     public synchronized Sleeper add()
     {
         final Sleeper[] more = Arrays.copyOf(all, all.length + 1);
@@ -30,11 +26,7 @@ public final class Sleepers
         return more[more.length - 1];
     }
 
-    /**
-     * Calls a listener when there may be work.
-     *
-     * @param listener must neither wait nor throw.
-     */
+    /** Calls a listener when there may be work. It must neither wait nor throw. */
     public synchronized void tell(final Runnable listener)
     {
         final Runnable[] more = Arrays.copyOf(listeners, listeners.length + 1);
@@ -42,21 +34,13 @@ public final class Sleepers
         listeners = more;
     }
 
-    /**
-     * Removes a listener.
-     *
-     * @param listener of {@link #tell}.
-     */
+    /** Removes a listener of {@link #tell}. */
     public synchronized void forget(final Runnable listener)
     {
         listeners = Arrays.stream(listeners).filter(known -> known != listener).toArray(Runnable[]::new);
     }
 
-    /**
-     * Sets the media driver that these threads run.
-     *
-     * @param newSockets {@link TransportDriver#sleeper}; null for none.
-     */
+    /** Sets the {@link TransportDriver#sleeper} of the media driver that these threads run; null for none. */
     public void listen(final Sleeper newSockets)
     {
         sockets = newSockets;
@@ -98,7 +82,7 @@ public final class Sleepers
             }
         }
 
-        /** It may sleep in either way; whoever else is at the sockets wakes in vain. */
+        /** The thread may be parked or at the sockets, so wake both; another one at the sockets wakes in vain. */
         @Override
         void rouse(final Thread sleeping)
         {

@@ -7,10 +7,8 @@ import io.aeron.CommonContext;
 /**
  * The target of a stream, and the lengths of its terms and datagrams.
  *
- * @param host       name or address; null for shared memory.
- * @param termLength bytes of a term.
- * @param mtuLength  bytes of a datagram.
- * @param isSparse   whether memory is allocated page by page at the first write, and not all at once.
+ * @param host     name or address; null for shared memory.
+ * @param isSparse whether memory is allocated page by page at the first write, and not all at once.
  */
 record StreamTarget(String host, int port, int termLength, int mtuLength, boolean isSparse)
 {

@@ -88,11 +88,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Starts a media driver, or connects to a running one, as the configuration says.
-     *
-     * @param errorHandler gets errors that are not caused by a call, such as unknown names and malformed datagrams. It
-     *                     is called on the driver's threads.
-     * @return a driver to be run by {@link #doWork()}, and closed after all channels.
+     * Starts a media driver, or connects to a running one, as the configuration says. Run it by {@link #doWork()}, and
+     * close it after all channels. The handler is called on the driver's threads, with errors that no call has caused,
+     * such as unknown names and malformed datagrams.
      */
     public static TransportDriver launch(final TransportConfig config, final ErrorHandler errorHandler)
     {
@@ -135,10 +133,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Connects to a running media driver, in another process or on another thread of this one.
-     *
-     * @param errorHandler gets errors that are not caused by a call.
-     * @return a client without its own media driver.
+     * Connects to a running media driver, in another process or on another thread of this one. The handler gets errors
+     * that no call has caused.
      */
     public static TransportDriver connect(final String directory, final ErrorHandler errorHandler)
     {
@@ -166,11 +162,7 @@ public final class TransportDriver implements AutoCloseable
         }
     }
 
-    /**
-     * Whether a media driver runs, judged by its files.
-     *
-     * @return false if there is none, or if it writes no heartbeat for 3 seconds.
-     */
+    /** Whether a media driver runs, judged by its files: false also if it writes no heartbeat for 3 seconds. */
     public static boolean isRunning(final String directory)
     {
         final Path path = Path.of(directory);
@@ -219,10 +211,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Tells the driver whether this thread is busy. For a busy thread the driver goes on while it moves any bytes, so
-     * that everything that has arrived is handled together; otherwise only while it moves many.
-     *
-     * @param isBusy valid for the following calls of {@link #doWork()}.
+     * Tells the driver whether this thread is busy, for the following calls of {@link #doWork()}. For a busy thread the
+     * driver goes on while it moves any bytes, so that everything that has arrived is handled together; otherwise only
+     * while it moves many.
      */
     public void busy(final boolean isBusy)
     {
@@ -256,20 +247,15 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Lets the thread that calls {@link #doWork()} sleep until there is work.
-     *
-     * @return woken by datagrams; null if the driver has threads of its own, or runs elsewhere.
+     * Lets the thread that calls {@link #doWork()} sleep until there is work; datagrams wake it. Null if the driver has
+     * threads of its own, or runs elsewhere.
      */
     public Sleeper sleeper()
     {
         return sleeper;
     }
 
-    /**
-     * Replies to probes that come to this driver's sockets.
-     *
-     * @return gets none if the driver runs in another process.
-     */
+    /** Replies to probes that come to this driver's sockets. It gets none if the driver runs in another process. */
     public ProbeResponder probes()
     {
         return probes;
@@ -290,30 +276,20 @@ public final class TransportDriver implements AutoCloseable
 
     /**
      * Threads of this process that use this driver through {@link #connect}. What comes for them wakes them, unless the
-     * driver has threads of its own.
-     *
-     * @return null if nothing would wake them.
+     * driver has threads of its own. Null if nothing would wake them.
      */
     public Sleepers localClients()
     {
         return sleeper == null ? null : sleeper.localClients;
     }
 
-    /**
-     * The Aeron client.
-     *
-     * @return for this thread alone.
-     */
+    /** The Aeron client, for this thread alone. */
     public Aeron aeron()
     {
         return aeron;
     }
 
-    /**
-     * The directory of the driver's files.
-     *
-     * @return path, for {@link #connect} and for other Aeron programs on this machine.
-     */
+    /** The directory of the driver's files, for {@link #connect} and for other Aeron programs on this machine. */
     public String directory()
     {
         return directory.driver;

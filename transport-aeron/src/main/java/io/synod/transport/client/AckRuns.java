@@ -19,12 +19,7 @@ public final class AckRuns
     private int durability;
     private int size;
 
-    /**
-     * Removes all runs and begins a new message.
-     *
-     * @param newSessionId  session of the requests that will be added.
-     * @param newDurability of these requests: 1 flushed, 2 written.
-     */
+    /** Removes all runs and begins a new message for a session. Durability is 1 for flushed, 2 for written. */
     public AckRuns start(final long newSessionId, final int newDurability)
     {
         sessionId = newSessionId;
@@ -34,11 +29,8 @@ public final class AckRuns
     }
 
     /**
-     * Adds the next request.
-     *
-     * @param requestId one above that of the last added, if there is one.
-     * @param sequence  above that of the last added.
-     * @return false if it needs a new run and there is no room for one: nothing was added.
+     * Adds the next request: its id is one above the last one's, and its sequence is greater. Returns false, and adds
+     * nothing, if it needs a new run and there is no room for one.
      */
     public boolean add(final long requestId, final long sequence)
     {
@@ -52,11 +44,7 @@ public final class AckRuns
         return addRun(requestId, sequence, 1);
     }
 
-    /**
-     * Adds a run.
-     *
-     * @param count number of requests in it, at least 1.
-     */
+    /** Adds a run of at least one request. Returns false if there is no room. */
     public boolean addRun(final long firstRequestId, final long firstSequence, final int count)
     {
         if (size == MAX_RUNS)
@@ -100,11 +88,7 @@ public final class AckRuns
         return requests[run];
     }
 
-    /**
-     * The id of the last request that was added.
-     *
-     * @return 0 if there is none.
-     */
+    /** The id of the last request that was added; 0 if there is none. */
     public long lastRequestId()
     {
         return size == 0 ? 0 : firstRequestIds[size - 1] + requests[size - 1] - 1;

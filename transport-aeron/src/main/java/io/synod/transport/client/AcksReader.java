@@ -15,10 +15,8 @@ final class AcksReader
     final AckRuns runs = new AckRuns();
 
     /**
-     * Reads acknowledgements and checks them.
-     *
-     * @param layout of the frame: already checked, with the count of the group.
-     * @return {@link FrameError#NONE} if {@link #runs} are valid.
+     * Reads and checks acknowledgements whose layout, with the count of the group, was checked already. Returns
+     * {@link FrameError#NONE} if {@link #runs} are valid.
      */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)
     {

@@ -33,12 +33,7 @@ public final class AnswerPart
         return this;
     }
 
-    /**
-     * Sets where the part stands in the answer.
-     *
-     * @param newPartOffset  from 0.
-     * @param newTotalLength bytes of the whole answer.
-     */
+    /** Sets where the part stands in the answer, from 0, and the length of the whole answer. */
     public AnswerPart at(final int newPartOffset, final int newTotalLength)
     {
         partOffset = newPartOffset;
@@ -46,11 +41,7 @@ public final class AnswerPart
         return this;
     }
 
-    /**
-     * Sets the bytes of the part.
-     *
-     * @param newBuffer with the part.
-     */
+    /** Sets the bytes of the part. */
     public AnswerPart bytes(final DirectBuffer newBuffer, final int newOffset, final int newLength)
     {
         buffer = newBuffer;

@@ -52,12 +52,7 @@ final class AppendReader
         return isTaken;
     }
 
-    /**
-     * Reads one or several appends.
-     *
-     * @param offset of the frame's first byte.
-     * @return {@link FrameError#NONE} if the inbox was called.
-     */
+    /** Reads one or several appends. Returns {@link FrameError#NONE} if the inbox was called. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
     {
         isTaken = true;

@@ -8,13 +8,8 @@ import org.agrona.DirectBuffer;
 public interface BackupOutbox
 {
     /**
-     * Sends the next bytes of a backup.
-     *
-     * @param position of the bytes in the file.
-     * @param refusal  0, or one of {@link Refusals} if no more bytes will be sent.
-     * @param buffer   with the bytes.
-     * @param offset   in that buffer.
-     * @param length   in bytes; may be 0.
+     * Sends the next bytes of a backup, perhaps none, with their position in the file. The refusal is 0, or one of
+     * {@link Refusals} if no more bytes will be sent.
      */
     boolean sendBackupPart(long backupId, long position, int refusal, DirectBuffer buffer, int offset, int length);
 }

@@ -63,12 +63,7 @@ final class ClientFrameCheck
         return whole.layout();
     }
 
-    /**
-     * Does all checks in the order of {@link FrameError}, with the connection after the other addresses.
-     *
-     * @param offset of its first byte.
-     * @return {@link FrameError#NONE} if its message can be read.
-     */
+    /** Does all checks in the order of {@link FrameError}, with the connection after the other addresses. */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError unharmed = whole.check(buffer, offset, length);

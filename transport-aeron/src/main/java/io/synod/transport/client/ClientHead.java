@@ -27,11 +27,8 @@ final class ClientHead
     private final LinkSink sink;
 
     /**
-     * Creates a head for the frames of one link in one direction.
-     *
-     * @param memberId     id of the member at one end of the link.
-     * @param connectionId of the client; not 0.
-     * @param maxLength    greatest length of a head, including the header.
+     * Creates a head for the frames of one link in one direction. The connection id must not be 0; {@code maxLength} is
+     * that of the longest head, including the header.
      */
     ClientHead(
         final ClientIdentity identity,
@@ -53,23 +50,15 @@ final class ClientHead
             .memberId(memberId);
     }
 
-    /**
-     * Sends a frame without a body.
-     *
-     * @param headLength end of the bytes that were written.
-     */
+    /** Sends a frame without a body. */
     boolean send(final int templateId, final int blockLength, final int headLength)
     {
         return offer(templateId, blockLength, headLength, buffer, 0, 0);
     }
 
     /**
-     * Sends a frame with a body, without copying it first as the generated encoder would.
-     *
-     * @param blockLength of its block, which must be written already.
-     * @param body        buffer with the body.
-     * @param bodyOffset  in {@code body}.
-     * @param bodyLength  may be 0.
+     * Sends a frame with a body, without copying it first as the generated encoder would. The block must be written
+     * already; the body may be empty.
      */
     boolean sendWithBody(
         final int templateId,

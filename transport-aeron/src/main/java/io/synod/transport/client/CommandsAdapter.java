@@ -24,11 +24,7 @@ public final class CommandsAdapter extends CountedFrames
     private final CommandsInbox inbox;
     private boolean hasNoRoom;
 
-    /**
-     * Creates an adapter for one client.
-     *
-     * @param connectionId of this client; not 0.
-     */
+    /** Creates an adapter for one client, whose connection id must not be 0. */
     public CommandsAdapter(final ClientIdentity identity, final long connectionId, final CommandsInbox inbox)
     {
         check = ClientFrameCheck.atClient(identity, connectionId, ClientFormats.COMMANDS);
@@ -36,12 +32,9 @@ public final class CommandsAdapter extends CountedFrames
     }
 
     /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}; the inbox gets the part in this buffer.
-     * @param offset of the frame's first byte.
-     * @return false if {@link CommandsInbox#onCommands} had no room: nothing was counted, and the same frame must be
-     *         passed again. Otherwise true: it was accepted, or counted and dropped.
+     * Takes a frame. The inbox gets the part in this buffer. Returns true if the frame was accepted, or counted and
+     * dropped. Returns false if {@link CommandsInbox#onCommands} had no room: nothing was counted, and the same frame
+     * must be passed again.
      */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {

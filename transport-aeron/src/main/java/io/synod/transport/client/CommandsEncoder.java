@@ -24,11 +24,7 @@ public final class CommandsEncoder implements CommandsOutbox, BackupOutbox
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
 
-    /**
-     * Creates an encoder for one member and one client.
-     *
-     * @param connectionId of the client; not 0.
-     */
+    /** Creates an encoder for one member and one client, whose connection id must not be 0. */
     public CommandsEncoder(
         final ClientIdentity identity, final int memberId, final long connectionId, final LinkSink sink)
     {

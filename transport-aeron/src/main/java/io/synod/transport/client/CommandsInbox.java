@@ -8,30 +8,14 @@ public interface CommandsInbox
 {
     /**
      * Takes a part of an entry. Entries come in the order of the log, and their parts in order too, unless some are
-     * lost.
-     *
-     * @param part of the entry; valid during the call.
-     * @return false if there is no room now: the same frame must be passed again later.
+     * lost. Returns false if there is no room now: the same frame must be passed again later.
      */
     boolean onCommands(int memberId, long subscriptionId, CommandsPart part);
 
-    /**
-     * A subscription has nothing to send now, or has ended.
-     *
-     * @param nextSequence sequence of the next command that will be sent.
-     * @param refusal      0, or one of {@link Refusals} if no more commands will be sent.
-     */
+    /** A subscription has nothing to send now, or has ended, as in {@link CommandsOutbox#sendFeedState}. */
     void onFeedState(int memberId, long subscriptionId, long nextSequence, int refusal);
 
-    /**
-     * The next bytes of a backup.
-     *
-     * @param position of the bytes in the file.
-     * @param refusal  0, or one of {@link Refusals} if no more bytes will be sent.
-     * @param buffer   with the bytes; valid during the call.
-     * @param offset   in that buffer.
-     * @param length   in bytes; may be 0.
-     */
+    /** The next bytes of a backup, as in {@link BackupOutbox#sendBackupPart}; valid only during the call. */
     default void onBackupPart(
         final int memberId,
         final long backupId,

@@ -6,19 +6,15 @@ import io.synod.protocol.Entry;
 /** Sends the commands of one client's subscriptions, on a separate stream. */
 public interface CommandsOutbox
 {
-    /**
-     * Sends a part of an entry.
-     *
-     * @param partOffset of the part in the entry's body.
-     */
+    /** Sends a part of an entry's body. */
     boolean sendCommands(long subscriptionId, Entry entry, int partOffset, int partLength);
 
     /**
      * Tells how far a subscription was sent.
      *
-     * @param nextSequence   sequence of the next command that will be sent; with {@link Refusals#TRUNCATED} that of the
-     *                       first command that the member still has.
-     * @param refusal        0, or one of {@link Refusals} if no more commands will be sent.
+     * @param nextSequence sequence of the next command that will be sent; with {@link Refusals#TRUNCATED} that of the
+     *                     first command that the member still has.
+     * @param refusal      0, or one of {@link Refusals} if no more commands will be sent.
      */
     boolean sendFeedState(long subscriptionId, long nextSequence, int refusal);
 }

@@ -7,14 +7,8 @@ import org.agrona.DirectBuffer;
 public interface LinkSink
 {
     /**
-     * Sends a complete frame, or nothing. Both buffers are copied before the call returns.
-     *
-     * @param head       buffer with the head at offset 0.
-     * @param headLength bytes of the head.
-     * @param body       buffer with the body; any buffer if there is no body.
-     * @param bodyOffset in {@code body}.
-     * @param bodyLength may be 0.
-     * @return false if there is no room now, or no receiver.
+     * Sends a complete frame, or nothing. Both buffers are copied before the call returns. The head begins at offset 0.
+     * The body may be empty, and its buffer is then any buffer. Returns false if there is no room now, or no receiver.
      */
     boolean offer(DirectBuffer head, int headLength, DirectBuffer body, int bodyOffset, int bodyLength);
 }

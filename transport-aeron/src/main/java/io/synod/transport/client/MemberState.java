@@ -18,12 +18,7 @@ public final class MemberState
     private long formation;
     private boolean knowsPositions = true;
 
-    /**
-     * Sets the leader.
-     *
-     * @param newLeaderBallot of the leader that the member follows, or its own; {@link Ballot#NONE} if there is none.
-     * @param leads           whether the member itself is the leader.
-     */
+    /** Sets the ballot of the leader that the member follows, its own if it leads, or {@link Ballot#NONE}. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
     {
         leaderBallot = newLeaderBallot;
@@ -32,11 +27,8 @@ public final class MemberState
     }
 
     /**
-     * Sets the limits of the cluster.
-     *
-     * @param newSessionTimeoutNs time without messages after which a session expires.
-     * @param newMaxCommandLength greatest length of a command in bytes.
-     * @param newMaxInFlight      greatest number of unanswered requests of a session.
+     * Sets the limits of the cluster: the silence after which a session expires, the bytes of the longest command, and
+     * the greatest number of unanswered requests of a session.
      */
     public MemberState limits(
         final long newSessionTimeoutNs, final int newMaxCommandLength, final int newMaxInFlight)
@@ -48,11 +40,8 @@ public final class MemberState
     }
 
     /**
-     * Sets the state of the log.
-     *
-     * @param newDurability      of acknowledgements: 1 flushed, 2 written.
-     * @param newDecidedSequence last sequence known decided.
-     * @param journalFull        whether entries are refused because the disk is full.
+     * Sets the durability of acknowledgements (1 flushed, 2 written), the last sequence known decided, and whether
+     * entries are refused because the disk is full.
      */
     public MemberState log(final int newDurability, final long newDecidedSequence, final boolean journalFull)
     {
@@ -62,11 +51,7 @@ public final class MemberState
         return this;
     }
 
-    /**
-     * Sets whether the member serves the client.
-     *
-     * @param newRefusal one of {@link Refusals}.
-     */
+    /** Sets whether the member serves the client: one of {@link Refusals}. */
     public MemberState refusal(final int newRefusal)
     {
         refusal = newRefusal;
@@ -74,9 +59,8 @@ public final class MemberState
     }
 
     /**
-     * Sets which cluster the member belongs to.
-     *
-     * @param newFormation another number for each cluster that was formed, also of the same name and addresses.
+     * Sets which cluster the member belongs to: each that was formed has another number, even with the same name and
+     * addresses.
      */
     public MemberState formation(final long newFormation)
     {

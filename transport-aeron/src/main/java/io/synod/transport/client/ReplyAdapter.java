@@ -17,11 +17,7 @@ public final class ReplyAdapter extends CountedFrames
     private final ClientFrameCheck check;
     private final ReplyReader reader;
 
-    /**
-     * Creates an adapter for one client.
-     *
-     * @param connectionId of this client; not 0.
-     */
+    /** Creates an adapter for one client, whose connection id must not be 0. */
     public ReplyAdapter(final ClientIdentity identity, final long connectionId, final ReplyInbox inbox)
     {
         check = ClientFrameCheck.atClient(identity, connectionId, ClientFormats.ANSWERS);
@@ -29,11 +25,8 @@ public final class ReplyAdapter extends CountedFrames
     }
 
     /**
-     * The connection that a frame of a member is for, before it is checked.
-     *
-     * @param buffer with the frame.
-     * @param offset of the frame's first byte.
-     * @return any number if the frame is damaged; 0 if it is too short to have one.
+     * The connection that a frame of a member is for, before it is checked: any number if the frame is damaged, and 0
+     * if it is too short to have one.
      */
     public static long connectionId(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -41,12 +34,7 @@ public final class ReplyAdapter extends CountedFrames
             buffer.getLong(offset + ClientHeaderDecoder.connectionIdEncodingOffset(), ClientHeaderDecoder.BYTE_ORDER);
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}; the inbox gets a result in this buffer.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. The inbox gets a result in this buffer. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);

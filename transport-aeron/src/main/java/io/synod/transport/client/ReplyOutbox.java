@@ -5,58 +5,32 @@ import org.agrona.DirectBuffer;
 
 /**
  * Sends the answers of a member to one client. A call returns false if there is no room now: nothing was sent.
- * {@link ReplyInbox} takes them at the client.
+ * Arguments are copied before the call returns. {@link ReplyInbox} takes them at the client.
  */
 public interface ReplyOutbox
 {
-    /**
-     * Sends the present leader and the limits of the cluster.
-     *
-     * @param state copied before the call returns.
-     */
+    /** Sends the present leader and the limits of the cluster. */
     boolean sendMemberState(MemberState state);
 
-    /**
-     * Answers a request to open a session.
-     *
-     * @param result the session id, or a negative code of {@code Proposal}.
-     */
+    /** Answers a request to open a session with its id, or a negative code of {@code Proposal}. */
     boolean sendSessionOpened(long nonce, long result);
 
-    /**
-     * Acknowledges decided requests.
-     *
-     * @param runs copied before the call returns; not empty.
-     */
+    /** Acknowledges decided requests, at least one. */
     boolean sendAcks(AckRuns runs);
 
-    /**
-     * Refuses a request that is out of order, and tells which one is expected.
-     *
-     * @param requestId the next one that would be accepted.
-     */
+    /** Refuses a request that is out of order, and tells the id of the next one that would be accepted. */
     boolean sendExpected(long sessionId, long requestId);
 
-    /**
-     * Tells that a session is not open.
-     *
-     * @param reason one of {@link SessionEnd}.
-     */
+    /** Tells that a session is not open, for a reason of {@link SessionEnd}. */
     boolean sendSessionClosed(long sessionId, int reason);
 
-    /**
-     * Sends the result of a command from the state machine.
-     *
-     * @param buffer with the result; copied before the call returns.
-     * @param length may be 0.
-     */
+    /** Sends the result of a command from the state machine, which may be empty. */
     boolean sendResult(
         long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Sends the addresses of all members, as this member is configured. Its status follows.
-     *
-     * @param members the option {@code members}; at most {@link MemberStatus#MAX_LIST_LENGTH} characters of ASCII.
+     * Sends this member's option {@code members}, in at most {@link MemberStatus#MAX_LIST_LENGTH} characters of ASCII.
+     * Its status follows.
      */
     default boolean sendMemberList(final long nonce, final String members)
     {
@@ -65,9 +39,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Sends something that is wrong with this member. Its status follows.
-     *
-     * @param alarm whose cause is as {@link Alarm#causeOf} makes it.
+     * Sends something that is wrong with this member, with a cause as {@link Alarm#causeOf} makes it. Its status
+     * follows.
      */
     default boolean sendAlarm(final long nonce, final Alarm alarm)
     {
@@ -83,10 +56,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Sends what the state machine answers to a query.
-     *
-     * @param result the last command that the state has; or a code of {@link MachineReplies}.
-     * @param buffer with the answer.
+     * Sends what the state machine answers to a query. The result is the sequence of the last command that the state
+     * has, or a code of {@link MachineReplies}.
      */
     default boolean sendMachineAnswer(
         final long nonce, final long result, final DirectBuffer buffer, final int offset, final int length)
@@ -96,9 +67,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * The longest answer of a state machine that is sent whole. Longer ones are sent in parts of at least this length.
-     *
-     * @return bytes.
+     * The bytes of the longest answer of a state machine that is sent whole. Longer ones are sent in parts of at least
+     * this length.
      */
     default int maxWholeReply()
     {
@@ -108,8 +78,6 @@ public interface ReplyOutbox
     /**
      * Sends a part of a long answer of the state machine. Only to clients that speak version
      * {@link MachineReplies#PARTS_SINCE_VERSION}.
-     *
-     * @param part copied before the call returns.
      */
     default boolean sendAnswerPart(final AnswerPart part)
     {
@@ -118,9 +86,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Tells that answers of the state machine are no longer kept. Only to clients as above.
-     *
-     * @param throughRequest the last request whose answer is lost, if the client lacks it.
+     * Tells that answers of the state machine through a request are no longer kept: those that the client lacks are
+     * lost. Only to clients as above.
      */
     default boolean sendAnswersLost(final long sessionId, final long throughRequest)
     {
@@ -128,7 +95,7 @@ public interface ReplyOutbox
         return true;
     }
 
-    /** Sends how far a snapshot is that a client wants. */
+    /** Sends the progress of a snapshot that the client asked for. */
     default boolean sendSnapshotTaken(final long nonce, final SnapshotAnswer answer)
     {
         // Only implementations that send over a network need this.
@@ -136,25 +103,15 @@ public interface ReplyOutbox
     }
 
     /**
-     * Tells where a named subscription goes on.
-     *
-     * @param position copied before the call returns.
-     * @param result   0, or why it was not saved: a code of {@code Proposal}.
+     * Tells where a named subscription goes on. The result is 0, or a code of {@code Proposal} that says why it was not
+     * saved.
      */
     boolean sendSavedPosition(long nonce, SavedPosition position, long result);
 
-    /**
-     * Sends the status of this member.
-     *
-     * @param status copied before the call returns.
-     */
+    /** Sends the status of this member. */
     boolean sendStatus(long nonce, MemberStatus status);
 
-    /**
-     * Answers the wish for a change of the members.
-     *
-     * @param result slot of the change, which is decided; or a code of {@code Proposal}.
-     */
+    /** Answers a request to change the members with the decided slot of the change, or a code of {@code Proposal}. */
     default boolean sendMemberChanged(final long nonce, final long result)
     {
         // Only implementations that send over a network need this.
@@ -162,9 +119,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Tells who the members are, if that has changed since the cluster was formed.
-     *
-     * @param members as this member knows them; at most {@link MemberStatus#MAX_LIST_LENGTH} characters of addresses.
+     * Tells who the members are, as this one knows them, if that has changed since the cluster was formed. The
+     * addresses have at most {@link MemberStatus#MAX_LIST_LENGTH} characters.
      */
     default boolean sendClusterMembers(final ClusterMembers members)
     {

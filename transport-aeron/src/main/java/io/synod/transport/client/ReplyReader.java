@@ -58,13 +58,7 @@ final class ReplyReader
         alarms = new AlarmReader(inbox);
     }
 
-    /**
-     * Reads an answer.
-     *
-     * @param offset   of the frame's first byte.
-     * @param memberId id of the member that answers.
-     * @return {@link FrameError#NONE} if the inbox was called.
-     */
+    /** Reads the answer of a member. Returns {@link FrameError#NONE} if the inbox was called. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
     {
         final int block = offset + ClientHead.BLOCK;

@@ -26,12 +26,9 @@ public final class RequestAdapter extends CountedFrames
     }
 
     /**
-     * Takes a frame, if the inbox has room for its commands.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}; the inbox gets a command in this buffer.
-     * @param offset of the frame's first byte.
-     * @return false if {@link RequestInbox#onAppend} had no room: nothing was counted, and the same frame must be
-     *         passed again. Otherwise true: it was accepted, or counted and dropped.
+     * Takes a frame, if the inbox has room for its commands. It gets them in this buffer. Returns true if the frame was
+     * accepted, or counted and dropped. Returns false if {@link RequestInbox#onAppend} had no room: nothing was
+     * counted, and the same frame must be passed again.
      */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -15,14 +15,7 @@ public interface RequestInbox
     /** The lowest rate of a backup, in bytes per second. */
     long MIN_BACKUP_RATE = 1 << 16;
 
-    /**
-     * Takes the wish of a client to be answered.
-     *
-     * @param repliesStreamId  stream of the response channel on which it reads answers.
-     * @param commandsStreamId stream of the response channel on which it reads commands.
-     * @param responseChannel  ASCII, at most {@link #MAX_CHANNEL_LENGTH}.
-     * @param version          of the schema that the client speaks: it must not be sent what is newer.
-     */
+    /** A client asks to be answered. It speaks this version of the schema, and must not be sent what is newer. */
     void onConnect(
         long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
 
@@ -33,13 +26,9 @@ public interface RequestInbox
     void onOpenSession(long connectionId, long nonce);
 
     /**
-     * Takes a command to append.
-     *
-     * @param requestId at least 1.
-     * @param buffer    with the command; valid during the call.
-     * @param length    may be 0.
-     * @return false if there is no room now: nothing was done, and the same frame must be passed again later, before
-     *         any later one of the same link.
+     * Takes a command to append. It may be empty, and is valid only during the call; the request id is at least 1.
+     * Returns false if there is no room now: nothing was done, and the same frame must be passed again later, before
+     * any later one of the same link.
      */
     boolean onAppend(
         long connectionId, long sessionId, long requestId, DirectBuffer buffer, int offset, int length);

@@ -23,12 +23,7 @@ public final class RequestOrder
     {
     }
 
-    /**
-     * Whether a request belongs into the stream of commands.
-     *
-     * @param frame with the head of the request.
-     * @return false if it may overtake commands.
-     */
+    /** Whether the request with this head belongs in the stream of commands; others may overtake commands. */
     public static boolean isKept(final DirectBuffer frame, final int offset)
     {
         return switch (templateId(frame, offset))
@@ -39,12 +34,7 @@ public final class RequestOrder
         };
     }
 
-    /**
-     * Whether a request begins a connection.
-     *
-     * @param frame with the head of the request.
-     * @return true for one that is sent in both streams.
-     */
+    /** Whether the request with this head begins a connection, and so is sent in both streams. */
     public static boolean isFirst(final DirectBuffer frame, final int offset)
     {
         return templateId(frame, offset) == ConnectDecoder.TEMPLATE_ID;

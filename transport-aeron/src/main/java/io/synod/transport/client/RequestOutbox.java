@@ -11,12 +11,9 @@ import org.agrona.DirectBuffer;
 public interface RequestOutbox
 {
     /**
-     * Connects to the member and tells it where to send answers. To be repeated until an answer comes; repeating it has
-     * no other effect.
-     *
-     * @param repliesStreamId  stream of the response channel on which answers are read.
-     * @param commandsStreamId stream of the response channel on which commands are read.
-     * @param responseChannel  Aeron channel of the client, ASCII, at most {@link RequestInbox#MAX_CHANNEL_LENGTH}.
+     * Connects to the member and tells it the client's Aeron channel, in at most
+     * {@link RequestInbox#MAX_CHANNEL_LENGTH} characters of ASCII, and the streams on it for answers and commands. To
+     * be repeated until an answer comes; repeating it has no other effect.
      */
     boolean sendConnect(int repliesStreamId, int commandsStreamId, String responseChannel);
 
@@ -24,31 +21,21 @@ public interface RequestOutbox
     boolean sendDisconnect();
 
     /**
-     * Keeps the connection and a session alive.
-     *
-     * @param sessionId    of the session; 0 if there is none.
-     * @param ackedThrough id of the last request up to which the client has all answers.
+     * Keeps the connection alive, and a session unless its id is 0. The client has all answers through the request
+     * {@code ackedThrough}.
      */
     boolean sendKeepAlive(long sessionId, long ackedThrough);
 
     /** Asks for a new session. */
     boolean sendOpenSession(long nonce);
 
-    /**
-     * Asks to append a command.
-     *
-     * @param requestId one above the last one of the session.
-     * @param buffer    with the command.
-     * @param length    may be 0.
-     */
+    /** Asks to append a command, which may be empty. The request id is one above the last one of the session. */
     boolean sendAppend(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Asks to append several commands. The member's inbox gets each of them separately.
-     *
-     * @param requestId of the first command, one above the last one of the session; the others follow without gaps.
-     * @param buffer    with the commands, without gaps: for each its length as an int32, and then its bytes.
-     * @param offset    of the first length.
+     * Asks to append several commands. The member's inbox gets each of them separately. The request id is that of the
+     * first, as in {@link #sendAppend}; the others follow without gaps. The buffer has for each command its length as
+     * an int32 and then its bytes, without padding.
      */
     boolean sendAppendBatch(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
 
@@ -56,10 +43,8 @@ public interface RequestOutbox
     boolean sendCloseSession(long sessionId);
 
     /**
-     * Subscribes to all commands from a sequence on. If the subscription exists, it goes on from that sequence.
-     *
-     * @param subscriptionId chosen by the client, at least 1.
-     * @param fromSequence   sequence of the first command, at least 1.
+     * Subscribes to all commands from a sequence on. If the subscription exists, it goes on from that sequence. The
+     * client chooses the id; id and sequence are at least 1.
      */
     boolean sendSubscribe(long subscriptionId, long fromSequence);
 
@@ -70,9 +55,8 @@ public interface RequestOutbox
     boolean sendAskStatus(long nonce);
 
     /**
-     * Wants the member to take a snapshot. To be repeated until it is written: each request is answered at once.
-     *
-     * @param nonce of the order: the same one each time.
+     * Asks the member to take a snapshot. To be repeated with the same nonce until it is written: each request is
+     * answered at once.
      */
     default boolean sendTakeSnapshot(final long nonce)
     {
@@ -90,41 +74,29 @@ public interface RequestOutbox
     boolean sendAskBackup(long backupId, long leastSlot, long bytesPerSecond);
 
     /**
-     * Asks to move or remove the position of a named subscription.
-     *
-     * @param name         1 to 64 printable ASCII characters without blanks.
-     * @param nextSequence the next that the subscription needs; 0 removes the name.
+     * Asks to save the next sequence that a named subscription needs; 0 removes the name. A name has 1 to 64 printable
+     * ASCII characters without blanks.
      */
     boolean sendSavePosition(long nonce, String name, long nextSequence);
 
-    /**
-     * Asks for the position of the next name in ascending order.
-     *
-     * @param after names up to this one are left out; empty for the first one.
-     */
+    /** Asks for the position of the next name in ascending order. The first one comes after the empty name. */
     boolean sendAskPosition(long nonce, String after);
 
     /**
      * Asks the leader for each answer of the state machine to this session: those that it has given already, and from
-     * now on also an empty one where the machine gives none.
-     *
-     * @param requestId the first one whose answer is missing.
+     * now on also an empty one where the machine gives none. The request id is the first one whose answer is missing.
      */
     boolean sendAskAnswers(long sessionId, long requestId);
 
     /**
-     * Asks the state machine of a member.
-     *
-     * @param leastSequence the state must have this command; 0 for any state, {@link MachineReplies#LATEST}.
-     * @param query      with the query.
+     * Asks the state machine of a member. The state must have the command {@code leastSequence}, which may also be 0
+     * for any state, or {@link MachineReplies#LATEST}.
      */
     boolean sendAskMachine(long nonce, long leastSequence, DirectBuffer query, int offset, int length);
 
     /**
-     * Asks the leader for a change of the members.
-     *
-     * @param nonce comes back in the answer; the same for each repetition.
-     * @param order what is to be done with which member.
+     * Asks the leader for a change of the members. The nonce comes back in the answer, and is the same for each
+     * repetition.
      */
     boolean sendChangeMember(long nonce, MemberOrder order);
 }

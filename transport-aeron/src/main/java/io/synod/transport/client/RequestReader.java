@@ -50,12 +50,7 @@ final class RequestReader
         this.inbox = inbox;
     }
 
-    /**
-     * Reads a request.
-     *
-     * @param offset of the frame's first byte.
-     * @return {@link FrameError#NONE} if the inbox was called.
-     */
+    /** Reads a request. Returns {@link FrameError#NONE} if the inbox was called. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
     {
         final int block = offset + ClientHead.BLOCK;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * A datagram that needs nothing before it: sealed with a key that is derived from its party's and from random bytes in
- * it. Whoever keeps a copy can send it again, so what comes in one changes nothing for good.
+ * it. A recorded one can be replayed, so its content must have no lasting effect.
  * <pre>
  *   0        4      5        8          12            13      13+n     29+n
  *   +--------+------+--------+----------+-------------+-------+--------+--------+-----+

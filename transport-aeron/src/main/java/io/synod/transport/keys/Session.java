@@ -19,7 +19,7 @@ public final class Session
 {
     static final byte TYPE = 2;
     static final int HEAD_LENGTH = 24;
-    /** By so much a sealed datagram is longer. */
+    /** How many bytes sealing adds to a datagram. */
     static final int OVERHEAD = HEAD_LENGTH + Aead.TAG_LENGTH;
 
     private static final int SESSION_OFFSET = 8;

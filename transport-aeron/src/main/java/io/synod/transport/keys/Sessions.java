@@ -190,10 +190,8 @@ public final class Sessions
     }
 
     /**
-     * Opens a datagram in place, which ends at the buffer's position.
-     *
-     * @param plain gets the content of a plain datagram, and returns the reply to it or null.
-     * @return the session; null if there is nothing for Aeron in it.
+     * Opens a datagram in place, which ends at the buffer's position. Returns its session, or null if there is nothing
+     * for Aeron in it. {@code plain} gets the content of a plain datagram, and returns the reply to it or null.
      */
     public synchronized Session open(
         final ByteBuffer datagram,
