@@ -37,22 +37,13 @@ public final class DirectCluster
     private long nowNs;
     private long clockOffsetNs;
 
-    /**
-     * Members that start with empty journals.
-     *
-     * @param configs one a member, in the order of their ids.
-     */
+    /** Members that start with empty journals, one for each config, in the order of their ids. */
     public DirectCluster(final List<ReplicaConfig> configs)
     {
         this(configs, Slot.NONE);
     }
 
-    /**
-     * Members of a cluster that was restored from a backup.
-     *
-     * @param configs      one a member, in the order of their ids.
-     * @param restoredSlot the first one behind the backup.
-     */
+    /** Members of a cluster that was restored from a backup; {@code restoredSlot} is the first one behind it. */
     public DirectCluster(final List<ReplicaConfig> configs, final long restoredSlot)
     {
         this.restoredSlot = restoredSlot;
@@ -85,11 +76,7 @@ public final class DirectCluster
         return journals[memberId];
     }
 
-    /**
-     * All members' clocks of replicated time are set.
-     *
-     * @param offsetNs against the time of the test.
-     */
+    /** Sets all members' clocks of replicated time to an offset from the time of the test. */
     public void clock(final long offsetNs)
     {
         clockOffsetNs = offsetNs;
@@ -173,11 +160,7 @@ public final class DirectCluster
         }
     }
 
-    /**
-     * The member that leads with the highest ballot.
-     *
-     * @return -1 if none leads.
-     */
+    /** The member that leads with the highest ballot; -1 if none leads. */
     public int leader()
     {
         int leader = -1;

@@ -20,12 +20,7 @@ public final class Entries
     {
     }
 
-    /**
-     * A no-op of a ballot: different ballots make different values.
-     *
-     * @param ballot that makes it.
-     * @return accepted at the ballot that made it.
-     */
+    /** A no-op, accepted at the ballot that makes it: different ballots make different values. */
     public static Entry noOp(final long slot, final long ballot)
     {
         return sealed(base(slot, ballot).kind(EntryKind.NO_OP));
@@ -36,11 +31,7 @@ public final class Entries
         return sealed(base(slot, ballot).kind(EntryKind.SESSION_OPEN));
     }
 
-    /**
-     * Opens a session.
-     *
-     * @param owner whose it is, as in {@link BatchDescriptor#owner}.
-     */
+    /** Opens a session for an owner, as in {@link BatchDescriptor#owner}. */
     public static Entry sessionOpen(final long slot, final long ballot, final int owner)
     {
         final UnsafeBuffer body = new UnsafeBuffer(new byte[BatchDescriptor.OPEN_LENGTH]);
@@ -60,12 +51,8 @@ public final class Entries
     }
 
     /**
-     * Moves or removes the position of a named subscription.
-     *
-     * @param ballot        that makes it.
-     * @param firstSequence of the first command behind it.
-     * @param nextSequence  that it needs; 0 removes the name.
-     * @return accepted at the ballot that made it.
+     * Saves the next sequence that a named subscription needs; 0 removes the name. {@code firstSequence} is that of the
+     * first command behind the entry, which is accepted at the ballot that makes it.
      */
     public static Entry subscription(
         final long slot, final long ballot, final long firstSequence, final String name, final long nextSequence)
@@ -79,13 +66,7 @@ public final class Entries
     }
 
     /**
-     * A batch of one session's requests.
-     *
-     * @param ballot        that makes it.
-     * @param firstSequence of its first command.
-     * @param sessionId     whose commands they are.
-     * @param requestIds    of the commands; a command's bytes are its request id.
-     * @return accepted at the ballot that made it.
+     * A batch of one session's requests, accepted at the ballot that makes it. A command's bytes are its request id.
      */
     public static Entry batch(
         final long slot,
@@ -109,12 +90,7 @@ public final class Entries
             .body(body, 0, length));
     }
 
-    /**
-     * Another proposer's proposal of the same value.
-     *
-     * @param entry  with the value.
-     * @param ballot at which it is proposed now.
-     */
+    /** Another proposer's proposal of the same value. */
     public static Entry at(final Entry entry, final long ballot)
     {
         return Copies.of(entry).ballot(ballot);

@@ -31,10 +31,8 @@ public class JavaProcess
     private boolean isEnded = true;
 
     /**
-     * Starts nothing yet.
-     *
-     * @param name for messages, as "member 2".
-     * @param log  of what it prints; null if whoever starts it says where that goes.
+     * Starts nothing yet. The name is for messages, as in "member 2". The log gets what it prints; null if the caller
+     * says where that goes.
      */
     public JavaProcess(final String name, final Path log)
     {
@@ -48,11 +46,7 @@ public class JavaProcess
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /**
-     * A small JVM with the class path of this one.
-     *
-     * @param options more of them, which win: {@code -Xmx512m}.
-     */
+    /** A small JVM with the class path of this one. Further options, such as {@code -Xmx512m}, override its own. */
     public static ProcessBuilder small(final List<String> options, final Class<?> main, final String... args)
     {
         final List<String> all = new ArrayList<>(SMALL);
@@ -86,9 +80,8 @@ public class JavaProcess
     }
 
     /**
-     * Runs a program of the system, such as {@code mount}, and forgets what it prints.
-     *
-     * @return whether there is one, and it has ended with 0 within ten seconds.
+     * Runs a program of the system, such as {@code mount}, and forgets what it prints. Returns whether it exists and
+     * has ended with 0 within ten seconds.
      */
     public static boolean isDone(final String... command)
     {
@@ -215,11 +208,7 @@ public class JavaProcess
         }
     }
 
-    /**
-     * Waits until it has ended, and kills it if that takes longer.
-     *
-     * @return false if it was killed.
-     */
+    /** Waits until it has ended, and kills it if that takes longer. Returns false if it was killed. */
     public final boolean awaitEnd(final long seconds)
     {
         boolean hasEnded = process == null;

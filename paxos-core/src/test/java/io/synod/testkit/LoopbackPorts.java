@@ -39,22 +39,13 @@ public final class LoopbackPorts
     {
     }
 
-    /**
-     * Finds ports on 127.0.0.1.
-     *
-     * @return different ones, free a moment ago; fewer if there are no more.
-     */
+    /** Finds different ports on 127.0.0.1 that were free a moment ago; fewer if there are no more. */
     public static int[] find(final int count)
     {
         return find(InetAddress.getLoopbackAddress(), count);
     }
 
-    /**
-     * Finds ports.
-     *
-     * @param host whose ports are looked at: an address of this machine.
-     * @return different ones, free a moment ago; fewer if there are no more.
-     */
+    /** As {@link #find(int)}, at any address of this machine. */
     public static synchronized int[] find(final InetAddress host, final int count)
     {
         final int[] found = new int[count];

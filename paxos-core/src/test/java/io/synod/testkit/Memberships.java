@@ -19,11 +19,7 @@ public final class Memberships
     {
     }
 
-    /**
-     * The digest of a member's first incarnation.
-     *
-     * @return not 0.
-     */
+    /** The digest of a member's first incarnation; not 0. */
     public static long digestOf(final int memberId)
     {
         return 1000L + memberId;
@@ -40,11 +36,7 @@ public final class Memberships
         return digests;
     }
 
-    /**
-     * Describes a membership.
-     *
-     * @return as in {@link MembershipDescriptor}, without addresses.
-     */
+    /** Describes a membership as in {@link MembershipDescriptor}, without addresses. */
     public static DirectBuffer describe(final Membership membership, final long[] digests)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -59,11 +51,7 @@ public final class Memberships
     }
 
     /**
-     * Describes a membership of majorities.
-     *
-     * @param voters   a {@link MemberSet}.
-     * @param learners a {@link MemberSet}.
-     * @return with first incarnations.
+     * Describes a membership of majorities, with first incarnations. Voters and learners are each a {@link MemberSet}.
      */
     public static DirectBuffer describe(final int epoch, final long voters, final long learners)
     {
@@ -71,12 +59,7 @@ public final class Memberships
             new Membership(epoch, voters, learners, Quorum.majority(MemberSet.size(voters))), digests());
     }
 
-    /**
-     * A group whose membership can change.
-     *
-     * @param membership the first one.
-     * @return with first incarnations.
-     */
+    /** A group that begins with a membership of first incarnations, which can change. */
     public static Group group(final Membership membership)
     {
         return new Group(describe(membership, digests()), Slot.NONE);

@@ -42,22 +42,15 @@ public final class MemoryJournal implements Journal
         this(record -> {});
     }
 
-    /**
-     * An empty journal.
-     *
-     * @param listener told of each record as it is appended.
-     */
+    /** An empty journal that tells a listener of each record as it is appended. */
     public MemoryJournal(final Consumer<MemoryRecord> listener)
     {
         this.listener = listener;
     }
 
     /**
-     * A journal with the first records of another one, as a crash left them.
-     *
-     * @param before   the journal before the crash.
-     * @param listener told of each record as it is appended.
-     * @return a journal that has yet to be replayed.
+     * A journal with the first records of another one, as a crash left them. It has yet to be replayed, and tells the
+     * listener of each record as it is appended.
      */
     public static MemoryJournal afterCrash(
         final MemoryJournal before, final int recordLimit, final Consumer<MemoryRecord> listener)
@@ -72,11 +65,7 @@ public final class MemoryJournal implements Journal
         return records;
     }
 
-    /**
-     * The disk gets a size.
-     *
-     * @param newLengthLimit bytes that the journal may take.
-     */
+    /** Limits the bytes that the journal may take. */
     public void lengthLimit(final long newLengthLimit)
     {
         lengthLimit = newLengthLimit;
@@ -250,11 +239,7 @@ public final class MemoryJournal implements Journal
         return at(slot) != null && damaged.contains(at(slot));
     }
 
-    /**
-     * The record that counts for a slot cannot be read any more.
-     *
-     * @param slot with an entry.
-     */
+    /** Makes the record that counts for a slot unreadable. The slot must have an entry. */
     public void damage(final long slot)
     {
         damaged.add(at(slot));
@@ -304,10 +289,8 @@ public final class MemoryJournal implements Journal
     }
 
     /**
-     * Replays one more record, for whoever replays another journal beside this one.
-     *
-     * @param index of the record, from 0.
-     * @return the record that {@link #place} and {@link #stage} now speak of.
+     * Replays the record at an index, for a caller that replays another journal beside this one. Returns the record
+     * that {@link #place} and {@link #stage} now speak of.
      */
     public MemoryRecord replayOne(final int index)
     {
@@ -315,11 +298,7 @@ public final class MemoryJournal implements Journal
         return last;
     }
 
-    /**
-     * The record that counts for a slot.
-     *
-     * @return null if there is none.
-     */
+    /** The record that counts for a slot; null if there is none. */
     public MemoryRecord at(final long slot)
     {
         return slot < firstSlotKept || slot > effective.size() ? null : effective.get((int)slot - 1);

@@ -56,9 +56,8 @@ public final class PublicApi
     }
 
     /**
-     * Compares today's classes with a list of released ones.
-     *
-     * @return what would break programs written against the release, a line for each; empty if nothing does.
+     * Compares today's classes with a list of released ones. Returns a line for each thing that would break programs
+     * written against the release.
      */
     public static String brokenSince(final Path list) throws IOException, ClassNotFoundException
     {

@@ -18,11 +18,7 @@ public final class RecordingOutbox implements Outbox
     private final List<String> lines = new ArrayList<>();
     private int room = Integer.MAX_VALUE;
 
-    /**
-     * From now on only so many messages find room.
-     *
-     * @param messages 0 if it is full now.
-     */
+    /** From now on only this many messages find room. */
     public void room(final int messages)
     {
         room = messages;

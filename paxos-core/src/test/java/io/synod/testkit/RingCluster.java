@@ -28,12 +28,7 @@ public final class RingCluster
     private final MessageRing messages;
     private long nowNs;
 
-    /**
-     * A cluster with a leader, that has decided its first entry everywhere.
-     *
-     * @param memberCount      all voters; member 0 leads.
-     * @param maxCommandLength bytes of one command.
-     */
+    /** A cluster with a leader, that has decided its first entry everywhere. All members vote, and member 0 leads. */
     public RingCluster(final int memberCount, final int maxCommandLength)
     {
         final int batchLength = maxCommandLength + 64;
@@ -78,11 +73,8 @@ public final class RingCluster
     }
 
     /**
-     * Offers a command and has the leader work, so that the command gets a slot of its own and leaves at once.
-     *
-     * @param command with its bytes.
-     * @param length  of it, from offset 0.
-     * @return as {@link Replica#offer}.
+     * Offers a command and has the leader work, so that the command gets a slot of its own and leaves at once. The
+     * command begins at offset 0. Returns what {@link Replica#offer} does.
      */
     public long offer(final long session, final long requestId, final DirectBuffer command, final int length)
     {
@@ -91,11 +83,7 @@ public final class RingCluster
         return sequence;
     }
 
-    /**
-     * Steps until every member knows that a slot is decided.
-     *
-     * @param slot inclusive.
-     */
+    /** Steps until every member knows that a slot is decided. */
     public void decideThrough(final long slot)
     {
         for (long steps = 0; !isDecidedEverywhere(slot); steps++)

@@ -51,12 +51,7 @@ public final class RingJournal implements Journal
     private long tailPosition;
     private long nextBody;
 
-    /**
-     * An empty journal.
-     *
-     * @param capacity     slots that it remembers, a power of two.
-     * @param bodyCapacity bytes of bodies that it remembers, a power of two.
-     */
+    /** An empty journal that remembers this many slots, and this many bytes of bodies: each a power of two. */
     public RingJournal(final int capacity, final int bodyCapacity)
     {
         // Promises and marks have numbers too: twice the room, so that they push no entry out.

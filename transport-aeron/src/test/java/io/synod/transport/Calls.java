@@ -20,9 +20,8 @@ public final class Calls
     }
 
     /**
-     * Makes a call: {@code sendAccept} of an outbox becomes {@code onAccept} of the inbox.
-     *
-     * @return what the inbox says; true if it says nothing.
+     * Makes a call: {@code sendAccept} of an outbox becomes {@code onAccept} of the inbox. Returns what the inbox does,
+     * or true if that returns nothing.
      */
     public static boolean pass(
         final Method sent, final Class<?> type, final Object inbox, final Object sender, final Object... arguments)

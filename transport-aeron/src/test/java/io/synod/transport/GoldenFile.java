@@ -21,10 +21,8 @@ public final class GoldenFile
     }
 
     /**
-     * Holds a frame against its file.
+     * Compares a frame with the file that has its message's name, in folders below {@code golden}.
      *
-     * @param message of which the frame is; the file bears its name.
-     * @param folders below {@code golden}.
      * @throws IOException if the file cannot be read.
      */
     public static void check(final Enum<?> message, final byte[] frame, final String... folders) throws IOException
@@ -45,11 +43,9 @@ public final class GoldenFile
     }
 
     /**
-     * Reads a frame of an earlier version of the schema.
+     * Reads a frame of an earlier version of the schema, from folders below {@code golden}; null if that version had no
+     * such message.
      *
-     * @param message of which the frame is.
-     * @param folders below {@code golden}.
-     * @return null if that version had no such message.
      * @throws IOException if the file cannot be read.
      */
     public static byte[] read(final Enum<?> message, final String... folders) throws IOException

@@ -16,20 +16,15 @@ public final class Mutations
 
     private final SplittableRandom random;
 
-    /**
-     * From a seed.
-     *
-     * @param random used by nobody else in between, if it is to be the same again.
-     */
+    /** The mutations repeat for the same seed only if nothing else uses the generator in between. */
     public Mutations(final SplittableRandom random)
     {
         this.random = random;
     }
 
     /**
-     * A spoilt copy; now and then it is the same as before.
-     *
-     * @param lengths offsets of 16-bit numbers that are lengths or counts.
+     * A spoilt copy; now and then it is the same as before. {@code lengths} are the offsets of 16-bit numbers that are
+     * lengths or counts.
      */
     public byte[] mutated(final byte[] original, final int... lengths)
     {

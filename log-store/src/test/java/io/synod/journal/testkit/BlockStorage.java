@@ -30,11 +30,7 @@ public final class BlockStorage implements Storage
     /** Decides at a power failure about each block that was not forced. */
     public interface Selection
     {
-        /**
-         * Whether a block has reached the disk although it was not forced.
-         *
-         * @param block number in the file, from 0.
-         */
+        /** Whether a block, counted from 0 in its file, has reached the disk although it was not forced. */
         boolean isKept(String name, int block);
     }
 
@@ -61,9 +57,8 @@ public final class BlockStorage implements Storage
     }
 
     /**
-     * Creates an empty directory.
-     *
-     * @param beforeOperation runs before each operation; may throw to simulate a crash of the process there.
+     * Creates an empty directory. The hook runs before each operation, and may throw to simulate a crash of the process
+     * there.
      */
     public BlockStorage(final Runnable beforeOperation)
     {
@@ -71,10 +66,8 @@ public final class BlockStorage implements Storage
     }
 
     /**
-     * Copies the directory, so that another crash can be tried from the same state.
-     *
-     * @param newBeforeOperation runs before each operation on the copy.
-     * @return a copy that shares nothing with this one.
+     * Copies the directory, so that another crash can be tried from the same state. The copy shares nothing with this
+     * one, and has its own hook.
      */
     public BlockStorage copy(final Runnable newBeforeOperation)
     {
@@ -250,11 +243,8 @@ public final class BlockStorage implements Storage
     // Failures of disks.
 
     /**
-     * Simulates a power failure.
-     *
-     * @param selection       decides which blocks have reached the disk although they were not forced.
-     * @param keptNameChanges gets the number of changes of names since the last force, and returns how many of them
-     *                        have reached the disk.
+     * Simulates a power failure. The selection decides which unforced blocks have reached the disk. The operator gets
+     * the number of changes of names since the last force, and returns how many of them have reached it.
      */
     public void losePower(final Selection selection, final IntUnaryOperator keptNameChanges)
     {
@@ -276,11 +266,7 @@ public final class BlockStorage implements Storage
         isForceFailing = true;
     }
 
-    /**
-     * Limits the size of the disk.
-     *
-     * @param newRoom bytes that all files may take together.
-     */
+    /** Limits the bytes that all files may take together. */
     public void room(final long newRoom)
     {
         room = newRoom;
@@ -292,11 +278,7 @@ public final class BlockStorage implements Storage
         isRoomTold = true;
     }
 
-    /**
-     * Limits the size of the directory.
-     *
-     * @param newNameLimit greatest number of names; a rename needs room for both names.
-     */
+    /** Limits the number of names in the directory. A rename needs room for both names. */
     public void nameLimit(final int newNameLimit)
     {
         nameLimit = newNameLimit;
@@ -308,42 +290,28 @@ public final class BlockStorage implements Storage
         names.get(name).loseSector(offset);
     }
 
-    /**
-     * Runs code during each force, which writes the blocks as they were when it began.
-     *
-     * @param newWhileForcing runs in the middle of each force.
-     */
+    /** Runs code in the middle of each force, which writes the blocks as they were when it began. */
     public void whileForcing(final Runnable newWhileForcing)
     {
         whileForcing = newWhileForcing;
     }
 
     /**
-     * Whether the present contents of a range of a file are on the disk.
-     *
-     * @return true if a power failure would lose nothing of it.
+     * Whether the present contents of a range of a file are on the disk, so that a power failure would lose nothing of
+     * it.
      */
     public boolean isForced(final String name, final int offset, final int length)
     {
         return names.get(name).isForced(offset, length);
     }
 
-    /**
-     * The length of the part of a file that has disk blocks.
-     *
-     * @return bytes from its start.
-     */
+    /** How many bytes from the start of a file have disk blocks. */
     public int filledLength(final String name)
     {
         return names.get(name).filledLength();
     }
 
-    /**
-     * Simulates a crash of the machine before the file system has allocated all blocks of a file: the rest reads as
-     * zeros.
-     *
-     * @param filledLength bytes from its start that have blocks.
-     */
+    /** Simulates a crash of the machine when only this many bytes of a file have blocks: the rest reads as zeros. */
     public void loseBlocks(final String name, final int filledLength)
     {
         names.get(name).loseBlocks(filledLength);
@@ -373,31 +341,19 @@ public final class BlockStorage implements Storage
         room = used();
     }
 
-    /**
-     * The bytes of a file on the disk, for tests that damage them.
-     *
-     * @return a buffer; mappings of the file show its changes at once.
-     */
+    /** The bytes of a file on the disk, for tests that damage them. Mappings of the file show changes at once. */
     public UnsafeBuffer bytes(final String name)
     {
         return names.get(name).buffer();
     }
 
-    /**
-     * Damages a byte on the disk.
-     *
-     * @param bits of the byte that are inverted.
-     */
+    /** Damages a byte on the disk by inverting some of its bits. */
     public void flip(final String name, final int offset, final int bits)
     {
         names.get(name).flip(offset, bits);
     }
 
-    /**
-     * Marks changes of {@link #bytes} as forced.
-     *
-     * @param name of a file whose {@link #bytes} were changed.
-     */
+    /** Marks changes of {@link #bytes} as forced. */
     public void makeDurable(final String name)
     {
         names.get(name).copyToDisk();

@@ -36,10 +36,8 @@ public final class SnapshotDisk implements SnapshotStorage
     private long nowNs;
 
     /**
-     * Creates an empty disk.
-     *
-     * @param beforeOperation runs before each operation; may throw to simulate a crash of the process there, and must
-     *                        then go on throwing until the process starts again.
+     * Creates an empty disk. The hook runs before each operation. It may throw to simulate a crash of the process
+     * there, and must then go on throwing until the process starts again.
      */
     public SnapshotDisk(final RandomGenerator random, final Runnable beforeOperation)
     {
@@ -179,41 +177,25 @@ public final class SnapshotDisk implements SnapshotStorage
         isForceFailing = false;
     }
 
-    /**
-     * Limits the size of the disk.
-     *
-     * @param newRoom bytes that all files may take together.
-     */
+    /** Limits the bytes that all files may take together. */
     public void room(final long newRoom)
     {
         room = newRoom;
     }
 
-    /**
-     * Sets both clocks.
-     *
-     * @param newNowNs nanoseconds since 1970; only pauses of a writer move it on.
-     */
+    /** Sets both clocks, in nanoseconds since 1970. Only pauses of a writer move them on. */
     public void time(final long newNowNs)
     {
         nowNs = newNowNs;
     }
 
-    /**
-     * Damages a byte.
-     *
-     * @param bits of the byte that are inverted.
-     */
+    /** Damages a byte by inverting some of its bits. */
     public void flip(final String name, final int offset, final int bits)
     {
         names.get(name).flip(offset, bits);
     }
 
-    /**
-     * Whether {@link #flip} has damaged a file.
-     *
-     * @return false if it was not damaged, or is not there any more.
-     */
+    /** Whether {@link #flip} has damaged a file; false if it is not there any more. */
     public boolean isFlipped(final String name)
     {
         return names.containsKey(name) && names.get(name).isFlipped();
@@ -225,11 +207,7 @@ public final class SnapshotDisk implements SnapshotStorage
         return names.values().stream().anyMatch(SnapshotBlocks::isFlipped);
     }
 
-    /**
-     * Cuts a file short.
-     *
-     * @param length that is left.
-     */
+    /** Cuts a file short. */
     public void cut(final String name, final int length)
     {
         names.get(name).cut(length);
