@@ -28,14 +28,15 @@ final class Leader extends ReplicaPart
     private final HandOver handOver;
     private final Successor successor;
     /** The first slot behind the backup that the cluster was restored from. */
-    private long restoredSlot = Slot.NONE;
+    private final long restoredSlot;
     /** Whether this ballot still lacks its first own entry. */
     private boolean isFirstDue;
     private boolean isDecisionHeldBack;
 
-    Leader(final ReplicaPart replica)
+    Leader(final ReplicaPart replica, final long restoredSlot)
     {
         super(replica);
+        this.restoredSlot = restoredSlot;
         this.limits = config.limits();
         proposer = new Proposer(journal, limits, group);
         pipeline = new Pipeline(group, limits);
@@ -43,11 +44,6 @@ final class Leader extends ReplicaPart
         streams = new PeerStreams(this);
         rules = new MembershipRules(config, group, step, links);
         successor = new Successor(this);
-    }
-
-    void restoredSlot(final long slot)
-    {
-        restoredSlot = slot;
     }
 
     /** Begins to lead at the ballot of the campaign that was won. The stream to each peer starts at its first slot. */

@@ -78,8 +78,7 @@ public final class Replica extends ReplicaPart
         fillSource = new FillSource(journal, outbox, config.limits());
         follower = new Follower(this);
         final Candidate candidate = new Candidate(this);
-        leader = new Leader(this);
-        leader.restoredSlot(restoredSlot);
+        leader = new Leader(this, restoredSlot);
         memberRole = new MemberRole(
             this, follower, candidate, leader, new DiskWatch(config.timing().diskStallLimitNs()));
         final ReadRounds rounds =

@@ -158,7 +158,7 @@ public final class Proposer
     public Entry closeBatch(final long slot)
     {
         isOpen = false;
-        fill(slot, EntryKind.BATCH, batchTimeNs, commandCount, bodyLength);
+        fill(slot, EntryKind.BATCH, batchTimeNs, commandCount).body(journal.bodyBuffer(), bodyOffset, bodyLength);
         nextSequence += commandCount;
         return entry;
     }
@@ -173,9 +173,7 @@ public final class Proposer
         {
             return null;
         }
-        lastTimeNs = Math.max(lastTimeNs, timeNs);
-        fill(slot, kind, lastTimeNs, 0, 0);
-        chainSessions.onEntry(entry.noBody());
+        chainSessions.onEntry(make(slot, kind, timeNs).noBody());
         return entry;
     }
 
@@ -192,9 +190,8 @@ public final class Proposer
             return null;
         }
         journal.bodyBuffer().putLong(offset, owner, ByteOrder.LITTLE_ENDIAN);
-        lastTimeNs = Math.max(lastTimeNs, timeNs);
-        fill(slot, EntryKind.SESSION_OPEN, lastTimeNs, 0, BatchDescriptor.OPEN_LENGTH);
-        chainSessions.onEntry(entry.body(journal.bodyBuffer(), offset, BatchDescriptor.OPEN_LENGTH));
+        make(slot, EntryKind.SESSION_OPEN, timeNs).body(journal.bodyBuffer(), offset, BatchDescriptor.OPEN_LENGTH);
+        chainSessions.onEntry(entry);
         return entry;
     }
 
@@ -207,9 +204,8 @@ public final class Proposer
             return null;
         }
         BatchDescriptor.putClose(journal.bodyBuffer(), offset, sessionId, reason);
-        lastTimeNs = Math.max(lastTimeNs, timeNs);
-        fill(slot, EntryKind.SESSION_CLOSE, lastTimeNs, 0, BatchDescriptor.CLOSE_LENGTH);
-        chainSessions.onEntry(entry.body(journal.bodyBuffer(), offset, BatchDescriptor.CLOSE_LENGTH));
+        make(slot, EntryKind.SESSION_CLOSE, timeNs).body(journal.bodyBuffer(), offset, BatchDescriptor.CLOSE_LENGTH);
+        chainSessions.onEntry(entry);
         return entry;
     }
 
@@ -229,9 +225,7 @@ public final class Proposer
             return null;
         }
         SubscriptionDescriptor.put(journal.bodyBuffer(), offset, neededSequence, name, nameOffset, nameLength);
-        lastTimeNs = Math.max(lastTimeNs, timeNs);
-        fill(slot, EntryKind.SUBSCRIPTION, lastTimeNs, 0, length);
-        return entry.body(journal.bodyBuffer(), offset, length);
+        return make(slot, EntryKind.SUBSCRIPTION, timeNs).body(journal.bodyBuffer(), offset, length);
     }
 
     /** Makes an entry that replaces the membership by a {@link io.synod.protocol.MembershipDescriptor}. */
@@ -244,10 +238,8 @@ public final class Proposer
             return null;
         }
         journal.bodyBuffer().putBytes(at, buffer, offset, length);
-        lastTimeNs = Math.max(lastTimeNs, timeNs);
-        fill(slot, EntryKind.MEMBERSHIP, lastTimeNs, 0, length);
         membershipSlot = slot;
-        return entry.body(journal.bodyBuffer(), at, length);
+        return make(slot, EntryKind.MEMBERSHIP, timeNs).body(journal.bodyBuffer(), at, length);
     }
 
     /**
@@ -281,16 +273,22 @@ public final class Proposer
         return true;
     }
 
-    private void fill(final long slot, final byte kind, final long timeNs, final int count, final int length)
+    /** Fills in all but the body of an entry without commands. */
+    private Entry make(final long slot, final byte kind, final long timeNs)
     {
-        entry.slot(slot)
+        lastTimeNs = Math.max(lastTimeNs, timeNs);
+        return fill(slot, kind, lastTimeNs, 0);
+    }
+
+    private Entry fill(final long slot, final byte kind, final long timeNs, final int count)
+    {
+        return entry.slot(slot)
             .ballot(ballot)
             .originBallot(ballot)
             .kind(kind)
             .epoch(group.epoch())
             .firstSequence(nextSequence)
             .commandCount(count)
-            .timeNs(timeNs)
-            .body(journal.bodyBuffer(), bodyOffset, length);
+            .timeNs(timeNs);
     }
 }

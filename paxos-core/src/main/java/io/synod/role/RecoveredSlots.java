@@ -70,7 +70,10 @@ final class RecoveredSlots
             ballots[i] = ballot;
             origins[i] = part.originBallot(header);
             checksums[i] = part.checksum(header);
-            holders[i] = isSameValue ? holders[i] : 0;
+            if (!isSameValue)
+            {
+                holders[i] = MemberSet.EMPTY;
+            }
         }
         if (origins[i] == part.originBallot(header) && !isFaulty)
         {

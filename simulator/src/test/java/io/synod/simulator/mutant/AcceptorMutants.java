@@ -82,9 +82,8 @@ final class AcceptorMutants
             "else if (fit == Acceptor.Fit.GAP || !acceptor.holdsValue(entry))",
             "else if (fit == Acceptor.Fit.GAP)")
             .and("role/RecoveredSlots.java",
-                "            holders[i] = isSameValue ? holders[i] : 0;\n",
+                "                holders[i] = MemberSet.EMPTY;\n",
                 ""));
-
 
     private AcceptorMutants()
     {

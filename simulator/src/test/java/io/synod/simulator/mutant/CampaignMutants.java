@@ -98,7 +98,7 @@ final class CampaignMutants
             "if (entry.originBallot() != value.originBallot() || entry.checksum() != value.checksum())",
             "if (entry.slot() != value.slot())")
             .and("role/RecoveredSlots.java",
-                "            holders[i] = isSameValue ? holders[i] : 0;\n",
+                "                holders[i] = MemberSet.EMPTY;\n",
                 ""),
         Mutant.of("A candidate leads before its recovered slots are stored", "3.5; history 39",
             "replica/Candidate.java",
