@@ -36,7 +36,7 @@ final class BackupCheck
     }
 
     /** Discards the contents, so that the bytes are only checked. */
-    static final Contents NOBODY = new Contents()
+    static final Contents DISCARD = new Contents()
     {
         @Override
         public void onSnapshot(

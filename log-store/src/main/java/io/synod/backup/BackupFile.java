@@ -45,7 +45,7 @@ final class BackupFile implements BackupOutput
         final FileChannel channel = FileChannel.open(
             temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
         // Without its name it was finished or given up by another process, between the two calls.
-        if (!isLocked(channel) || !Files.exists(temporary))
+        if (!tryLock(channel) || !Files.exists(temporary))
         {
             channel.close();
             throw new IOException(
@@ -54,7 +54,7 @@ final class BackupFile implements BackupOutput
         return new BackupFile(file, temporary, isReplacing, channel);
     }
 
-    private static boolean isLocked(final FileChannel channel) throws IOException
+    private static boolean tryLock(final FileChannel channel) throws IOException
     {
         try
         {
@@ -118,10 +118,7 @@ final class BackupFile implements BackupOutput
         refuseExisting(file, isReplacing);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         isFinished = true;
-        try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ))
-        {
-            directory.force(true);
-        }
+        forceDirectory(file.toAbsolutePath().getParent());
     }
 
     @Override
@@ -134,6 +131,14 @@ final class BackupFile implements BackupOutput
                 Files.deleteIfExists(temporary);
             }
             channel.close();
+        }
+    }
+
+    static void forceDirectory(final Path directory) throws IOException
+    {
+        try (FileChannel opened = FileChannel.open(directory, StandardOpenOption.READ))
+        {
+            opened.force(true);
         }
     }
 }

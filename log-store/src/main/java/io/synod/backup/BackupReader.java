@@ -27,7 +27,7 @@ public final class BackupReader
      */
     public static BackupSummary verify(final Path file) throws IOException
     {
-        return read(file, BackupCheck.NOBODY);
+        return read(file, BackupCheck.DISCARD);
     }
 
     /**
@@ -37,7 +37,7 @@ public final class BackupReader
      */
     public static BackupSummary verify(final DirectBuffer backup) throws IOException
     {
-        return read(backup, BackupCheck.NOBODY);
+        return read(backup, BackupCheck.DISCARD);
     }
 
     static BackupSummary read(final DirectBuffer backup, final BackupCheck.Contents contents) throws IOException

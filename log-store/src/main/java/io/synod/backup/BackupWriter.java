@@ -24,7 +24,7 @@ public final class BackupWriter implements AutoCloseable
     {
         this.name = name;
         this.output = output;
-        check = new BackupCheck(name, BackupCheck.NOBODY);
+        check = new BackupCheck(name, BackupCheck.DISCARD);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class BackupWriter implements AutoCloseable
     public void startAgain() throws IOException
     {
         output.startAgain();
-        check = new BackupCheck(name, BackupCheck.NOBODY);
+        check = new BackupCheck(name, BackupCheck.DISCARD);
     }
 
     /** Number of bytes that were written since the start. */

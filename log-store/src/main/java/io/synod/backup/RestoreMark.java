@@ -100,7 +100,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
         {
             throw new ConfigException("dataDirectory=" + dataDirectory + " is being restored by another process");
         }
-        force(dataDirectory);
+        BackupFile.forceDirectory(dataDirectory);
     }
 
     /** Notes durably that the restore is complete. */
@@ -118,14 +118,6 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
         }
         Files.move(dataDirectory.resolve(UNFINISHED), dataDirectory.resolve(FINISHED),
             StandardCopyOption.ATOMIC_MOVE);
-        force(dataDirectory);
-    }
-
-    private static void force(final Path directory) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
-        {
-            channel.force(true);
-        }
+        BackupFile.forceDirectory(dataDirectory);
     }
 }

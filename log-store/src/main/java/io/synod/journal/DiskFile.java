@@ -4,7 +4,6 @@ package io.synod.journal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +106,7 @@ final class DiskFile implements Storage.NewFile
     /** Returns false if the disk is full. For any other reason it throws, because the disk has failed. */
     private boolean refuse(final IOException refused)
     {
-        final boolean isNoRoom = channel == null || isNoRoom(path, refused, length - filled);
+        final boolean isNoRoom = channel == null || DiskStorage.isNoRoom(path, refused, length - filled);
         remove();
         if (!isNoRoom)
         {
@@ -115,33 +114,6 @@ final class DiskFile implements Storage.NewFile
         }
         onNoRoom.accept(refused);
         return false;
-    }
-
-    /**
-     * Whether a write failed because the disk is full; otherwise the disk has failed. Java has no error code for it,
-     * only the system's message, which may be in any language: so the free space is checked too. An interrupted write
-     * counts as a full disk, so that it is tried again.
-     */
-    static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
-    {
-        if (refused instanceof ClosedByInterruptException)
-        {
-            return true;
-        }
-        final String words = String.valueOf(refused.getMessage());
-        if (words.contains("No space left") || words.contains("quota exceeded"))
-        {
-            return true;
-        }
-        try
-        {
-            return DiskStorage.usableBytes(path.getParent()) < lacking;
-        }
-        catch (final IOException unknown)
-        {
-            refused.addSuppressed(unknown);
-            return false;
-        }
     }
 
     @Override

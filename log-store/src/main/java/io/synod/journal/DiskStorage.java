@@ -4,6 +4,7 @@ package io.synod.journal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -170,7 +171,7 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException refused)
         {
-            if (!DiskFile.isNoRoom(path, refused, limit - filled))
+            if (!isNoRoom(path, refused, limit - filled))
             {
                 throw fault(name, "cannot be filled", refused);
             }
@@ -361,10 +362,31 @@ public final class DiskStorage implements Storage
         return new String(bytes.array(), 0, bytes.position(), StandardCharsets.US_ASCII);
     }
 
-    /** Whether an operation failed because the disk is full, or was interrupted. Otherwise the disk has failed. */
+    /**
+     * Whether a write failed because the disk has no room for the lacking bytes; otherwise the disk has failed. Java
+     * has no error code for it, only the system's message, which may be in any language: so the free space is checked
+     * too. An interrupted write counts as a full disk, so that it is tried again.
+     */
     public static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
     {
-        return DiskFile.isNoRoom(path, refused, lacking);
+        if (refused instanceof ClosedByInterruptException)
+        {
+            return true;
+        }
+        final String words = String.valueOf(refused.getMessage());
+        if (words.contains("No space left") || words.contains("quota exceeded"))
+        {
+            return true;
+        }
+        try
+        {
+            return usableBytes(path.getParent()) < lacking;
+        }
+        catch (final IOException unknown)
+        {
+            refused.addSuppressed(unknown);
+            return false;
+        }
     }
 
     /**

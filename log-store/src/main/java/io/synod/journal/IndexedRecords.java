@@ -4,60 +4,84 @@ package io.synod.journal;
 import io.synod.port.JournalRecords;
 import io.synod.protocol.Entry;
 
-/** The records in the files of a journal, with their index, whether more are appended or not. */
+/**
+ * The records in the files of a journal, whether more are appended or not: the one that counts for each slot, and those
+ * that are staged until all of their chain are stored. For the writer's thread; {@link JournalReader}s on other threads
+ * read only what {@link SlotIndex} has.
+ */
 abstract class IndexedRecords implements JournalRecords, AutoCloseable
 {
     final Segments files;
     final SegmentView segments;
-    final SlotRecords slots;
+    final SlotIndex slots;
+    final StagedSlots staged = new StagedSlots();
+    private long lastRecord;
+    private boolean isLastFaulty;
 
     IndexedRecords(final Segments files, final SegmentView segments, final Storage storage, final int indexPageSlots)
     {
         this.files = files;
         this.segments = segments;
-        this.slots = new SlotRecords(segments, storage, indexPageSlots);
+        this.slots = new SlotIndex(storage, indexPageSlots);
     }
 
     @Override
     public abstract void close();
 
-    /** Hands all records to a replayer, up to a position. */
-    void replay(final Replayer replayer, final long limit)
+    /** To be called for each record that is appended or replayed. */
+    void onRecord(final long position, final boolean isFaulty)
     {
-        slots.beginReplay();
-        Replay.run(segments, files.firstPosition(), limit, replayer);
-        slots.endReplay();
-        replayer.end(files.firstPosition());
+        lastRecord = position;
+        isLastFaulty = isFaulty;
     }
 
     @Override
     public void place(final long slot)
     {
-        slots.place(slot);
+        if (isLastFaulty)
+        {
+            slots.setFaulty(slot, lastRecord);
+        }
+        else
+        {
+            slots.set(slot, lastRecord);
+        }
     }
 
     @Override
     public void stage(final long slot)
     {
-        slots.stage(slot);
+        staged.put(slot, lastRecord, isLastFaulty);
     }
 
     @Override
     public void adopt(final long fromSlot, final long throughSlot)
     {
-        slots.adopt(fromSlot, throughSlot);
+        for (long slot = fromSlot; slot <= throughSlot; slot++)
+        {
+            staged.moveTo(slots, slot);
+        }
+        staged.clear();
     }
 
     @Override
     public void dropStaged()
     {
-        slots.dropStaged();
+        staged.clear();
     }
 
     @Override
     public void dropAbove(final long slot, final long ballot)
     {
-        slots.dropAbove(slot, ballot);
+        final long last = Math.max(slot, firstSlotKept() - 1);
+        for (long above = lastSlot(); above > last; above = slots.lastSlotBelow(above))
+        {
+            final long position = slots.positionOfAny(above);
+            if (position != 0 && ballotAt(position) < ballot)
+            {
+                slots.clear(above);
+            }
+        }
     }
 
     @Override
@@ -69,19 +93,19 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     @Override
     public boolean read(final long slot, final Entry into)
     {
-        return slots.fill(slot, slots.position(slot), into);
+        return fill(slot, slots.position(slot), into);
     }
 
     @Override
     public boolean readStaged(final long slot, final Entry into)
     {
-        return slots.fill(slot, slots.stagedPosition(slot), into);
+        return slot >= firstSlotKept() && fill(slot, staged.position(slot), into);
     }
 
     @Override
     public boolean readHeader(final long slot, final Entry into)
     {
-        final boolean isThere = slots.fill(slot, slots.positionOfAny(slot), into);
+        final boolean isThere = fill(slot, slots.positionOfAny(slot), into);
         into.noBody();
         return isThere;
     }
@@ -102,5 +126,17 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     public long lastSlot()
     {
         return slots.lastSlot();
+    }
+
+    /** Reads the entry of a slot from one of its records. Returns false if the position is 0. */
+    boolean fill(final long slot, final long position, final Entry into)
+    {
+        return position != 0 && RecordReader.fill(segments, slot, position, into);
+    }
+
+    private long ballotAt(final long position)
+    {
+        final Segment segment = segments.at(position);
+        return RecordDescriptor.ballot(segment.buffer, segment.offset(position));
     }
 }

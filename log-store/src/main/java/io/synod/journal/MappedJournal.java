@@ -9,7 +9,10 @@ import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.RecordHandler;
 import io.synod.protocol.Entry;
+import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
+import io.synod.protocol.Slot;
+import io.synod.protocol.Verify;
 
 /**
  * A member's journal in mapped files ({@code docs/JOURNAL.md}). One thread appends and makes all calls of
@@ -28,9 +31,11 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final JournalReaders readers;
     private final LongHashSet damagedBodies;
     private final CutPoints cutPoints;
-    private final JournalAppender appender;
+    private final RecordEncoder encoder;
+    private final RecordDraft draft;
+    private final EntryChecksum entryChecksum = new EntryChecksum();
+    private final Entry scratch = new Entry();
     private final JournalTail tail;
-    private final Watermark tailMark;
     private final Syncer syncer;
     private long vouchablePosition;
     private boolean isClosed;
@@ -50,14 +55,12 @@ public final class MappedJournal extends IndexedRecords implements Journal
         this.damagedBodies = damagedBodies;
         this.readers = new JournalReaders(files, opener, slots);
         this.cutPoints = new CutPoints(files.segmentLength());
-        final RecordEncoder encoder =
-            new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
+        encoder = new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
         final Watermark durable = new Watermark();
-        tailMark = new Watermark();
+        final Watermark tailMark = new Watermark();
         tailMark.setRelease(tailPosition);
-        final RecordDraft draft = new RecordDraft(durability == Durability.WRITTEN);
+        draft = new RecordDraft(durability == Durability.WRITTEN);
         tail = new JournalTail(segments, files::onNextMissed, draft, encoder, tailMark, durable);
-        appender = new JournalAppender(segments, slots, encoder, draft, tail);
         durable.setRelease(directory.mark().durablePosition());
         vouchablePosition = tail.position();
         final SegmentMaker maker = new SegmentMaker(
@@ -95,71 +98,93 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public int openBody(final int maxLength)
     {
-        return appender.openBody(maxLength);
+        draft.abandon();
+        final int limit = JournalTail.maxBodyLength(tail.segment().length);
+        Verify.that(maxLength <= limit, "a segment holds a batch: JournalConfig.checkHolds", maxLength, limit);
+        if (!tail.makeRoomForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength)))
+        {
+            return NO_ROOM;
+        }
+        return draft.open(maxLength);
     }
 
     @Override
     public MutableDirectBuffer bodyBuffer()
     {
-        return appender.bodyBuffer();
+        return draft.buffer;
     }
 
     @Override
     public long closeBody(final long chainFrom, final long fence, final Entry entry)
     {
         markKind(entry);
-        return appender.closeBody(chainFrom, fence, entry);
+        Verify.that(draft.isOpenFor(entry.length()), "an open body is closed");
+        entry.body(draft.buffer, RecordDescriptor.HEADER_LENGTH, entry.length());
+        entry.checksum(entryChecksum.compute(entry));
+        final Segment segment = tail.segment();
+        final int offset = segment.offset(tail.position()) + RecordDescriptor.HEADER_LENGTH;
+        final long end = commitEntry(RecordDescriptor.ACCEPT, chainFrom, fence, entry);
+        entry.body(segment.buffer, offset, entry.length());
+        return end;
     }
 
     @Override
     public long appendAccept(final long chainFrom, final long fence, final Entry entry)
     {
-        markKind(entry);
-        return appender.append(RecordDescriptor.ACCEPT, chainFrom, fence, entry);
+        return append(RecordDescriptor.ACCEPT, chainFrom, fence, entry);
     }
 
     @Override
     public long appendReAccept(final long ballot, final long chainFrom, final long fence, final long slot)
     {
-        return appender.appendReAccept(ballot, chainFrom, fence, slot);
+        draft.abandon();
+        if (!tail.makeRoomForEntry(RecordDescriptor.HEADER_LENGTH))
+        {
+            return FULL;
+        }
+        final long held = slots.position(slot);
+        Verify.that(fill(slot, held, scratch), "a value that is accepted again is held", slot, ballot);
+        final Segment segment = segments.at(held);
+        encoder.entry(scratch.ballot(ballot))
+            .chain(chainFrom, fence)
+            .body(RecordDescriptor.bodyPosition(segment.buffer, segment.offset(held)));
+        return commit(RecordDescriptor.RE_ACCEPT, RecordDescriptor.HEADER_LENGTH);
     }
 
     @Override
     public long appendDecidedEntry(final Entry entry)
     {
-        markKind(entry);
-        return appender.append(RecordDescriptor.DECIDED_ENTRY, 0, 0, entry);
-    }
-
-    private void markKind(final Entry entry)
-    {
-        if (entry.kind() == EntryKind.RESTORED)
-        {
-            directory.mark().onRestored();
-        }
+        return append(RecordDescriptor.DECIDED_ENTRY, 0, 0, entry);
     }
 
     @Override
     public long appendPromise(final long ballot)
     {
-        return appender.appendPromise(ballot);
+        draft.abandon();
+        if (!tail.makeRoomForPromise(RecordDescriptor.HEADER_LENGTH))
+        {
+            return FULL;
+        }
+        encoder.mark(ballot, Slot.NONE).body(tail.position());
+        return commit(RecordDescriptor.PROMISE, RecordDescriptor.HEADER_LENGTH);
     }
 
     @Override
     public long appendDecidedMark(final long decidedThrough)
     {
-        return appender.appendMark(RecordDescriptor.DECIDED_MARK, 0, decidedThrough);
+        return appendMark(RecordDescriptor.DECIDED_MARK, 0, decidedThrough);
     }
 
     @Override
-    public long appendState(final AcceptorState newState)
+    public long appendState(final AcceptorState state)
     {
-        final long lastSlot = slots.lastSlot();
-        final long end = appender.appendState(newState);
-        if (end != FULL)
+        if (!makeRoomForMark())
         {
-            cutPoints.add(end - RecordDescriptor.HEADER_LENGTH, end, lastSlot, newState.timeNs());
+            return FULL;
         }
+        encoder.state(state, slots.lastSlot()).body(tail.position());
+        final long end = commit(RecordDescriptor.DECIDED_MARK, RecordDescriptor.HEADER_LENGTH);
+        cutPoints.add(end - RecordDescriptor.HEADER_LENGTH, end, slots.lastSlot(), state.timeNs());
         return end;
     }
 
@@ -180,8 +205,62 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public long appendSnapshot(final long ballot, final long slot)
     {
         directory.mark().onSnapshot();
-        return appender.appendMark(RecordDescriptor.SNAPSHOT, ballot, slot);
+        return appendMark(RecordDescriptor.SNAPSHOT, ballot, slot);
     }
+
+    /** Appends a record with the body of an entry. */
+    private long append(final byte kind, final long chainFrom, final long fence, final Entry entry)
+    {
+        markKind(entry);
+        draft.abandon();
+        final int length = RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + entry.length());
+        if (!tail.makeRoomForEntry(length))
+        {
+            return FULL;
+        }
+        final int offset = draft.open(entry.length());
+        draft.buffer.putBytes(offset, entry.buffer(), entry.offset(), entry.length());
+        return commitEntry(kind, chainFrom, fence, entry);
+    }
+
+    private void markKind(final Entry entry)
+    {
+        if (entry.kind() == EntryKind.RESTORED)
+        {
+            directory.mark().onRestored();
+        }
+    }
+
+    /** Appends a record that has only a ballot or a slot. */
+    private long appendMark(final byte kind, final long ballot, final long slot)
+    {
+        if (!makeRoomForMark())
+        {
+            return FULL;
+        }
+        encoder.mark(ballot, slot).body(tail.position());
+        return commit(kind, RecordDescriptor.HEADER_LENGTH);
+    }
+
+    private boolean makeRoomForMark()
+    {
+        draft.abandon();
+        return tail.makeRoomForMark(RecordDescriptor.HEADER_LENGTH);
+    }
+
+    private long commitEntry(final byte kind, final long chainFrom, final long fence, final Entry entry)
+    {
+        encoder.entry(entry).chain(chainFrom, fence).body(tail.position());
+        return commit(kind, RecordDescriptor.HEADER_LENGTH + entry.length());
+    }
+
+    private long commit(final byte kind, final int length)
+    {
+        onRecord(tail.position(), false);
+        return tail.commit(kind, length);
+    }
+
+    // Truncating.
 
     /**
      * Removes old slots, as far as whole files can be removed. {@link #firstSlotKept} says which are left. It keeps the
@@ -226,7 +305,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Whether the body of the record staged for a slot is damaged. */
     public boolean isStagedFaulty(final long slot)
     {
-        return slots.isStagedFaulty(slot);
+        return staged.isFaulty(slot);
     }
 
     /** Position of the oldest file that is left. Never decreases. */
@@ -289,7 +368,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public void replay(final RecordHandler handler)
     {
         final boolean isTruncated = files.firstPosition() > directory.startPosition();
-        replay(new Replayer(slots, cutPoints, damagedBodies, isTruncated, handler), tail.position());
+        new Replayer(this, cutPoints, damagedBodies, isTruncated, handler).run(tail.position());
     }
 
     /** Forces everything and closes the journal. The threads of syncer and readers must have stopped. */
@@ -303,13 +382,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
         isClosed = true;
         try
         {
-            appender.abandon();
+            draft.abandon();
             directory.end(syncer, tail.position());
         }
         finally
         {
             // After a failed force the mark does not say that the journal was closed, but the directory is released.
-            CloseHelper.closeAll(appender, syncer::close, readers, slots, segments, files, directory::close);
+            CloseHelper.closeAll(draft, syncer::close, readers, slots, segments, files, directory::close);
         }
     }
 }

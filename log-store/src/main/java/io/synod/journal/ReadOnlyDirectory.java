@@ -37,49 +37,49 @@ record ReadOnlyDirectory(Path directory) implements Storage
     @Override
     public NewFile create(final String name, final int length, final int pieceLength)
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public NewFile reuse(final String name, final int length, final int pieceLength)
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public boolean fill(final String name, final int offset, final int length, final int pieceLength)
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public boolean rename(final String from, final String to)
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public boolean hasRoomFor(final int length)
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public String refusal()
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public void delete(final String name)
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
     public void forceDirectory()
     {
-        throw isReadOnly();
+        throw readOnly();
     }
 
     @Override
@@ -108,7 +108,7 @@ record ReadOnlyDirectory(Path directory) implements Storage
         // Nothing to release.
     }
 
-    private static UnsupportedOperationException isReadOnly()
+    private static UnsupportedOperationException readOnly()
     {
         return new UnsupportedOperationException("this directory is open for reading only");
     }

@@ -33,8 +33,9 @@ final class RecalledJournal extends IndexedRecords
     @Override
     public void replay(final RecordHandler handler)
     {
-        replay(new Replayer(slots, new CutPoints(files.segmentLength()), recovery.damagedBodies,
-            files.firstPosition() > startPosition, handler), tailPosition);
+        final boolean isTruncated = files.firstPosition() > startPosition;
+        new Replayer(this, new CutPoints(files.segmentLength()), recovery.damagedBodies, isTruncated, handler)
+            .run(tailPosition);
     }
 
     @Override

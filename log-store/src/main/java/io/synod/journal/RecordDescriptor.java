@@ -68,7 +68,6 @@ public final class RecordDescriptor
     static final int POSITION_OFFSET = 8;
     static final int KIND_OFFSET = 16;
     static final int ENTRY_KIND_OFFSET = 17;
-    static final int ZERO_OFFSET = 18;
     static final int GROUP_OFFSET = 20;
     static final int BALLOT_OFFSET = 24;
     static final int SLOT_OFFSET = 32;

@@ -117,7 +117,7 @@ final class Recovery
                 {
                     break;
                 }
-                if (!isRecordByNow(from))
+                if (!returnIfAppended(from))
                 {
                     damages.add(new Damage(
                         from,
@@ -219,11 +219,8 @@ final class Recovery
             scanner.position(), scanner.end(), false, isUnwritten(scanner.segment(), bodyFrom, scanner.end())));
     }
 
-    /**
-     * Whether another process has appended a record at a position since it was checked. If so, the scan goes back to
-     * it.
-     */
-    private boolean isRecordByNow(final long position)
+    /** Goes back to a position, and returns true, if another process has appended a record there meanwhile. */
+    private boolean returnIfAppended(final long position)
     {
         // A later record is visible, so after this fence all records before it are visible too.
         VarHandle.acquireFence();

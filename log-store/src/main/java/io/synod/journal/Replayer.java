@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -11,9 +12,9 @@ import io.synod.port.RecordHandler;
  * Hands the records of a journal to the core at a start. If older files were removed, it begins with the first state of
  * the acceptor: the records before it belong to what was truncated.
  */
-final class Replayer implements Replay.Visitor
+final class Replayer
 {
-    private final SlotRecords slots;
+    private final IndexedRecords records;
     private final CutPoints cutPoints;
     private final LongHashSet damagedBodies;
     private final RecordHandler handler;
@@ -22,36 +23,69 @@ final class Replayer implements Replay.Visitor
 
     /** For one replay. {@code damagedBodies} has the positions of records whose bodies are damaged. */
     Replayer(
-        final SlotRecords slots,
+        final IndexedRecords records,
         final CutPoints cutPoints,
         final LongHashSet damagedBodies,
         final boolean isTruncated,
         final RecordHandler handler)
     {
-        this.slots = slots;
+        this.records = records;
         this.cutPoints = cutPoints;
         this.damagedBodies = damagedBodies;
         this.isBegun = !isTruncated;
         this.handler = handler;
     }
 
-    @Override
-    public void onRecord(final byte kind, final Segment segment, final long position)
+    /**
+     * Hands over the records that recovery has kept, up to a position, in the order in which they were appended.
+     * Refuses a journal whose first files are missing though they were not truncated.
+     */
+    void run(final long tailPosition)
+    {
+        final long firstPosition = records.files.firstPosition();
+        records.slots.beginReplay();
+        long position = firstPosition + SegmentDescriptor.HEADER_LENGTH;
+        while (position < tailPosition)
+        {
+            final Segment segment = records.segments.at(position);
+            final int offset = segment.offset(position);
+            final int length = RecordDescriptor.length(segment.buffer, offset);
+            final byte kind = RecordDescriptor.kind(segment.buffer, offset);
+            if (kind != RecordDescriptor.PADDING)
+            {
+                onRecord(kind, segment, position);
+            }
+            position += RecordDescriptor.alignedLength(length);
+            if (segment.limit() - position < RecordDescriptor.HEADER_LENGTH)
+            {
+                position = segment.limit() + SegmentDescriptor.HEADER_LENGTH;
+            }
+        }
+        records.slots.endReplay();
+        if (!isBegun)
+        {
+            throw new StorageFault(SegmentDescriptor.nameOf(firstPosition), "does not say how the journal began, but " +
+                "the files before it are missing: put them back, or replace the member.");
+        }
+    }
+
+    private void onRecord(final byte kind, final Segment segment, final long position)
     {
         final UnsafeBuffer buffer = segment.buffer;
         final int offset = segment.offset(position);
-        final boolean isState = Replay.isState(kind, buffer, offset);
+        final boolean isState =
+            kind == RecordDescriptor.DECIDED_MARK && RecordDescriptor.chainFrom(buffer, offset) != 0;
         if (isBegun)
         {
             final long bodyPosition = RecordDescriptor.bodyPosition(buffer, offset);
-            slots.onRecord(position, damagedBodies.contains(bodyPosition));
-            Replay.dispatch(kind, buffer, offset, handler);
+            records.onRecord(position, damagedBodies.contains(bodyPosition));
+            dispatch(kind, buffer, offset);
         }
         else if (isState)
         {
             isBegun = true;
-            slots.dropThrough(RecordDescriptor.firstSequence(buffer, offset));
-            handler.onStateRecord(Replay.state(buffer, offset, state));
+            records.dropThrough(RecordDescriptor.firstSequence(buffer, offset));
+            handler.onStateRecord(stateAt(buffer, offset));
         }
         if (isState)
         {
@@ -60,13 +94,36 @@ final class Replayer implements Replay.Visitor
         }
     }
 
-    /** Refuses a journal whose first files are missing though they were not truncated. */
-    void end(final long firstPosition)
+    private AcceptorState stateAt(final DirectBuffer buffer, final int offset)
     {
-        if (!isBegun)
+        return state
+            .chain(
+                RecordDescriptor.ballot(buffer, offset),
+                RecordDescriptor.originBallot(buffer, offset),
+                RecordDescriptor.chainFrom(buffer, offset),
+                RecordDescriptor.fence(buffer, offset))
+            .decided(RecordDescriptor.slot(buffer, offset), RecordDescriptor.timeNs(buffer, offset));
+    }
+
+    private void dispatch(final byte kind, final DirectBuffer buffer, final int offset)
+    {
+        switch (kind)
         {
-            throw new StorageFault(SegmentDescriptor.nameOf(firstPosition), "does not say how the journal began, but " +
-                "the files before it are missing: put them back, or replace the member.");
+            case RecordDescriptor.ACCEPT, RecordDescriptor.RE_ACCEPT -> handler.onAcceptRecord(
+                RecordDescriptor.ballot(buffer, offset),
+                RecordDescriptor.slot(buffer, offset),
+                RecordDescriptor.chainFrom(buffer, offset),
+                RecordDescriptor.fence(buffer, offset));
+
+            case RecordDescriptor.DECIDED_ENTRY -> handler.onDecidedEntryRecord(
+                RecordDescriptor.ballot(buffer, offset), RecordDescriptor.slot(buffer, offset));
+
+            case RecordDescriptor.PROMISE -> handler.onPromiseRecord(RecordDescriptor.ballot(buffer, offset));
+
+            case RecordDescriptor.SNAPSHOT -> handler.onSnapshotRecord(
+                RecordDescriptor.ballot(buffer, offset), RecordDescriptor.slot(buffer, offset));
+
+            default -> handler.onDecidedMarkRecord(RecordDescriptor.slot(buffer, offset));
         }
     }
 }

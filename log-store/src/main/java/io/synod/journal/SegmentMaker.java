@@ -100,7 +100,7 @@ final class SegmentMaker implements AutoCloseable
         {
             return 0;
         }
-        isOutOfRoom = !(first.isFilled() ? step() : refuseNoRoom(first.fill(tailPosition)));
+        isOutOfRoom = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
         isRefused |= isOutOfRoom;
         // On a full disk, files that are not needed yet are in the way.
         if (isOutOfRoom)
@@ -168,7 +168,7 @@ final class SegmentMaker implements AutoCloseable
             if (!isForced)
             {
                 filled = PIECE_LENGTH;
-                return refuseNoRoom(making.begin(header()));
+                return backOffUnless(making.begin(header()));
             }
         }
         if (!making.isFilled())
@@ -198,10 +198,10 @@ final class SegmentMaker implements AutoCloseable
     {
         final int length = isForced ? STEP_LENGTH : PIECE_LENGTH;
         filled += length;
-        return refuseNoRoom(making.fill(length));
+        return backOffUnless(making.fill(length));
     }
 
-    private boolean refuseNoRoom(final boolean hasRoom)
+    private boolean backOffUnless(final boolean hasRoom)
     {
         if (!hasRoom)
         {

@@ -12,7 +12,7 @@ import io.synod.protocol.Slot;
  * A slot may be far above all others: it needs one page, and the empty slots before it none. Only the last pages lie in
  * memory: {@link SlotMemory}.
  */
-class SlotIndex implements AutoCloseable
+final class SlotIndex implements AutoCloseable
 {
     private static final long NONE = 0;
     private static final long FAULTY = 1;

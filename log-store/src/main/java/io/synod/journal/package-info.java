@@ -5,11 +5,11 @@
  * <pre>
  *   replica's thread          MappedJournal ----&gt; JournalTail ----&gt; tail ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *                                         | place, read                                               v
- *                                         +--&gt; SlotRecords  Segments &lt;--- SegmentMaker &lt;--- Syncer, its thread
+ *                                         +--&gt; SlotIndex    Segments &lt;--- SegmentMaker &lt;--- Syncer, its thread
  *                                                 ^            ^                                      |
  *   readers' threads               JournalReader -+------------+        durable &lt; ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *
- *   at the start    JournalDirectory: Identity, Mark, FirstSegment, Recovery with its RecordScanner, Replay
+ *   at the start    JournalDirectory: Identity, Mark, FirstSegment, Recovery with its RecordScanner, Replayer
  *   files           Storage: a directory; DiskStorage is the real one, tests have others
  *   for tools       JournalInspection: reads a journal, also of a running member, and changes nothing
  * </pre>

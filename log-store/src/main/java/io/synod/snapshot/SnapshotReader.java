@@ -167,7 +167,7 @@ public final class SnapshotReader implements AutoCloseable
         @Override
         public int read() throws IOException
         {
-            return hasNext() ? piece.get() & 0xFF : -1;
+            return fillPiece() ? piece.get() & 0xFF : -1;
         }
 
         @Override
@@ -178,7 +178,7 @@ public final class SnapshotReader implements AutoCloseable
             {
                 return 0;
             }
-            if (!hasNext())
+            if (!fillPiece())
             {
                 return -1;
             }
@@ -193,7 +193,8 @@ public final class SnapshotReader implements AutoCloseable
             return piece.remaining();
         }
 
-        private boolean hasNext() throws IOException
+        /** Reads the next piece if this one is used up. Returns false at the end of the section. */
+        private boolean fillPiece() throws IOException
         {
             if (!piece.hasRemaining() && left > 0)
             {

@@ -80,12 +80,6 @@ public final class SnapshotWriter implements AutoCloseable
         return current;
     }
 
-    /** Bytes written to the file so far. */
-    public long length()
-    {
-        return file.length();
-    }
-
     /** Completes the file, makes it durable, and adds it to the snapshots of the member. */
     public SnapshotInfo finish() throws IOException
     {

@@ -179,7 +179,7 @@ final class BackupFileTest
 
     private static void check(final byte[] bytes, final int length) throws IOException
     {
-        final BackupCheck check = new BackupCheck("backup", BackupCheck.NOBODY);
+        final BackupCheck check = new BackupCheck("backup", BackupCheck.DISCARD);
         check.accept(new UnsafeBuffer(bytes), 0, length);
         check.finish();
     }
