@@ -1,15 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
+import org.agrona.DirectBuffer;
+
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.protocol.MemberSet;
 
-/** Checks that a frame is for this member and comes from a peer. The sender's incarnation is checked elsewhere. */
-record AddressCheck(MemberIdentity own)
+/**
+ * Checks that a frame is undamaged, is for this member and comes from a peer. The sender's incarnation is checked
+ * elsewhere.
+ */
+class AddressCheck
 {
-    /** Checks the addresses in the order of {@link FrameError}. Only senders in the {@link MemberSet} are taken. */
-    FrameError check(final FrameHeaderDecoder header, final long members)
+    /** The {@link MemberSet} of all possible senders. */
+    static final long ANYBODY = -1;
+
+    /** The header of the frame checked last. */
+    final FrameHeaderDecoder header = new FrameHeaderDecoder();
+
+    private final MemberIdentity own;
+    private final WholeCheck whole;
+
+    AddressCheck(final MemberIdentity own, final FrameFormat format)
     {
+        this.own = own;
+        whole = new WholeCheck(format);
+    }
+
+    /** The sender of the frame checked last. */
+    final int senderId()
+    {
+        return header.senderId();
+    }
+
+    /** The layout of the frame checked last. */
+    final FrameLayout layout()
+    {
+        return whole.layout();
+    }
+
+    /** Does the checks in the order of {@link FrameError}. Only senders in the {@link MemberSet} are taken. */
+    final FrameError checkFrom(final long members, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final FrameError unharmed = whole.check(buffer, offset, length);
+        if (unharmed != FrameError.NONE)
+        {
+            return unharmed;
+        }
+        header.wrap(buffer, offset);
         if (header.clusterId() != own.clusterId())
         {
             return FrameError.FOREIGN_CLUSTER;

@@ -16,12 +16,8 @@ import io.synod.protocol.MembershipDescriptor;
  */
 public final class AdmissionAdapter extends CountedFrames
 {
-    private static final long ANYBODY = -1L;
-
-    private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private final ApplicationDecoder application = new ApplicationDecoder();
     private final AdmissionDecoder admission = new AdmissionDecoder();
-    private final WholeCheck whole = new WholeCheck(PeerFormats.ADMISSIONS);
     private final BufferCrc crc = new BufferCrc();
     private final AddressCheck addresses;
     private final Admissions inbox;
@@ -29,7 +25,7 @@ public final class AdmissionAdapter extends CountedFrames
     /** Creates an adapter for one member of one group. */
     public AdmissionAdapter(final MemberIdentity own, final Admissions inbox)
     {
-        addresses = new AddressCheck(own);
+        addresses = new AddressCheck(own, PeerFormats.ADMISSIONS);
         this.inbox = inbox;
     }
 
@@ -43,22 +39,18 @@ public final class AdmissionAdapter extends CountedFrames
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, whole.layout()) : refusal);
+        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
     }
 
     private FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError unharmed = whole.check(buffer, offset, length);
-        if (unharmed != FrameError.NONE)
-        {
-            return unharmed;
-        }
-        final FrameError addressed = addresses.check(header.wrap(buffer, offset), ANYBODY);
+        final FrameError addressed = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length);
         if (addressed != FrameError.NONE)
         {
             return addressed;
         }
-        return header.incarnationDigest() == 0 ? FrameError.DIGEST : whole.layout().check(buffer, offset, length);
+        return addresses.header.incarnationDigest() == 0 ?
+            FrameError.DIGEST : addresses.layout().check(buffer, offset, length);
     }
 
     private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
@@ -80,7 +72,7 @@ public final class AdmissionAdapter extends CountedFrames
         {
             return FrameError.RANGE;
         }
-        inbox.onApplication(header.senderId(), header.incarnationDigest(),
+        inbox.onApplication(addresses.senderId(), addresses.header.incarnationDigest(),
             buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), application.autoReplace() == 1);
         return FrameError.NONE;
     }
@@ -103,7 +95,7 @@ public final class AdmissionAdapter extends CountedFrames
         }
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[layout.bodyLength()]);
         copy.putBytes(0, buffer, from, layout.bodyLength());
-        inbox.onAdmission(header.senderId(), admission.fromSlot(), admission.formation(), copy);
+        inbox.onAdmission(addresses.senderId(), admission.fromSlot(), admission.formation(), copy);
         return FrameError.NONE;
     }
 }

@@ -35,7 +35,7 @@ public final class AdmissionSender
             .checksum(crc.reset().update(body, 0, body.capacity()).value() & 0xFFFF_FFFFL)
             .autoReplace(autoReplace ? 1 : 0);
         return head.sendWithBody(
-            to, ApplicationEncoder.TEMPLATE_ID, ApplicationEncoder.BLOCK_LENGTH, application.limit(), body);
+            to, ApplicationEncoder.TEMPLATE_ID, ApplicationEncoder.BLOCK_LENGTH, body, 0, body.capacity());
     }
 
     /** Tells a member that was admitted who the members are, as {@link Admissions#onAdmission} describes. */
@@ -47,6 +47,6 @@ public final class AdmissionSender
             .formation(formation)
             .checksum(crc.reset().update(description, 0, description.capacity()).value() & 0xFFFF_FFFFL);
         return head.sendWithBody(
-            to, AdmissionEncoder.TEMPLATE_ID, AdmissionEncoder.BLOCK_LENGTH, admission.limit(), description);
+            to, AdmissionEncoder.TEMPLATE_ID, AdmissionEncoder.BLOCK_LENGTH, description, 0, description.capacity());
     }
 }

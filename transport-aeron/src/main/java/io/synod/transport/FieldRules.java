@@ -36,7 +36,7 @@ public final class FieldRules
     }
 
     /** Checks that a ballot belongs to the given member, the only one that may use it in this message. */
-    static FrameError checkOwned(final long ballot, final int memberId)
+    public static FrameError checkOwned(final long ballot, final int memberId)
     {
         if (!Ballot.isValid(ballot))
         {

@@ -58,20 +58,25 @@ final class FrameHead
     /** Sends a frame without a body. */
     boolean send(final int to, final int templateId, final int blockLength, final int headLength)
     {
-        return send(to, templateId, blockLength, headLength, buffer, 0, 0);
+        return offer(to, templateId, blockLength, headLength, buffer, 0, 0);
     }
 
-    /** Sends a frame with a whole buffer as its body: its length is written behind the block. */
+    /** Sends the block that was written and a body, without copying that first as the generated encoder would. */
     boolean sendWithBody(
-        final int to, final int templateId, final int blockLength, final int blockLimit, final DirectBuffer body)
+        final int to,
+        final int templateId,
+        final int blockLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
     {
-        buffer.putInt(blockLimit, body.capacity(), FrameHeaderEncoder.BYTE_ORDER);
-        return send(
-            to, templateId, blockLength, blockLimit + AcceptEncoder.bodyHeaderLength(), body, 0, body.capacity());
+        final int blockLimit = BLOCK + blockLength;
+        buffer.putInt(blockLimit, bodyLength, FrameHeaderEncoder.BYTE_ORDER);
+        return offer(
+            to, templateId, blockLength, blockLimit + AcceptEncoder.bodyHeaderLength(), body, bodyOffset, bodyLength);
     }
 
-    /** Sends the head that was written, with a body as in {@link FrameSink#offer}. */
-    boolean send(
+    private boolean offer(
         final int to,
         final int templateId,
         final int blockLength,

@@ -19,9 +19,7 @@ public final class GreetingAdapter extends CountedFrames
 
     private static final int KNOWN_FLAGS = 0b1;
 
-    private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private final HelloDecoder hello = new HelloDecoder();
-    private final WholeCheck whole = new WholeCheck(PeerFormats.GREETINGS);
     private final long[] known = new long[PeerIdentity.DIGESTS_LENGTH];
     private final AddressCheck addresses;
     private final long members;
@@ -31,7 +29,7 @@ public final class GreetingAdapter extends CountedFrames
     public GreetingAdapter(final MemberIdentity own, final long members, final Greetings inbox)
     {
         PeerIdentity.requireMember(members, own.memberId());
-        addresses = new AddressCheck(own);
+        addresses = new AddressCheck(own, PeerFormats.GREETINGS);
         this.members = members;
         this.inbox = inbox;
     }
@@ -40,24 +38,19 @@ public final class GreetingAdapter extends CountedFrames
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, whole.layout()) : refusal);
+        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
     }
 
     private FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError unharmed = whole.check(buffer, offset, length);
-        if (unharmed != FrameError.NONE)
-        {
-            return unharmed;
-        }
-        final FrameError addressed = addresses.check(header.wrap(buffer, offset), members);
-        return addressed == FrameError.NONE ? whole.layout().check(buffer, offset, length) : addressed;
+        final FrameError addressed = addresses.checkFrom(members, buffer, offset, length);
+        return addressed == FrameError.NONE ? addresses.layout().check(buffer, offset, length) : addressed;
     }
 
     private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
     {
         hello.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
-        if (header.incarnationDigest() == 0)
+        if (addresses.header.incarnationDigest() == 0)
         {
             return FrameError.DIGEST;
         }
@@ -70,7 +63,7 @@ public final class GreetingAdapter extends CountedFrames
         if (members == FrameError.NONE)
         {
             final long origin = layout.version() < HelloDecoder.originSinceVersion() ? 0 : hello.origin();
-            inbox.onHello(header.senderId(), header.incarnationDigest(), wantsAnswer, origin, known);
+            inbox.onHello(addresses.senderId(), addresses.header.incarnationDigest(), wantsAnswer, origin, known);
         }
         return members;
     }

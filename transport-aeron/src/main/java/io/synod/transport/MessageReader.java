@@ -119,9 +119,8 @@ final class MessageReader
         {
             return stream;
         }
-        final int bodyLength = layout.bodyLimit() - layout.bodyFrom();
         final FrameError refusal =
-            entryCodec.decode(accept.entry(), ballot, buffer, offset + layout.bodyFrom(), bodyLength);
+            entryCodec.decode(accept.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
         if (refusal == FrameError.NONE)
         {
             inbox.onAccept(from, ballot, chainFrom, fence, decidedThrough, entryCodec.entry);
@@ -286,9 +285,8 @@ final class MessageReader
         {
             return FrameError.SLOT;
         }
-        final int bodyLength = layout.bodyLimit() - layout.bodyFrom();
         final FrameError refusal =
-            entryCodec.decode(fill.entry(), ballot, buffer, offset + layout.bodyFrom(), bodyLength);
+            entryCodec.decode(fill.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
         if (refusal == FrameError.NONE)
         {
             inbox.onFill(from, decidedThrough, entryCodec.entry);

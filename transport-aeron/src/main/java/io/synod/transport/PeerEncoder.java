@@ -97,7 +97,8 @@ public final class PeerEncoder implements Outbox
             .fence(fence)
             .decidedThrough(decidedThrough);
         EntryCodec.encode(accept.entry(), entry);
-        return sendWithBody(to, AcceptEncoder.TEMPLATE_ID, AcceptEncoder.BLOCK_LENGTH, accept.limit(), entry);
+        return head.sendWithBody(
+            to, AcceptEncoder.TEMPLATE_ID, AcceptEncoder.BLOCK_LENGTH, entry.buffer(), entry.offset(), entry.length());
     }
 
     @Override
@@ -184,7 +185,8 @@ public final class PeerEncoder implements Outbox
             .ballot(entry.ballot())
             .decidedThrough(decidedThrough);
         EntryCodec.encode(fill.entry(), entry);
-        return sendWithBody(to, FillEncoder.TEMPLATE_ID, FillEncoder.BLOCK_LENGTH, fill.limit(), entry);
+        return head.sendWithBody(
+            to, FillEncoder.TEMPLATE_ID, FillEncoder.BLOCK_LENGTH, entry.buffer(), entry.offset(), entry.length());
     }
 
     @Override
@@ -193,15 +195,5 @@ public final class PeerEncoder implements Outbox
         handOver.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot);
         return head.send(to, HandOverEncoder.TEMPLATE_ID, HandOverEncoder.BLOCK_LENGTH, handOver.limit());
-    }
-
-    private boolean sendWithBody(
-        final int to, final int templateId, final int blockLength, final int blockLimit, final Entry entry)
-    {
-        // Write only the length: the generated encoder would also copy the body.
-        buffer.putInt(blockLimit, entry.length(), AcceptEncoder.BYTE_ORDER);
-        final int headLength = blockLimit + AcceptEncoder.bodyHeaderLength();
-        return head.send(
-            to, templateId, blockLength, headLength, entry.buffer(), entry.offset(), entry.length());
     }
 }

@@ -48,11 +48,8 @@ public final class SnapshotEncoder
             .digest(part.digest())
             .fileOffset(part.offset())
             .epoch(part.epoch());
-        // Write only the length: the generated encoder would also copy the bytes.
-        final int bodyAt = piece.limit();
-        head.buffer.putInt(bodyAt, length, SnapshotPieceEncoder.BYTE_ORDER);
-        return head.send(to, SnapshotPieceEncoder.TEMPLATE_ID, SnapshotPieceEncoder.BLOCK_LENGTH,
-            bodyAt + SnapshotPieceEncoder.bodyHeaderLength(), buffer, index, length);
+        return head.sendWithBody(
+            to, SnapshotPieceEncoder.TEMPLATE_ID, SnapshotPieceEncoder.BLOCK_LENGTH, buffer, index, length);
     }
 
     /** Says what is needed no longer; the arguments are those of {@link SnapshotInbox#onReleased}. */

@@ -81,7 +81,10 @@ public final class ClientIngress implements AutoCloseable
         }
         if (!open.isEmpty())
         {
-            next = next < open.size() ? next : 0;
+            if (next >= open.size())
+            {
+                next = 0;
+            }
             open.get(next++).advance();
         }
         return requests.poll(taker, fragmentLimit);

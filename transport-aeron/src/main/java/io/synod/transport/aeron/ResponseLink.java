@@ -109,12 +109,6 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         return isFailed;
     }
 
-    /** The length of the longest frame, head and body, that can be offered. */
-    public int maxFrameLength()
-    {
-        return maxFrameLength;
-    }
-
     /** Returns how many of the offered frames had a result. Exact only on the thread that offers. */
     public long count(final SendResult result)
     {

@@ -61,7 +61,7 @@ final class AppendReader
         if (layout.templateId() == AppendDecoder.TEMPLATE_ID)
         {
             append.wrap(buffer, block, layout.blockLength(), layout.version());
-            final FrameError refusal = check(append.sessionId(), append.requestId());
+            final FrameError refusal = ClientRules.checkRequest(append.sessionId(), append.requestId());
             isTaken = refusal != FrameError.NONE || inbox.onAppend(
                 connectionId, append.sessionId(), append.requestId(), buffer, from, layout.bodyLength());
             return refusal;
@@ -72,22 +72,13 @@ final class AppendReader
         {
             return FrameError.MALFORMED_BODY;
         }
-        final FrameError refusal = check(batch.sessionId(), batch.requestId() + count - 1);
+        final FrameError refusal = ClientRules.checkRequest(batch.sessionId(), batch.requestId() + count - 1);
         if (refusal == FrameError.NONE && ClientRules.isId(batch.requestId()))
         {
             isTaken = takeAll(connectionId, heldWithin(connectionId, count), buffer, from, from + layout.bodyLength());
             return refusal;
         }
         return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
-    }
-
-    private static FrameError check(final long sessionId, final long requestId)
-    {
-        if (!ClientRules.isId(sessionId))
-        {
-            return FrameError.SESSION;
-        }
-        return ClientRules.isId(requestId) ? FrameError.NONE : FrameError.REQUEST_ID;
     }
 
     /** The number of commands in the body; 0 if it does not consist of complete commands. */

@@ -7,6 +7,7 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.transport.FieldRules;
+import io.synod.transport.FrameError;
 
 /** Checks numbers in received messages of the client schema. */
 final class ClientRules
@@ -32,6 +33,15 @@ final class ClientRules
     static boolean isIdOrNone(final long id)
     {
         return FieldRules.isSlotOrNone(id);
+    }
+
+    static FrameError checkRequest(final long sessionId, final long requestId)
+    {
+        if (!isId(sessionId))
+        {
+            return FrameError.SESSION;
+        }
+        return isId(requestId) ? FrameError.NONE : FrameError.REQUEST_ID;
     }
 
     /** Whether a number is a code of {@link Proposal} for a refusal. */

@@ -20,7 +20,6 @@ import io.synod.codecs.client.SessionClosedDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
 import io.synod.codecs.client.StatusDecoder;
-import io.synod.protocol.Ballot;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
@@ -39,23 +38,23 @@ final class ReplyReader
     private final MachineAnswerDecoder machineAnswer = new MachineAnswerDecoder();
     private final MemberListDecoder memberList = new MemberListDecoder();
     private final SavedPositionDecoder savedPosition = new SavedPositionDecoder();
+    private final SnapshotTakenDecoder snapshotTaken = new SnapshotTakenDecoder();
+    private final MemberChangedDecoder memberChanged = new MemberChangedDecoder();
+    private final ClusterMembersDecoder clusterMembers = new ClusterMembersDecoder();
+    private final AlarmDecoder alarm = new AlarmDecoder();
+    private final AnswerPartDecoder answerPart = new AnswerPartDecoder();
+    private final AnswersLostDecoder answersLost = new AnswersLostDecoder();
 
     private final AcksReader acksReader = new AcksReader();
     private final StatusReader statusReader = new StatusReader();
     private final LogStatusReader logStatusReader = new LogStatusReader();
-    private final SnapshotTakenDecoder snapshotTaken = new SnapshotTakenDecoder();
-    private final MemberChangedDecoder memberChanged = new MemberChangedDecoder();
-    private final ClusterMembersDecoder clusterMembers = new ClusterMembersDecoder();
     private final MemberState state = new MemberState();
-    private final ReplyPartReader parts;
-    private final AlarmReader alarms;
+    private final AnswerPart part = new AnswerPart();
     private final ReplyInbox inbox;
 
     ReplyReader(final ReplyInbox inbox)
     {
         this.inbox = inbox;
-        parts = new ReplyPartReader(inbox);
-        alarms = new AlarmReader(inbox);
     }
 
     /** Reads the answer of a member. Returns {@link FrameError#NONE} if the inbox was called. */
@@ -73,14 +72,14 @@ final class ReplyReader
             case MachineAnswerDecoder.TEMPLATE_ID -> onMachineAnswer(buffer, offset, layout, memberId);
             case StatusDecoder.TEMPLATE_ID -> onStatus(buffer, block, layout, memberId);
             case MemberListDecoder.TEMPLATE_ID -> onMemberList(buffer, offset, layout, memberId);
-            case AlarmDecoder.TEMPLATE_ID -> alarms.read(buffer, offset, layout, memberId);
+            case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);
             case SnapshotTakenDecoder.TEMPLATE_ID -> onSnapshotTaken(buffer, block, layout, memberId);
             case SavedPositionDecoder.TEMPLATE_ID -> onSavedPosition(buffer, offset, layout, memberId);
             case MemberChangedDecoder.TEMPLATE_ID -> onMemberChanged(buffer, block, layout, memberId);
             case ClusterMembersDecoder.TEMPLATE_ID -> onClusterMembers(buffer, offset, layout, memberId);
-            case AnswerPartDecoder.TEMPLATE_ID -> parts.onAnswerPart(buffer, offset, layout, memberId);
-            case AnswersLostDecoder.TEMPLATE_ID -> parts.onAnswersLost(buffer, offset, layout, memberId);
+            case AnswerPartDecoder.TEMPLATE_ID -> onAnswerPart(buffer, offset, layout, memberId);
+            case AnswersLostDecoder.TEMPLATE_ID -> onAnswersLost(buffer, block, layout, memberId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
@@ -121,11 +120,7 @@ final class ReplyReader
         {
             return FieldRules.isBallotOrNone(leaderBallot) ? FrameError.NONE : FrameError.BALLOT;
         }
-        if (!Ballot.isValid(leaderBallot))
-        {
-            return FrameError.BALLOT;
-        }
-        return Ballot.memberId(leaderBallot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
+        return FieldRules.checkOwned(leaderBallot, memberId);
     }
 
     private FrameError checkState()
@@ -174,7 +169,7 @@ final class ReplyReader
         expected.wrap(buffer, block, layout.blockLength(), layout.version());
         final long sessionId = expected.sessionId();
         final long requestId = expected.requestId();
-        final FrameError request = checkRequest(sessionId, requestId);
+        final FrameError request = ClientRules.checkRequest(sessionId, requestId);
         if (request == FrameError.NONE)
         {
             inbox.onExpected(memberId, sessionId, requestId);
@@ -207,7 +202,7 @@ final class ReplyReader
         final long sessionId = resultDecoder.sessionId();
         final long requestId = resultDecoder.requestId();
         final long sequence = resultDecoder.sequence();
-        final FrameError request = checkRequest(sessionId, requestId);
+        final FrameError request = ClientRules.checkRequest(sessionId, requestId);
         if (request != FrameError.NONE)
         {
             return request;
@@ -371,12 +366,73 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private static FrameError checkRequest(final long sessionId, final long requestId)
+    private FrameError onAlarm(
+        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
     {
-        if (!ClientRules.isId(sessionId))
+        alarm.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        final int from = offset + layout.bodyFrom();
+        final int length = layout.bodyLength();
+        if (alarm.ageMs() < 0 || length > Alarm.MAX_CAUSE_LENGTH)
+        {
+            return FrameError.RANGE;
+        }
+        if (!ClientRules.isAscii(buffer, from, length))
+        {
+            return FrameError.CODE;
+        }
+        inbox.onAlarm(memberId, alarm.nonce(), new Alarm(
+            AlarmKind.of(alarm.kind()), alarm.ageMs(), buffer.getStringWithoutLengthAscii(from, length)));
+        return FrameError.NONE;
+    }
+
+    private FrameError onAnswerPart(
+        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    {
+        answerPart.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        part.answers(answerPart.source(), answerPart.requestId(), answerPart.result())
+            .at(answerPart.partOffset(), answerPart.totalLength())
+            .bytes(buffer, offset + layout.bodyFrom(), layout.bodyLength());
+        final FrameError refusal = checkPart();
+        if (refusal == FrameError.NONE)
+        {
+            inbox.onAnswerPart(memberId, part);
+        }
+        return refusal;
+    }
+
+    private FrameError checkPart()
+    {
+        final boolean isToCommand = part.requestId() != AnswerPart.QUERY;
+        if (isToCommand && !ClientRules.isId(part.source()))
         {
             return FrameError.SESSION;
         }
-        return ClientRules.isId(requestId) ? FrameError.NONE : FrameError.REQUEST_ID;
+        if (!ClientRules.isIdOrNone(part.requestId()))
+        {
+            return FrameError.REQUEST_ID;
+        }
+        if (!ClientRules.isIdOrNone(part.result()) || isToCommand && part.result() == 0)
+        {
+            return FrameError.SEQUENCE;
+        }
+        // The client takes memory for the whole answer.
+        if (part.totalLength() < 1 || part.totalLength() > MachineReplies.MAX_LENGTH)
+        {
+            return FrameError.RANGE;
+        }
+        return part.length() < 1 || part.partOffset() < 0 ||
+            part.partOffset() > part.totalLength() - part.length() ? FrameError.PART : FrameError.NONE;
+    }
+
+    private FrameError onAnswersLost(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    {
+        answersLost.wrap(buffer, block, layout.blockLength(), layout.version());
+        final FrameError request = ClientRules.checkRequest(answersLost.sessionId(), answersLost.throughRequestId());
+        if (request == FrameError.NONE)
+        {
+            inbox.onAnswersLost(memberId, answersLost.sessionId(), answersLost.throughRequestId());
+        }
+        return request;
     }
 }

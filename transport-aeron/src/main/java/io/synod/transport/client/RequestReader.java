@@ -167,16 +167,12 @@ final class RequestReader
         askAnswers.wrap(buffer, block, layout.blockLength(), layout.version());
         final long sessionId = askAnswers.sessionId();
         final long requestId = askAnswers.requestId();
-        if (!ClientRules.isId(sessionId))
+        final FrameError request = ClientRules.checkRequest(sessionId, requestId);
+        if (request == FrameError.NONE)
         {
-            return FrameError.SESSION;
+            inbox.onAskAnswers(connectionId, sessionId, requestId);
         }
-        if (!ClientRules.isId(requestId))
-        {
-            return FrameError.REQUEST_ID;
-        }
-        inbox.onAskAnswers(connectionId, sessionId, requestId);
-        return FrameError.NONE;
+        return request;
     }
 
     private FrameError onAskMachine(
