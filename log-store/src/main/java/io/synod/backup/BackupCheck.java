@@ -35,8 +35,8 @@ final class BackupCheck
         void onEntry(BackupHead head, Entry entry) throws IOException;
     }
 
-    /** For those who want the bytes checked and nothing else. */
-    static final Contents NOBODY = new Contents()
+    /** Discards the contents, so that the bytes are only checked. */
+    static final Contents DISCARD = new Contents()
     {
         @Override
         public void onSnapshot(

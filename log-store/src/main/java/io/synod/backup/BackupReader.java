@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads the file of a backup from its begin to its end. */
+/** Reads the file of a backup from start to end. */
 public final class BackupReader
 {
     private static final int PIECE_LENGTH = 1 << 20;
@@ -27,18 +27,17 @@ public final class BackupReader
      */
     public static BackupSummary verify(final Path file) throws IOException
     {
-        return read(file, BackupCheck.NOBODY);
+        return read(file, BackupCheck.DISCARD);
     }
 
     /**
      * Checks a backup that is in memory.
      *
-     * @param backup its bytes.
      * @throws IOException if it is damaged.
      */
     public static BackupSummary verify(final DirectBuffer backup) throws IOException
     {
-        return read(backup, BackupCheck.NOBODY);
+        return read(backup, BackupCheck.DISCARD);
     }
 
     static BackupSummary read(final DirectBuffer backup, final BackupCheck.Contents contents) throws IOException

@@ -4,6 +4,7 @@ package io.synod.journal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -59,11 +60,11 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Opens and locks a directory. Creates it if it does not exist.
+     * Opens and locks a directory that holds the journal of one member and nothing else. Creates it if it does not
+     * exist.
      *
-     * @param directory for the journal of one member and nothing else.
      * @throws ConfigException if another process, or another part of this one, has it open.
-     * @throws StorageFault    if it cannot be created or locked.
+     * @throws StorageFault if it cannot be created or locked.
      */
     public static DiskStorage open(final Path directory)
     {
@@ -170,7 +171,7 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException refused)
         {
-            if (!DiskFile.isNoRoom(path, refused, limit - filled))
+            if (!isNoRoom(path, refused, limit - filled))
             {
                 throw fault(name, "cannot be filled", refused);
             }
@@ -362,21 +363,36 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Whether an operation failed because the disk is full, or was interrupted. Otherwise the disk has failed.
-     *
-     * @param lacking bytes that were still to be written.
-     * @return false if there is room for them.
+     * Whether a write failed because the disk has no room for the lacking bytes; otherwise the disk has failed. Java
+     * has no error code for it, only the system's message, which may be in any language: so the free space is checked
+     * too. An interrupted write counts as a full disk, so that it is tried again.
      */
     public static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
     {
-        return DiskFile.isNoRoom(path, refused, lacking);
+        if (refused instanceof ClosedByInterruptException)
+        {
+            return true;
+        }
+        final String words = String.valueOf(refused.getMessage());
+        if (words.contains("No space left") || words.contains("quota exceeded"))
+        {
+            return true;
+        }
+        try
+        {
+            return usableBytes(path.getParent()) < lacking;
+        }
+        catch (final IOException unknown)
+        {
+            refused.addSuppressed(unknown);
+            return false;
+        }
     }
 
     /**
-     * How much room a file system has for this user. {@link java.nio.file.FileStore} cannot tell it in a chroot, where
-     * it finds no mount point.
+     * How many bytes a file system has left for this user. {@link java.nio.file.FileStore} cannot tell that in a
+     * chroot, where it finds no mount point.
      *
-     * @return bytes.
      * @throws IOException if it is unknown.
      */
     public static long usableBytes(final Path path) throws IOException
@@ -390,10 +406,8 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * The rights that a new file or directory gets.
-     *
-     * @param rights as in {@code rwx------}.
-     * @return nothing where the file system has no such rights.
+     * The attributes that give a new file or directory rights such as {@code rwx------}; none where the file system has
+     * no such rights.
      */
     public static FileAttribute<?>[] rights(final String rights)
     {

@@ -68,7 +68,6 @@ public final class RecordDescriptor
     static final int POSITION_OFFSET = 8;
     static final int KIND_OFFSET = 16;
     static final int ENTRY_KIND_OFFSET = 17;
-    static final int ZERO_OFFSET = 18;
     static final int GROUP_OFFSET = 20;
     static final int BALLOT_OFFSET = 24;
     static final int SLOT_OFFSET = 32;
@@ -88,11 +87,7 @@ public final class RecordDescriptor
     {
     }
 
-    /**
-     * The bytes that a record occupies.
-     *
-     * @return a multiple of {@link #ALIGNMENT}.
-     */
+    /** The bytes that a record occupies: a multiple of {@link #ALIGNMENT}. */
     public static int alignedLength(final int length)
     {
         return BitUtil.align(length, ALIGNMENT);

@@ -78,11 +78,7 @@ final class SegmentMaker implements AutoCloseable
         return isForced ? 1 : WRITTEN_AHEAD;
     }
 
-    /**
-     * Removes truncated segments, and does one step if too few new ones are ready.
-     *
-     * @return 1 if something was done.
-     */
+    /** Removes truncated segments, and does one step if too few new ones are ready. Returns 0 if it did nothing. */
     int work(final long tailPosition, final long nowNs)
     {
         final int removed = remover.work();
@@ -104,7 +100,7 @@ final class SegmentMaker implements AutoCloseable
         {
             return 0;
         }
-        isOutOfRoom = !(first.isFilled() ? step() : refuseNoRoom(first.fill(tailPosition)));
+        isOutOfRoom = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
         isRefused |= isOutOfRoom;
         // On a full disk, files that are not needed yet are in the way.
         if (isOutOfRoom)
@@ -127,7 +123,7 @@ final class SegmentMaker implements AutoCloseable
         return isUnfinished && isResting && !isNeeded;
     }
 
-    /** Leaves so much of the disk free when it makes new files. */
+    /** Leaves this many bytes of the disk free when it makes new files. */
     void leave(final long bytes)
     {
         leftBytes = bytes;
@@ -172,7 +168,7 @@ final class SegmentMaker implements AutoCloseable
             if (!isForced)
             {
                 filled = PIECE_LENGTH;
-                return refuseNoRoom(making.begin(header()));
+                return backOffUnless(making.begin(header()));
             }
         }
         if (!making.isFilled())
@@ -202,10 +198,10 @@ final class SegmentMaker implements AutoCloseable
     {
         final int length = isForced ? STEP_LENGTH : PIECE_LENGTH;
         filled += length;
-        return refuseNoRoom(making.fill(length));
+        return backOffUnless(making.fill(length));
     }
 
-    private boolean refuseNoRoom(final boolean hasRoom)
+    private boolean backOffUnless(final boolean hasRoom)
     {
         if (!hasRoom)
         {

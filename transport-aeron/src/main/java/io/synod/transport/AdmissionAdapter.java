@@ -16,24 +16,16 @@ import io.synod.protocol.MembershipDescriptor;
  */
 public final class AdmissionAdapter extends CountedFrames
 {
-    private static final long ANYBODY = -1L;
-
-    private final FrameHeaderDecoder header = new FrameHeaderDecoder();
     private final ApplicationDecoder application = new ApplicationDecoder();
     private final AdmissionDecoder admission = new AdmissionDecoder();
-    private final WholeCheck whole = new WholeCheck(PeerFormats.ADMISSIONS);
     private final BufferCrc crc = new BufferCrc();
     private final AddressCheck addresses;
     private final Admissions inbox;
 
-    /**
-     * Creates an adapter for one member of one group.
-     *
-     * @param own cluster, group and id of this member.
-     */
+    /** Creates an adapter for one member of one group. */
     public AdmissionAdapter(final MemberIdentity own, final Admissions inbox)
     {
-        addresses = new AddressCheck(own);
+        addresses = new AddressCheck(own, PeerFormats.ADMISSIONS);
         this.inbox = inbox;
     }
 
@@ -43,31 +35,22 @@ public final class AdmissionAdapter extends CountedFrames
         return templateId == ApplicationDecoder.TEMPLATE_ID || templateId == AdmissionDecoder.TEMPLATE_ID;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @param buffer over an array or a {@link java.nio.ByteBuffer}.
-     * @param offset of the frame's first byte.
-     */
+    /** Takes a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, whole.layout()) : refusal);
+        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
     }
 
     private FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError unharmed = whole.check(buffer, offset, length);
-        if (unharmed != FrameError.NONE)
-        {
-            return unharmed;
-        }
-        final FrameError addressed = addresses.check(header.wrap(buffer, offset), ANYBODY);
+        final FrameError addressed = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length);
         if (addressed != FrameError.NONE)
         {
             return addressed;
         }
-        return header.incarnationDigest() == 0 ? FrameError.DIGEST : whole.layout().check(buffer, offset, length);
+        return addresses.header.incarnationDigest() == 0 ?
+            FrameError.DIGEST : addresses.layout().check(buffer, offset, length);
     }
 
     private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
@@ -89,7 +72,7 @@ public final class AdmissionAdapter extends CountedFrames
         {
             return FrameError.RANGE;
         }
-        inbox.onApplication(header.senderId(), header.incarnationDigest(),
+        inbox.onApplication(addresses.senderId(), addresses.header.incarnationDigest(),
             buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), application.autoReplace() == 1);
         return FrameError.NONE;
     }
@@ -112,7 +95,7 @@ public final class AdmissionAdapter extends CountedFrames
         }
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[layout.bodyLength()]);
         copy.putBytes(0, buffer, from, layout.bodyLength());
-        inbox.onAdmission(header.senderId(), admission.fromSlot(), admission.formation(), copy);
+        inbox.onAdmission(addresses.senderId(), admission.fromSlot(), admission.formation(), copy);
         return FrameError.NONE;
     }
 }

@@ -35,7 +35,7 @@ final class FrameHead
         this(identity.own, identity.digest(identity.memberId()), identity, sink);
     }
 
-    /** Of frames that belong to no membership. */
+    /** A head for frames that belong to no membership. */
     FrameHead(final MemberIdentity own, final long digest, final FrameSink sink)
     {
         this(own, digest, null, sink);
@@ -55,34 +55,28 @@ final class FrameHead
             .reserved(0);
     }
 
-    /**
-     * Sends a frame without a body.
-     *
-     * @param headLength end of the bytes that were written.
-     */
+    /** Sends a frame without a body. */
     boolean send(final int to, final int templateId, final int blockLength, final int headLength)
     {
-        return send(to, templateId, blockLength, headLength, buffer, 0, 0);
+        return offer(to, templateId, blockLength, headLength, buffer, 0, 0);
     }
 
-    /** As the other one, with a whole buffer as body: its length is written behind the block. */
+    /** Sends the block that was written and a body, without copying that first as the generated encoder would. */
     boolean sendWithBody(
-        final int to, final int templateId, final int blockLength, final int blockLimit, final DirectBuffer body)
+        final int to,
+        final int templateId,
+        final int blockLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
     {
-        buffer.putInt(blockLimit, body.capacity(), FrameHeaderEncoder.BYTE_ORDER);
-        return send(
-            to, templateId, blockLength, blockLimit + AcceptEncoder.bodyHeaderLength(), body, 0, body.capacity());
+        final int blockLimit = BLOCK + blockLength;
+        buffer.putInt(blockLimit, bodyLength, FrameHeaderEncoder.BYTE_ORDER);
+        return offer(
+            to, templateId, blockLength, blockLimit + AcceptEncoder.bodyHeaderLength(), body, bodyOffset, bodyLength);
     }
 
-    /**
-     * Sends a frame.
-     *
-     * @param headLength end of the bytes that were written.
-     * @param body       buffer with the body; any buffer if there is no body.
-     * @param bodyOffset in {@code body}.
-     * @param bodyLength may be 0.
-     */
-    boolean send(
+    private boolean offer(
         final int to,
         final int templateId,
         final int blockLength,

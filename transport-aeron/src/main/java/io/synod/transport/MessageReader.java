@@ -52,12 +52,7 @@ final class MessageReader
         this.inbox = inbox;
     }
 
-    /**
-     * Reads a message.
-     *
-     * @param offset of the frame's first byte.
-     * @return {@link FrameError#NONE} if the inbox was called.
-     */
+    /** Reads a message. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int from)
     {
         final int block = offset + FrameHeaderDecoder.ENCODED_LENGTH;
@@ -124,9 +119,8 @@ final class MessageReader
         {
             return stream;
         }
-        final int bodyLength = layout.bodyLimit() - layout.bodyFrom();
         final FrameError refusal =
-            entryCodec.decode(accept.entry(), ballot, buffer, offset + layout.bodyFrom(), bodyLength);
+            entryCodec.decode(accept.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
         if (refusal == FrameError.NONE)
         {
             inbox.onAccept(from, ballot, chainFrom, fence, decidedThrough, entryCodec.entry);
@@ -291,9 +285,8 @@ final class MessageReader
         {
             return FrameError.SLOT;
         }
-        final int bodyLength = layout.bodyLimit() - layout.bodyFrom();
         final FrameError refusal =
-            entryCodec.decode(fill.entry(), ballot, buffer, offset + layout.bodyFrom(), bodyLength);
+            entryCodec.decode(fill.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
         if (refusal == FrameError.NONE)
         {
             inbox.onFill(from, decidedThrough, entryCodec.entry);

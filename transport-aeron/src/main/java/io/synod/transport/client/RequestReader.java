@@ -50,12 +50,7 @@ final class RequestReader
         this.inbox = inbox;
     }
 
-    /**
-     * Reads a request.
-     *
-     * @param offset of the frame's first byte.
-     * @return {@link FrameError#NONE} if the inbox was called.
-     */
+    /** Reads a request. Returns {@link FrameError#NONE} if the inbox was called. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
     {
         final int block = offset + ClientHead.BLOCK;
@@ -172,16 +167,12 @@ final class RequestReader
         askAnswers.wrap(buffer, block, layout.blockLength(), layout.version());
         final long sessionId = askAnswers.sessionId();
         final long requestId = askAnswers.requestId();
-        if (!ClientRules.isId(sessionId))
+        final FrameError request = ClientRules.checkRequest(sessionId, requestId);
+        if (request == FrameError.NONE)
         {
-            return FrameError.SESSION;
+            inbox.onAskAnswers(connectionId, sessionId, requestId);
         }
-        if (!ClientRules.isId(requestId))
-        {
-            return FrameError.REQUEST_ID;
-        }
-        inbox.onAskAnswers(connectionId, sessionId, requestId);
-        return FrameError.NONE;
+        return request;
     }
 
     private FrameError onAskMachine(
