@@ -4,7 +4,7 @@ package io.synod.machines;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A command or query behind the name of its machine. Used again for the next one. */
+/** A command or query with the name of its machine before it. The buffer is reused. */
 final class AddressedText
 {
     private static final int INITIAL_ROOM = 256;

@@ -48,7 +48,7 @@ final class HostedMachine
         machine.onStart(timers);
     }
 
-    /** The next command of the log comes, for whatever machine. */
+    /** Called for each command of the log, whichever machine it is for. */
     void onAnyCommand()
     {
         isChangedLast = isChangedSince;
@@ -170,9 +170,8 @@ final class HostedMachine
     }
 
     /**
-     * Reads what a {@link MachinePart} has written behind its name.
-     *
-     * @param lastRestoredNs of the whole log; 0 if it was never restored from a backup.
+     * Reads what a {@link MachinePart} has written after its name. {@code lastRestoredNs} is when the whole log was
+     * last restored from a backup; 0 if never.
      */
     void restore(final DataInputStream in, final long lastRestoredNs) throws IOException
     {

@@ -73,10 +73,8 @@ final class PartInput extends InputStream
     }
 
     /**
-     * Goes to the end.
-     *
-     * @return whether the machine has left something unread. One that reads through a buffer of its own may leave less
-     * than that buffer holds, as {@link java.util.zip.GZIPInputStream} does with its checksum.
+     * Skips to the end, and returns whether the machine has left something unread. One that reads through a buffer of
+     * its own may leave less than that buffer holds, as {@link java.util.zip.GZIPInputStream} does with its checksum.
      */
     boolean skipRest() throws IOException
     {

@@ -21,8 +21,8 @@ final class ChronicleNeeds
     }
 
     /**
-     * Looks at the class path and the flags. Switches off what Chronicle Map would tell its maker over the net, if
-     * another library has brought {@code chronicle-analytics}, and what it would write to the log for him.
+     * Checks the class path and the flags. Switches off Chronicle Map's usage reports, in case another library has
+     * brought {@code chronicle-analytics}, and its announcements in the log.
      *
      * @throws IllegalStateException if something is missing; the message says what to add.
      */

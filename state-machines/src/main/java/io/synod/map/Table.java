@@ -99,12 +99,7 @@ final class Table implements AutoCloseable
         return Versions.valueOf(map.get(key));
     }
 
-    /**
-     * Sets a key, or removes it.
-     *
-     * @param value null to remove the key.
-     * @return the value that it had; null if there was none.
-     */
+    /** Sets a key, or removes it if the value is null. Returns the previous value; null if there was none. */
     synchronized byte[] put(final byte[] key, final byte[] value)
     {
         try (ExternalMapQueryContext<byte[], byte[], ?> context = map.queryContext(key))
@@ -175,9 +170,8 @@ final class Table implements AutoCloseable
     }
 
     /**
-     * Takes the next part of the snapshot. From then on that part needs no old values.
-     *
-     * @return keys and values as they were, in no order; null if that was all.
+     * Takes the next part of the snapshot: keys and values as they were, in no order; null if there are no more. From
+     * then on that part needs no old values.
      */
     synchronized List<Map.Entry<byte[], byte[]>> thaw()
     {

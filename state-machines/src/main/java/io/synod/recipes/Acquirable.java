@@ -16,12 +16,12 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 
 /**
- * A lock that programs on several machines acquire in the order in which they asked: {@link DistributedLock},
+ * A fair lock for programs on several machines, granted in the order of their requests: {@link DistributedLock},
  * {@link DistributedReadWriteLock} and {@link DistributedSemaphore}.
  * <p>
  * Use one object for all threads. The lock is not reentrant: a thread that acquires it a second time waits for itself.
- * If a process dies or loses the cluster, its locks pass to others when the {@linkplain Store#sharedLeaseTtl lease} of
- * its store ends.
+ * If a process dies or loses its connection to the cluster, its locks pass to others when the
+ * {@linkplain Store#sharedLeaseTtl lease} of its store ends.
  */
 public class Acquirable extends StoreUser
 {
@@ -33,11 +33,8 @@ public class Acquirable extends StoreUser
     private final UnaryOperator<List<KeyValue>> awaited;
 
     /**
-     * For one at a time.
-     *
-     * @param prefix of the keys of all who wait.
-     * @param kind   in the values of these keys, before a blank.
-     * @param label  at the end of the values, for people and others who look.
+     * An exclusive lock. Each waiter puts a key under the prefix. Its value begins with the kind and a blank, and ends
+     * with the label, which is there for people and other programs to read.
      */
     Acquirable(final Store store, final String prefix, final String kind, final String label)
     {
@@ -45,10 +42,8 @@ public class Acquirable extends StoreUser
     }
 
     /**
-     * For locks with other rules than one at a time.
-     *
-     * @param awaited finds, among all who came before a waiter, those of whom one must go before it can have the lock.
-     *                If there are none, it has it.
+     * A lock that is not simply exclusive. Of all who came before a waiter, {@code awaited} selects those of whom one
+     * must leave before the waiter can have the lock. If it selects none, the waiter has the lock.
      */
     Acquirable(
         final Store store,
@@ -63,16 +58,16 @@ public class Acquirable extends StoreUser
         this.awaited = awaited;
     }
 
-    /** The last ones, if there are so many; else none. */
+    /** The last {@code count} keys; none if there are fewer. */
     static List<KeyValue> last(final int count, final List<KeyValue> ahead)
     {
         return ahead.size() < count ? List.of() : ahead.subList(ahead.size() - count, ahead.size());
     }
 
     /**
-     * Waits until this program has the lock.
+     * Acquires the lock, waiting as long as necessary.
      *
-     * @return the lock; close it to release it, best in try-with-resources.
+     * @return the lock; close it to release it, preferably with try-with-resources.
      * @throws InterruptedException if this thread is interrupted while it waits. It is then no longer waiting for the
      *                              lock.
      */
@@ -89,7 +84,7 @@ public class Acquirable extends StoreUser
     /**
      * Acquires the lock if nobody holds it or waits for it.
      *
-     * @return empty if somebody does.
+     * @return empty if the lock is not free.
      * @throws InterruptedException    if this thread is interrupted. It then does not have the lock.
      * @throws UnknownOutcomeException if the cluster does not reply within 3 seconds. If the lock arrives later, it is
      *                                 released at once.
@@ -114,9 +109,9 @@ public class Acquirable extends StoreUser
     }
 
     /**
-     * Waits until this program has the lock, up to a timeout.
+     * Acquires the lock, waiting at most for the given time.
      *
-     * @return empty if the time is up: others had the lock, or the cluster did not reply.
+     * @return empty on timeout: others held the lock, or the cluster did not reply.
      * @throws InterruptedException if this thread is interrupted while it waits. It is then no longer waiting for the
      *                              lock.
      */

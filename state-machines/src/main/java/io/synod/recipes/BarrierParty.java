@@ -19,9 +19,9 @@ import io.synod.store.TxnResult;
 import io.synod.store.WatchListener;
 
 /**
- * A program that waits at a barrier: a key that ends with a lease. The party that completes the number sets the keys of
- * all of them once more, at one revision. So each finds at its own key that the barrier has opened, and nobody goes on
- * who was not counted.
+ * A program that waits at a barrier: a key attached to a lease. The last party to arrive puts the keys of all parties
+ * again, in one revision. So each one sees from its own key that the barrier has opened, and only those that were
+ * counted continue.
  */
 final class BarrierParty extends StoreUser implements WatchListener
 {
@@ -30,7 +30,7 @@ final class BarrierParty extends StoreUser implements WatchListener
     private final int parties;
     private final LiveKeys keys;
     private final CompletableFuture<Long> passed = new CompletableFuture<>();
-    /** Guarded by this object, as what follows. Null while there is none. */
+    /** Null until this party joins. Guarded by this object, like the fields below. */
     private String mine;
     /** Revision of the store at which the key was there; 0 while this party is still about to join. */
     private long joinedAt;
@@ -45,11 +45,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         keys = new LiveKeys(store, KeyRange.prefix(prefix), this, this);
     }
 
-    /**
-     * Waits.
-     *
-     * @return the revision at which the barrier has opened. Cancel it to leave.
-     */
+    /** Arrives at the barrier. The future holds the revision at which it opened; cancel it to leave. */
     CompletableFuture<Long> come()
     {
         Outcomes.then(passed, (revision, thrown) -> leave());

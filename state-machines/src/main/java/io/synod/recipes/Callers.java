@@ -4,7 +4,7 @@ package io.synod.recipes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The threads that are in code of the program now, called by a recipe. They must not wait until that returns. */
+/** The threads that a recipe has sent into the user's code. They must not wait for that code to return. */
 final class Callers
 {
     private final Set<Thread> inside = ConcurrentHashMap.newKeySet();
@@ -30,8 +30,8 @@ final class Callers
     }
 
     /**
-     * Calls code of the program that must not keep others from being called: what it throws, an error too, goes to the
-     * handler of this thread, as if it had ended the thread. Without a handler that prints it.
+     * Calls user code without letting it keep others from being called. Whatever it throws, even an error, goes to the
+     * thread's uncaught exception handler, which by default prints it.
      */
     static void callSafely(final Runnable code)
     {

@@ -27,7 +27,7 @@ public final class Candidate implements AutoCloseable
     /** Done when this candidate has seen what came of {@link #next}. */
     private CompletableFuture<Void> nextSeen;
     private boolean isClosed;
-    /** Before it takes part again. Doubles whenever it could not lead, so that it does not fill the disk with that. */
+    /** Pause before standing again. Doubles after each failure to lead, so that retries do not fill the disk. */
     private long pauseMs = MIN_PAUSE_MS;
 
     Candidate(final Store store, final Acquirable lock, final ElectionListener listener)
@@ -106,7 +106,7 @@ public final class Candidate implements AutoCloseable
         }
     }
 
-    /** It leads, and cannot do what a leader has to do. Call this before the leadership is released. */
+    /** This candidate was elected, but failed at its job. Call this before the leadership is released. */
     synchronized void onFailure()
     {
         pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
@@ -145,7 +145,7 @@ public final class Candidate implements AutoCloseable
      * Gives up the leadership and leaves the election. Others can lead once {@link ElectionListener#onLost} has
      * returned.
      *
-     * @return completed when they can.
+     * @return a future that completes when another candidate can be elected.
      */
     public CompletableFuture<Void> leave()
     {
@@ -174,7 +174,7 @@ public final class Candidate implements AutoCloseable
         return heard;
     }
 
-    /** As {@link #leave}, and waits for it. Called by the listener itself, it does not wait. */
+    /** As {@link #leave}, but waits for it to complete, unless it is called from the listener. */
     @Override
     public void close()
     {

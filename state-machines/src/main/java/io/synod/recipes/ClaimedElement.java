@@ -8,8 +8,9 @@ import io.synod.store.KeyValue;
 import io.synod.store.Op;
 
 /**
- * An element of a {@link DistributedQueue} that this process works on. Call {@link #done} when the work is finished:
- * that removes it from the queue. If it is closed before, or this process dies, others get the element again.
+ * An element of a {@link DistributedQueue} that this process is working on. Call {@link #done} when the work is
+ * finished: that removes it from the queue. If it is closed without that call, or this process dies, the element
+ * becomes available again.
  */
 public final class ClaimedElement implements AutoCloseable
 {
@@ -38,15 +39,15 @@ public final class ClaimedElement implements AutoCloseable
         return element.text();
     }
 
-    /** Whether the element certainly still belongs to this process. Once false, it stays false. */
+    /** Whether the element is certain to still belong to this process. Once false, it stays false. */
     public boolean isHeld()
     {
         return own.isHeld();
     }
 
     /**
-     * Completed as soon as others may get the element: when it is done or closed, or when this process has lost the
-     * cluster for too long. Callbacks must not block.
+     * Completes as soon as others may get the element: when it is done or closed, or when this process has been cut off
+     * from the cluster for too long. Callbacks must not block.
      */
     public CompletableFuture<Void> lost()
     {
@@ -54,10 +55,10 @@ public final class ClaimedElement implements AutoCloseable
     }
 
     /**
-     * Removes the element from the queue, and waits until that is certain.
+     * Removes the element from the queue, and waits for the cluster to confirm it.
      *
-     * @return false if the element was given back or lost before. Others have got it again, or will.
-     * @throws InterruptedException if this thread is interrupted while it waits. The element is removed all the same.
+     * @return false if the element had already been released or lost. It is then delivered again.
+     * @throws InterruptedException if this thread is interrupted while it waits. The element is removed anyway.
      */
     public boolean done() throws InterruptedException
     {
@@ -70,7 +71,7 @@ public final class ClaimedElement implements AutoCloseable
         return end(true).thenApply(wasThere -> wasThere && isDone.get());
     }
 
-    /** What is asked for first counts. */
+    /** The first call decides whether the element is done or released. */
     private CompletableFuture<Boolean> end(final boolean isNowDone)
     {
         isDone.compareAndSet(null, isNowDone);
@@ -78,9 +79,9 @@ public final class ClaimedElement implements AutoCloseable
     }
 
     /**
-     * Puts the element back into its old place in the queue, unless {@link #done} was called.
+     * Puts the element back at its old position in the queue, unless {@link #done} was called.
      *
-     * @return completed when others can get it.
+     * @return a future that completes when others can get it.
      */
     public CompletableFuture<Void> release()
     {
@@ -90,7 +91,7 @@ public final class ClaimedElement implements AutoCloseable
         });
     }
 
-    /** As {@link #release}, and waits for it. */
+    /** As {@link #release}, but waits for it to complete. */
     @Override
     public void close()
     {

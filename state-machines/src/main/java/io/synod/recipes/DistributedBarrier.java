@@ -31,9 +31,9 @@ public final class DistributedBarrier extends StoreUser
     }
 
     /**
-     * Returns the barrier with a name. Any thread may use it; each thread that waits counts as one party.
+     * Returns the barrier with the given name. Any thread may use it; each thread that waits counts as one party.
      *
-     * @param store   its keys {@code barriers/NAME//...} are used.
+     * @param store   holds the barrier, in the keys {@code barriers/NAME//...}.
      * @param parties how many must arrive, at least 1. All programs must pass the same number.
      */
     public static DistributedBarrier of(final Store store, final String name, final int parties)
@@ -51,8 +51,8 @@ public final class DistributedBarrier extends StoreUser
      * @return a number that is the same for all parties, and higher than in earlier rounds.
      * @throws InterruptedException    if this thread is interrupted while it waits. It then no longer counts, unless
      *                                 the barrier opened at the same moment.
-     * @throws UnknownOutcomeException if this process lost the cluster for so long that it cannot tell whether the
-     *                                 barrier has opened for it.
+     * @throws UnknownOutcomeException if this process was cut off from the cluster for so long that it cannot tell
+     *                                 whether the barrier has opened for it.
      */
     public long await() throws InterruptedException
     {
@@ -62,7 +62,7 @@ public final class DistributedBarrier extends StoreUser
     /**
      * Waits until all parties have arrived, up to a timeout.
      *
-     * @return empty if the time is up. This party then no longer counts, unless the barrier opened at the same moment.
+     * @return empty on timeout. This party then no longer counts, unless the barrier opened at the same moment.
      * @throws InterruptedException as {@link #await()}.
      */
     public Optional<Long> await(final Duration timeout) throws InterruptedException

@@ -29,9 +29,9 @@ public final class DistributedCounter
     }
 
     /**
-     * Returns the counter with a name. Any thread may use it.
+     * Returns the counter with the given name. Any thread may use it.
      *
-     * @param store its keys {@code counters/NAME//...} are used.
+     * @param store holds the counter, in the keys {@code counters/NAME//...}.
      */
     public static DistributedCounter of(final Store store, final String name)
     {
@@ -44,8 +44,8 @@ public final class DistributedCounter
      * @param delta may be negative.
      * @return the new value. As long as all programs only count up, no other call returns it.
      * @throws InterruptedException    if this thread is interrupted while it waits. The number may have been added.
-     * @throws UnknownOutcomeException if nobody can tell whether the number was added. Repeat the call only if counting
-     *                                 twice does no harm.
+     * @throws UnknownOutcomeException if it is unknown whether the number was added. Retry only if counting twice does
+     *                                 no harm.
      * @throws ArithmeticException     if the result does not fit into a {@code long}. Nothing was added.
      */
     public long add(final long delta) throws InterruptedException
@@ -70,7 +70,7 @@ public final class DistributedCounter
     }
 
     /**
-     * Reads the counter, with every addition that was acknowledged before this call.
+     * Reads the counter. The result includes every addition that was acknowledged before this call.
      *
      * @throws InterruptedException if this thread is interrupted while it waits.
      */

@@ -19,9 +19,9 @@ public final class DistributedLock
     }
 
     /**
-     * Returns the lock with a name. It can be acquired any number of times, by any thread.
+     * Returns the lock with the given name. It can be acquired any number of times, by any thread.
      *
-     * @param store its keys {@code locks/NAME//...} are used.
+     * @param store holds the lock, in the keys {@code locks/NAME//...}.
      */
     public static Acquirable of(final Store store, final String name)
     {

@@ -20,9 +20,9 @@ import io.synod.store.Store;
  *     mail.done();
  * }
  * }</pre>
- * {@link #take} removes an element at once. It is the faster way, but <b>the element is lost if its taker dies</b>
- * before the work is finished. {@link #claim} keeps the element in the queue until {@link ClaimedElement#done}, so that
- * others get it after a crash: work may then be done twice, but is never forgotten.
+ * {@link #take} removes an element at once. That is faster, but <b>the element is lost if the consumer dies</b> before
+ * the work is finished. {@link #claim} keeps the element in the queue until {@link ClaimedElement#done}, so that others
+ * get it after a crash: work may then be done twice, but is never lost.
  */
 public final class DistributedQueue
 {
@@ -36,10 +36,10 @@ public final class DistributedQueue
     }
 
     /**
-     * Returns the queue with a name. Any thread may use it. Keep the object: threads that wait on the same one share
-     * their requests.
+     * Returns the queue with the given name. Any thread may use it. Reuse the object: threads that wait on the same
+     * instance share their requests.
      *
-     * @param store its keys {@code queues/NAME//...} are used.
+     * @param store holds the queue, in the keys {@code queues/NAME//...}.
      */
     public static DistributedQueue of(final Store store, final String name)
     {
@@ -52,7 +52,7 @@ public final class DistributedQueue
      * @param value up to {@link Store#MAX_VALUE_LENGTH} bytes.
      * @return a number that is higher than those of all elements before it.
      * @throws InterruptedException    if this thread is interrupted while it waits. The element may have been added.
-     * @throws UnknownOutcomeException if nobody can tell whether the element was added.
+     * @throws UnknownOutcomeException if it is unknown whether the element was added.
      */
     public long put(final byte[] value) throws InterruptedException
     {
@@ -70,7 +70,7 @@ public final class DistributedQueue
      *
      * @throws InterruptedException    if this thread is interrupted while it waits. An element that arrived at the same
      *                                 moment is put back.
-     * @throws UnknownOutcomeException if nobody can tell whether an element was removed. If so, it is lost.
+     * @throws UnknownOutcomeException if it is unknown whether an element was removed. If so, it is lost.
      */
     public KeyValue take() throws InterruptedException
     {
@@ -80,9 +80,9 @@ public final class DistributedQueue
     /**
      * Removes the first element, and waits for one up to a timeout.
      *
-     * @param timeout zero only looks whether there is an element. If a reply is still outstanding at the end, the call
-     *                waits up to another second for it.
-     * @return empty if no element came.
+     * @param timeout zero to check for an element without waiting for one. If a reply is still outstanding when it
+     *                expires, the call waits up to another second for it.
+     * @return empty on timeout.
      * @throws InterruptedException    as {@link #take()}.
      * @throws UnknownOutcomeException as {@link #take()}, and if the reply does not come within that second.
      */
@@ -105,7 +105,7 @@ public final class DistributedQueue
      * Claims the first element that nobody else has claimed, and waits for one if there is none. It stays in the queue
      * until {@link ClaimedElement#done}, and becomes free again if this process dies.
      *
-     * @return close it after use.
+     * @return the element; close it after use.
      * @throws InterruptedException if this thread is interrupted while it waits. It has then claimed nothing.
      */
     public ClaimedElement claim() throws InterruptedException
@@ -116,9 +116,9 @@ public final class DistributedQueue
     /**
      * As {@link #claim()}, but waits only up to a timeout.
      *
-     * @param timeout zero only looks whether there is an element. If a reply is still outstanding at the end, the call
-     *                waits up to another second for it.
-     * @return empty if no element came.
+     * @param timeout zero to check for an element without waiting for one. If a reply is still outstanding when it
+     *                expires, the call waits up to another second for it.
+     * @return empty on timeout.
      * @throws InterruptedException as {@link #claim()}.
      */
     public Optional<ClaimedElement> claim(final Duration timeout) throws InterruptedException

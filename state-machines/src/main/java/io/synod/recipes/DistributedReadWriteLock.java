@@ -28,9 +28,9 @@ public final class DistributedReadWriteLock
     }
 
     /**
-     * Returns the lock with a name. Any thread may use it.
+     * Returns the lock with the given name. Any thread may use it.
      *
-     * @param store its keys {@code read-write-locks/NAME//...} are used.
+     * @param store holds the lock, in the keys {@code read-write-locks/NAME//...}.
      */
     public static DistributedReadWriteLock of(final Store store, final String name)
     {

@@ -34,9 +34,9 @@ public final class DistributedRegister
     }
 
     /**
-     * Returns the register with a name. Any thread may use it.
+     * Returns the register with the given name. Any thread may use it.
      *
-     * @param store its keys {@code registers/NAME//...} are used.
+     * @param store holds the register, in the keys {@code registers/NAME//...}.
      */
     public static DistributedRegister of(final Store store, final String name)
     {
@@ -66,7 +66,7 @@ public final class DistributedRegister
      * @param value up to {@link Store#MAX_VALUE_LENGTH} bytes.
      * @return the {@link KeyValue#revision} of the change.
      * @throws InterruptedException    if this thread is interrupted while it waits. The value may have been set.
-     * @throws UnknownOutcomeException if nobody can tell whether the value was set.
+     * @throws UnknownOutcomeException if it is unknown whether the value was set.
      */
     public long set(final byte[] value) throws InterruptedException
     {
@@ -82,11 +82,11 @@ public final class DistributedRegister
     /**
      * Sets the value if the current one equals {@code expected}.
      *
-     * @param expected null if no value may have been set yet: {@link #setIfEmpty} is the same.
+     * @param expected null to expect no value, as {@link #setIfEmpty} does.
      * @return whether the value was set.
      * @throws InterruptedException    if this thread is interrupted while it waits. The value may have been set.
-     * @throws UnknownOutcomeException if nobody can tell whether the value was set. If no other program sets the same
-     *                                 value, {@link #get} shows it.
+     * @throws UnknownOutcomeException if it is unknown whether the value was set. If no other program sets the same
+     *                                 value, {@link #get} tells you.
      */
     public boolean compareAndSet(final byte[] expected, final byte[] value) throws InterruptedException
     {
@@ -120,11 +120,11 @@ public final class DistributedRegister
 
     /**
      * Calls a listener with the current value, if there is one, and with each new value in order. Values may be skipped
-     * only if this process loses the cluster for very long.
+     * only if this process is cut off from the cluster for a very long time.
      *
-     * @param listener called by one thread at a time; it may block. If it throws, the exception is printed, and it is
-     *                 called with the next value.
-     * @return close it to stop listening.
+     * @param listener called by one thread at a time; it may block. If it throws, the exception is printed, and the
+     *                 listener still gets the next value.
+     * @return a handle; close it to stop listening.
      */
     public LiveKeys listen(final Consumer<KeyValue> listener)
     {

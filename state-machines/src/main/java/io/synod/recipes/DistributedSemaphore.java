@@ -19,11 +19,11 @@ public final class DistributedSemaphore
     }
 
     /**
-     * Returns the semaphore with a name. Any thread may use it.
+     * Returns the semaphore with the given name. Any thread may use it.
      *
-     * @param store   its keys {@code semaphores/NAME//...} are used.
+     * @param store   holds the semaphore, in the keys {@code semaphores/NAME//...}.
      * @param permits how many may hold it, at least 1. All programs should pass the same number; if they do not, the
-     *                highest counts.
+     *                highest applies.
      */
     public static Acquirable of(final Store store, final String name, final int permits)
     {

@@ -2,8 +2,8 @@
 package io.synod.recipes;
 
 /**
- * Told when this program becomes leader, and when it stops being leader: {@link LeaderElection}. There is one call at a
- * time. Calls may block and may close the {@link Candidate}. What they throw is printed.
+ * Notified when this program becomes the leader of a {@link LeaderElection}, and when it stops being the leader. Calls
+ * are made one at a time. They may block and may close the {@link Candidate}. Exceptions are printed.
  */
 public interface ElectionListener
 {

@@ -6,15 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.store.HeldLease;
 import io.synod.store.Store;
 
-/** A lock for which programs with etcd's clients wait, too: {@link EtcdLock} and {@link EtcdElection}. */
+/** A lock that is shared with etcd's clients: {@link EtcdLock} and {@link EtcdElection}. */
 final class EtcdAcquirable extends Acquirable
 {
     private final byte[] value;
 
-    /**
-     * @param prefix of the keys of all who wait.
-     * @param value  of these keys, for others who look.
-     */
+    /** Each waiter puts a key under the prefix, with the value for others to read. */
     EtcdAcquirable(final Store store, final String prefix, final String value)
     {
         super(store, prefix, "", value);

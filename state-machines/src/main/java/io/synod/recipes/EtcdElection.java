@@ -25,9 +25,9 @@ public final class EtcdElection extends StoreUser
     }
 
     /**
-     * Returns the election with a name.
+     * Returns the election with the given name.
      *
-     * @param store its keys {@code NAME/...} are used.
+     * @param store holds the election, in the keys {@code NAME/...}.
      */
     public static EtcdElection of(final Store store, final String name)
     {
@@ -35,10 +35,10 @@ public final class EtcdElection extends StoreUser
     }
 
     /**
-     * Stands for election, again and again, until the candidate is closed.
+     * Stands for election, and again after each lost leadership, until the candidate is closed.
      *
-     * @param candidate what {@link #leader} tells others while this program leads, such as its address.
-     * @return close it to leave the election.
+     * @param candidate what {@link #leader} returns while this program leads, such as its address.
+     * @return the candidate; close it to leave the election.
      */
     public Candidate run(final String candidate, final ElectionListener listener)
     {
@@ -50,9 +50,9 @@ public final class EtcdElection extends StoreUser
     }
 
     /**
-     * Asks who leads.
+     * Looks up the current leader.
      *
-     * @return the text that the leader gave to {@link #run}; empty if there is none.
+     * @return the text that the leader passed to {@link #run}; empty if there is no leader.
      */
     public CompletableFuture<Optional<String>> leader()
     {

@@ -14,9 +14,9 @@ public final class EtcdLock
     }
 
     /**
-     * Returns the lock with a name. It can be acquired any number of times, by any thread.
+     * Returns the lock with the given name. It can be acquired any number of times, by any thread.
      *
-     * @param store its keys {@code NAME/...} are used.
+     * @param store holds the lock, in the keys {@code NAME/...}.
      */
     public static Acquirable of(final Store store, final String name)
     {

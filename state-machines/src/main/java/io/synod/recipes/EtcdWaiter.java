@@ -18,9 +18,9 @@ import io.synod.store.Txn;
 import io.synod.store.Watch;
 
 /**
- * One that waits for a lock as etcd's clients do: with a key that ends with the id of its lease. The key that was
- * created first has the lock. Nothing but the lease tells waiters apart, so each has a lease of its own, and ends it
- * when it leaves.
+ * Waits for a lock as etcd's clients do: with a key whose name ends with the id of its lease. The key that was created
+ * first has the lock. Nothing but the lease tells waiters apart, so each has a lease of its own, and ends it when it
+ * leaves.
  */
 final class EtcdWaiter extends StoreUser implements Turn
 {
@@ -32,11 +32,7 @@ final class EtcdWaiter extends StoreUser implements Turn
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private volatile long created;
 
-    /**
-     * Does not wait yet.
-     *
-     * @param prefix of the keys of all who wait.
-     */
+    /** The keys of all waiters begin with the prefix. Waiting begins with {@link #join}. */
     EtcdWaiter(final Store store, final String prefix, final HeldLease lease)
     {
         super(store, prefix);
@@ -46,11 +42,8 @@ final class EtcdWaiter extends StoreUser implements Turn
     }
 
     /**
-     * Waits for the turn.
-     *
-     * @param value     of the key.
-     * @param isPatient false if it is not to wait for others.
-     * @return ends with a {@link LostLockException} if the turn does not come.
+     * Puts the key with this value and waits for the lock; for other waiters only if {@code isPatient}. Fails with a
+     * {@link LostLockException} if it does not get the lock.
      */
     CompletableFuture<Void> join(final byte[] value, final boolean isPatient)
     {

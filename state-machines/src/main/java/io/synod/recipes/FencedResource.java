@@ -25,12 +25,12 @@ public final class FencedResource
     }
 
     /**
-     * Does some work on the resource, one call at a time.
+     * Runs an action on the resource, one call at a time.
      *
-     * @param fencingToken of the lock that allows the work.
+     * @param fencingToken the token of the lock that the caller holds.
      * @param <T>          type of the result.
-     * @return the result of the work.
-     * @throws StaleTokenException if another program has acquired the lock since. The work was not done.
+     * @return the result of the action.
+     * @throws StaleTokenException if another program has acquired the lock since. The action was not run.
      */
     public synchronized <T> T use(final long fencingToken, final Supplier<T> work)
     {
@@ -40,9 +40,9 @@ public final class FencedResource
     }
 
     /**
-     * As {@link #use}, for work without a result.
+     * As {@link #use}, for an action without a result.
      *
-     * @throws StaleTokenException if another program has acquired the lock since. The work was not done.
+     * @throws StaleTokenException if another program has acquired the lock since. The action was not run.
      */
     public synchronized void run(final long fencingToken, final Runnable work)
     {
@@ -52,7 +52,7 @@ public final class FencedResource
     }
 
     /**
-     * Checks a token without doing any work, for resources that do their own locking.
+     * Checks a token without running an action, for resources that do their own locking.
      *
      * @throws StaleTokenException if another program has acquired the lock since.
      */

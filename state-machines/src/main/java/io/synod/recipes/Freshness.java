@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.store.Store;
 import io.synod.store.StoreStatus;
 
-/** Knows when a copy of some keys was the newest for sure: it asks the store for its revision now and then. */
+/** Tracks when a copy of some keys was last known to be up to date, by polling the store's revision. */
 final class Freshness implements AutoCloseable
 {
     static final long CHECK_MS = 2_000;
@@ -17,18 +17,16 @@ final class Freshness implements AutoCloseable
     private final LiveKeys keys;
     private final Runnable onAnswer;
     private final ScheduledFuture<?> checks;
-    /** Guarded by this object, as what follows. By the clock of the store. */
+    /** By the clock of the store. Guarded by this object, like the fields below. */
     private long newestNs;
-    /** Revision that the store had at a time; 0 if all its changes are here. */
+    /** The store's revision at {@link #askedNs}; 0 once the copy has reached it. */
     private long askedRevision;
     private long askedNs;
     private boolean isAsking;
 
     /**
-     * Begins to ask.
-     *
-     * @param age      of what is there before the keys are.
-     * @param onAnswer is called after each answer, and may wait.
+     * Starts polling. {@code age} is that of the data in use until the keys arrive. {@code onAnswer} is called after
+     * each reply, and may block.
      */
     Freshness(final Store store, final LiveKeys keys, final Duration age, final Runnable onAnswer)
     {
@@ -39,7 +37,7 @@ final class Freshness implements AutoCloseable
         checks = store.executor().scheduleWithFixedDelay(this::tryCheck, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** The time since the copy was the newest for sure. */
+    /** The time since the copy was last known to be up to date. */
     synchronized Duration age()
     {
         if (keys.readRevision() > 0)

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 /**
  * A lock, permit or leadership that this program holds until it is closed or lost.
  * <p>
- * Nobody else can have it before {@link #lost} is completed, unless this whole process was paused: then another program
- * may already hold the lock when this one continues. So pass the {@link #fencingToken} to whatever the lock protects,
- * and let that refuse lower tokens: {@link FencedResource}.
+ * No other program can acquire it before {@link #lost} completes, unless this whole process was paused: then another
+ * program may already hold the lock when this one resumes. So pass the {@link #fencingToken} to whatever the lock
+ * protects, and have it reject lower tokens: see {@link FencedResource}.
  */
 public final class HeldLock implements AutoCloseable
 {
@@ -32,16 +32,16 @@ public final class HeldLock implements AutoCloseable
         return turn.isHeld();
     }
 
-    /** Completed as soon as the lock is lost or released. Callbacks must not block. */
+    /** Completes as soon as the lock is lost or released. Callbacks must not block. */
     public CompletableFuture<Void> lost()
     {
         return turn.over();
     }
 
     /**
-     * Releases the lock. If the cluster cannot be reached, this is repeated until the lease ends.
+     * Releases the lock. If the cluster cannot be reached, the release is retried until the lease ends.
      *
-     * @return completed when the next program can acquire it.
+     * @return a future that completes when the next program can acquire it.
      */
     public CompletableFuture<Void> release()
     {
@@ -54,7 +54,7 @@ public final class HeldLock implements AutoCloseable
         return turn.leave(told);
     }
 
-    /** As {@link #release}, and waits for it. */
+    /** As {@link #release}, but waits for it to complete. */
     @Override
     public void close()
     {

@@ -24,14 +24,14 @@ public final class HeldName implements AutoCloseable
         return name;
     }
 
-    /** Whether the name certainly still belongs to this process. Once false, it stays false. */
+    /** Whether the name is certain to still belong to this process. Once false, it stays false. */
     public boolean isHeld()
     {
         return own.isHeld();
     }
 
     /**
-     * Completed as soon as the name is given back, or lost because the cluster could not be reached. Callbacks must not
+     * Completes as soon as the name is released, or lost because the cluster could not be reached. Callbacks must not
      * block.
      */
     public CompletableFuture<Void> lost()
@@ -40,9 +40,9 @@ public final class HeldName implements AutoCloseable
     }
 
     /**
-     * Gives the name back.
+     * Releases the name.
      *
-     * @return completed when others can take it.
+     * @return a future that completes when others can take it.
      */
     public CompletableFuture<Void> release()
     {
@@ -52,7 +52,7 @@ public final class HeldName implements AutoCloseable
         });
     }
 
-    /** As {@link #release}, and waits for it. */
+    /** As {@link #release}, but waits for it to complete. */
     @Override
     public void close()
     {

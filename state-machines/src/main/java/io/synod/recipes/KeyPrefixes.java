@@ -16,7 +16,7 @@ final class KeyPrefixes
     {
     }
 
-    /** The prefix that etcd's clients have for a name. Those of other names may begin with it: they know that. */
+    /** The prefix that etcd's clients use for a name. As in etcd, those of other names may begin with it. */
     static String ofEtcd(final String name)
     {
         checkLength(Objects.requireNonNull(name, "name must not be null"));

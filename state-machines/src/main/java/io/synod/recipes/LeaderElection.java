@@ -23,9 +23,8 @@ import io.synod.store.Store;
  */
 public final class LeaderElection extends StoreUser
 {
-    /** Blanks before the text of a candidate. */
+    /** The text of a candidate is the third field of its value. */
     private static final int TEXT = 3;
-
 
     private LeaderElection(final Store store, final String prefix)
     {
@@ -33,9 +32,9 @@ public final class LeaderElection extends StoreUser
     }
 
     /**
-     * Returns the election with a name.
+     * Returns the election with the given name.
      *
-     * @param store its keys {@code elections/NAME//...} are used.
+     * @param store holds the election, in the keys {@code elections/NAME//...}.
      */
     public static LeaderElection of(final Store store, final String name)
     {
@@ -43,10 +42,10 @@ public final class LeaderElection extends StoreUser
     }
 
     /**
-     * Stands for election, again and again, until the candidate is closed.
+     * Stands for election, and again after each lost leadership, until the candidate is closed.
      *
-     * @param candidate what {@link #leader} tells others while this program leads, such as its address.
-     * @return close it to leave the election.
+     * @param candidate what {@link #leader} returns while this program leads, such as its address.
+     * @return the candidate; close it to leave the election.
      */
     public Candidate run(final String candidate, final ElectionListener listener)
     {
@@ -59,9 +58,9 @@ public final class LeaderElection extends StoreUser
     }
 
     /**
-     * Asks who leads.
+     * Looks up the current leader.
      *
-     * @return the text that the leader gave to {@link #run}; empty if there is none.
+     * @return the text that the leader passed to {@link #run}; empty if there is no leader.
      */
     public CompletableFuture<Optional<String>> leader()
     {

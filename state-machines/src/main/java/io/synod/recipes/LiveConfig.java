@@ -22,7 +22,7 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * Configuration that programs on several machines share, and that reaches all of them within moments after a change:
+ * Configuration that programs on several machines share, with changes reaching all of them within moments:
  * <pre>{@code
  * try (LiveConfig config = LiveConfig.of(store, "billing", Path.of("billing.properties")))
  * {
@@ -30,27 +30,27 @@ import io.synod.store.Txn;
  *     config.listen(texts -> limit = Integer.parseInt(texts.getOrDefault("limit", "100")));
  * }
  * }</pre>
- * Reads come from the memory of this process. With a file, the program can also start while the cluster is unreachable:
- * it then begins with the last configuration it knew.
+ * Reads are served from local memory. With a file, the program can also start while the cluster is unreachable: it then
+ * begins with the last configuration it knew.
  */
 public final class LiveConfig extends StoreUser implements AutoCloseable
 {
     /** Three checks. */
     private static final Duration CONNECTED = Duration.ofMillis(3 * Freshness.CHECK_MS);
-    /** The file's time is set so often while nothing changes. */
+    /** How often the file's modification time is updated while nothing changes. */
     private static final Duration FILE_INTERVAL = Duration.ofMinutes(1);
 
     /** Null if there is none. */
     private final TextsFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
-    /** Guarded by itself; held while they are called. */
+    /** Guarded by itself; the lock is held while they are called. */
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
     /** What listeners and the file get. Null as long as nothing is known. Never changed, but replaced. */
     private volatile Map<String, String> texts;
-    /** What this program asks for: it sees at once what it has set itself. */
+    /** What reads return: this program sees its own changes at once. */
     private final OwnTexts own = new OwnTexts();
-    /** Guarded by the file, as the next one. */
+    /** Guarded by the file, like the next field. */
     private long savedNs;
     private boolean isSaved = true;
 
@@ -64,10 +64,10 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Returns the configuration with a name.
+     * Returns the configuration with the given name.
      *
-     * @param store its keys {@code config/NAME//...} are used.
-     * @return close it after use.
+     * @param store holds the configuration, in the keys {@code config/NAME//...}.
+     * @return the configuration; close it after use.
      */
     public static LiveConfig of(final Store store, final String name)
     {
@@ -75,9 +75,10 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Returns the configuration with a name, and keeps a copy of it in a file.
+     * Returns the configuration with the given name, and keeps a copy of it in a file.
      *
-     * @param file of this process alone, in a directory that exists. If there is one, its texts are available at once.
+     * @param file used by this process only, in an existing directory. If the file exists, its values are available at
+     *             once.
      */
     public static LiveConfig of(final Store store, final String name, final Path file)
     {
@@ -156,7 +157,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         }
     }
 
-    /** Lets the time of the file say that its texts are still the newest. */
+    /** Updates the file's modification time, to record that its texts are still current. */
     private void keepFile()
     {
         if (file == null || keys.readRevision() == 0)
@@ -197,7 +198,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Reads a text, from the memory of this process.
+     * Reads a value from local memory.
      *
      * @return empty if it is not set.
      * @throws IllegalStateException if neither the cluster nor a file has provided the configuration yet.
@@ -209,7 +210,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * All texts by key, as of one moment.
+     * A consistent snapshot of all values, by key.
      *
      * @throws IllegalStateException as {@link #get}.
      */
@@ -219,8 +220,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Calls a listener with all texts: now, if they are known, and after each change. There is one call at a time; it
-     * may block.
+     * Calls a listener with all values: now, if they are known, and after each change. Calls are made one at a time,
+     * and may block.
      */
     public void listen(final Consumer<Map<String, String>> listener)
     {
@@ -236,10 +237,10 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Sets a text for all programs. When this returns, {@link #get} of this object has the new text. Other programs and
-     * all listeners see it a moment later.
+     * Sets a value for all programs. When this returns, {@link #get} on this object returns the new value. Other
+     * programs and all listeners see it a moment later.
      *
-     * @throws InterruptedException if this thread is interrupted while it waits. The text may have been set.
+     * @throws InterruptedException if this thread is interrupted while it waits. The value may have been set.
      */
     public void set(final String key, final String text) throws InterruptedException
     {
@@ -249,9 +250,9 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Removes a text for all programs, as {@link #set} sets one.
+     * Removes a value for all programs. The removal becomes visible as a change by {@link #set} does.
      *
-     * @throws InterruptedException if this thread is interrupted while it waits. The text may have been removed.
+     * @throws InterruptedException if this thread is interrupted while it waits. The value may have been removed.
      */
     public void remove(final String key) throws InterruptedException
     {
@@ -262,7 +263,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     /**
      * Waits until the configuration has arrived from the cluster.
      *
-     * @return false if the time is up. The texts of the file are there, if it exists.
+     * @return false on timeout. If the file exists, its values are available anyway.
      * @throws InterruptedException if this thread is interrupted while it waits.
      */
     public boolean awaitConnected(final Duration timeout) throws InterruptedException
@@ -271,20 +272,21 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         return Outcomes.await(connected().thenApply(nothing -> true), timeout).isPresent();
     }
 
-    /** Completed when the configuration has arrived from the cluster. */
+    /** Completes when the configuration has arrived from the cluster. */
     public CompletableFuture<Void> connected()
     {
         return keys.started();
     }
 
-    /** Whether the texts are up to date: false if the cluster has not confirmed them for 6 seconds. */
+    /** Whether the values are up to date: false if the cluster has not confirmed them for 6 seconds. */
     public boolean isConnected()
     {
         return keys.readRevision() > 0 && age().compareTo(CONNECTED) <= 0;
     }
 
     /**
-     * Time since the texts were certainly up to date. While the cluster can be reached, it stays below 4 seconds.
+     * The time since the values were last known to be up to date. While the cluster can be reached, it stays below 4
+     * seconds.
      *
      * @throws IllegalStateException as {@link #get}.
      */
@@ -294,7 +296,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         return freshness.age();
     }
 
-    /** Stops following the cluster. The texts and the file stay as they are. */
+    /** Stops following the cluster. The values and the file stay as they are. */
     @Override
     public void close()
     {

@@ -24,7 +24,7 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * A copy of some keys of a store in the memory of this process, which is kept up to date:
+ * An in-memory copy of a range of keys that is kept up to date:
  * <pre>{@code
  * try (LiveKeys prices = LiveKeys.of(store, KeyRange.prefix("prices/"), changes -> ...))
  * {
@@ -32,7 +32,7 @@ import io.synod.store.WatchListener;
  *     KeyValue milk = prices.all().get("prices/milk");
  * }
  * }</pre>
- * It may be slightly behind the store. While the cluster cannot be reached, it keeps what it has.
+ * It may lag slightly behind the store. While the cluster cannot be reached, it keeps its last state.
  */
 public final class LiveKeys implements AutoCloseable
 {
@@ -40,11 +40,11 @@ public final class LiveKeys implements AutoCloseable
     private final KeyRange range;
     private final WatchListener listener;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-    /** Held while the listener is called, so that it hears of one thing after the other. */
+    /** Held while the listener is called, so that calls do not overlap. */
     private final Object calls;
-    /** Guarded by this object, as what follows. */
+    /** Guarded by this object, like the fields below. */
     private final TreeMap<String, KeyValue> keys = new TreeMap<>();
-    /** For those who ask; null after a change. */
+    /** What {@link #all} returns; null after a change. */
     private SortedMap<String, KeyValue> copy;
     private long revision;
     private long readRevision;
@@ -52,11 +52,7 @@ public final class LiveKeys implements AutoCloseable
     private Watch watch;
     private boolean isClosed;
 
-    /**
-     * Does nothing before {@link #start}.
-     *
-     * @param calls is held while the listener is called.
-     */
+    /** Does nothing before {@link #start}. The monitor of {@code calls} is held while the listener is called. */
     LiveKeys(final Store store, final KeyRange range, final WatchListener listener, final Object calls)
     {
         this.store = store;
@@ -66,14 +62,14 @@ public final class LiveKeys implements AutoCloseable
     }
 
     /**
-     * Copies some keys and follows their changes.
+     * Copies a range of keys and follows their changes.
      *
-     * @param listener first called with all existing keys, perhaps none, then with each change. If the store no longer
-     *                 has changes that this process missed, the listener gets the differences. There is one call at a
-     *                 time; it may block. If it throws, the exception is printed and it gets the next change, unless it
-     *                 implements {@link WatchListener#onEnd}: then that is called, and the copy is closed. {@code
-     *                 onEnd} is also called if the store is closed.
-     * @return close it to stop following the store.
+     * @param listener called first with all existing keys, possibly none, then with each change. If the store no longer
+     *                 has changes that this process missed, the listener gets the differences. Calls are made one at a
+     *                 time, and may block. If the listener throws, the exception is printed and it still gets the next
+     *                 change, unless it implements {@link WatchListener#onEnd}: then that is called, and the copy is
+     *                 closed. {@code onEnd} is also called if the store is closed.
+     * @return the copy; close it to stop following the store.
      */
     public static LiveKeys of(final Store store, final KeyRange range, final WatchListener listener)
     {
@@ -229,7 +225,7 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** A lambda is not told: if the copy ended, the program would not notice that it grows old. */
+    /** A lambda cannot be told of the end, so its copy goes on: else it would grow stale unnoticed. */
     private boolean hearsOfTheEnd()
     {
         try
@@ -274,17 +270,15 @@ public final class LiveKeys implements AutoCloseable
     }
 
     /**
-     * Completed when the keys are there for the first time. Fails if this copy is closed before, or if the first
-     * request was refused; the copy then tries again all the same.
+     * Completes when the keys have first been loaded. Fails if this copy is closed before that, or if the first request
+     * was refused, in which case the copy keeps trying.
      */
     public CompletableFuture<Void> started()
     {
         return started;
     }
 
-    /**
-     * An immutable copy of the keys with their values, as of one revision. Empty before {@link #started} is completed.
-     */
+    /** An immutable copy of the keys with their values, as of one revision. Empty before {@link #started} completes. */
     public synchronized SortedMap<String, KeyValue> all()
     {
         if (copy == null)

@@ -23,7 +23,7 @@ import io.synod.store.Refusal;
 import io.synod.store.Store;
 import io.synod.store.StoreException;
 
-/** Waits for futures of a store, and goes on after those failures that are none for a recipe. */
+/** Waits for futures of a store, and retries after failures that a recipe can recover from. */
 final class Outcomes
 {
     private static final long PAUSE_MS = 200;
@@ -37,7 +37,7 @@ final class Outcomes
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Without what futures put around it. */
+    /** Unwraps a {@link CompletionException}. */
     static Throwable causeOf(final Throwable thrown)
     {
         return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
@@ -49,7 +49,7 @@ final class Outcomes
         return causeOf(thrown) instanceof UnknownOutcomeException;
     }
 
-    /** Goes on when something is done, with its result or with what went wrong. */
+    /** Calls {@code next} with the result of a stage, or with its unwrapped exception. */
     static <T> void then(final CompletionStage<T> stage, final BiConsumer<? super T, Throwable> next)
     {
         stage.whenComplete((result, thrown) -> next.accept(result, causeOf(thrown)));
@@ -61,7 +61,7 @@ final class Outcomes
         // It runs already.
     }
 
-    /** Waits for something of which nothing stays. If this thread is interrupted, it cancels it. */
+    /** Waits for a result that needs no cleanup. Cancels the future if this thread is interrupted. */
     static <T> T await(final CompletableFuture<T> future) throws InterruptedException
     {
         return await(future, Outcomes::forget);
@@ -73,9 +73,8 @@ final class Outcomes
     }
 
     /**
-     * Waits. If this thread is interrupted, it cancels what it has waited for.
-     *
-     * @param giveBack gets a result that has arrived at the same moment, which the caller will not see.
+     * Waits, and cancels the future if this thread is interrupted. {@code giveBack} gets a result that arrived at the
+     * same moment, which the caller will not see.
      */
     static <T> T await(final CompletableFuture<T> future, final Consumer<? super T> giveBack)
         throws InterruptedException
@@ -95,7 +94,7 @@ final class Outcomes
         }
     }
 
-    /** Waits no longer for something, and gives it back if it has come at this very moment. */
+    /** Cancels a future, and gives back its result if that has just arrived. */
     static <T> void cancel(final CompletableFuture<T> future, final Consumer<? super T> giveBack)
     {
         if (!future.cancel(false))
@@ -141,7 +140,7 @@ final class Outcomes
         }
     }
 
-    /** Throws the exception of this thread, if it was interrupted while it sent something. */
+    /** Rethrows an {@link InterruptedException} if this thread was interrupted while it sent the request. */
     private static RuntimeException unchecked(final Throwable cause) throws InterruptedException
     {
         if (cause instanceof InterruptedException interrupted && Thread.interrupted())
@@ -151,17 +150,14 @@ final class Outcomes
         return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
     }
 
-    /** Does something until it is known that it was done. Only for what does no harm when it is done twice. */
+    /** Retries a task until its outcome is known. Only for tasks that are safe to repeat. */
     static <T> CompletableFuture<T> untilKnown(final Supplier<CompletableFuture<T>> task)
     {
         return task.get().exceptionallyCompose(thrown ->
             isUnknown(thrown) ? untilKnown(task) : CompletableFuture.failedFuture(causeOf(thrown)));
     }
 
-    /**
-     * Does something with the lease of a store; again, with the next lease, if the cluster has ended that one before
-     * anything was done.
-     */
+    /** Runs a task with the store's shared lease, and again with the next lease if that one had already ended. */
     static <T> CompletableFuture<T> withLease(
         final Store store, final Function<HeldLease, CompletableFuture<T>> task)
     {

@@ -14,8 +14,8 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * A key that this process has put with a lease, until it is given back or the lease is lost. Its value differs from all
- * that others put there, so that nobody deletes what belongs to somebody else by now.
+ * A key that this process has put with a lease, until it is released or the lease is lost. Its value is unique, so that
+ * a release never deletes a key that has since passed to another owner.
  */
 final class OwnKey
 {
@@ -71,10 +71,8 @@ final class OwnKey
     }
 
     /**
-     * Gives the key back, once.
-     *
-     * @param steps what to do if it is still there; deletes it too.
-     * @return whether the steps were done. False if the key was lost, or if it cannot be known any more. Does not fail.
+     * Releases the key, once: if it is still there, runs the steps, which must delete it. The future never fails. It
+     * tells whether the steps ran: false if the key was lost, or if that can no longer be known.
      */
     CompletableFuture<Boolean> release(final Op... steps)
     {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Texts as this program may see them: what the cluster has told last, and over that what the program has changed itself
- * and not been told yet.
+ * Texts as this program sees them: the latest from the cluster, overlaid with its own changes that have not come back
+ * yet.
  */
 final class OwnTexts
 {
@@ -17,7 +17,7 @@ final class OwnTexts
     {
     }
 
-    /** Guarded by this object, as the next two. */
+    /** Guarded by this object, like the next two fields. */
     private final Map<String, Own> own = new HashMap<>();
     private Map<String, String> told = Map.of();
     private long toldRevision;

@@ -30,15 +30,10 @@ import io.synod.store.Txn;
  */
 final class QueueElements extends StoreUser
 {
-    /** Free elements that one transaction tries, as others may be quicker: as many as may be inside each other. */
+    /** How many free elements one transaction tries, since others may be quicker: the limit of nesting. */
     private static final int MAX_TRIED = 8;
 
-    /**
-     * The result of one attempt to get an element.
-     *
-     * @param element  empty if no element was free.
-     * @param revision at which none was free.
-     */
+    /** The result of one attempt to get an element: empty if none was free at the revision. */
     record Attempt<T>(Optional<T> element, long revision)
     {
         private static <T> CompletableFuture<Attempt<T>> done(final Optional<T> element, final long revision)
@@ -73,8 +68,8 @@ final class QueueElements extends StoreUser
     }
 
     /**
-     * Puts an element where it was. That is tried again if it was not done for sure. If it may have been done, somebody
-     * else may have taken the element since.
+     * Puts an element back where it was. Retries only after a certain failure: otherwise another consumer may have
+     * taken the element since.
      */
     void putBack(final KeyValue element)
     {
@@ -153,11 +148,7 @@ final class QueueElements extends StoreUser
             });
     }
 
-    /**
-     * Does something with the first element that is still free.
-     *
-     * @return results of the steps; none if no element is free any more.
-     */
+    /** Runs steps on the first element that is still free, and returns their results; none if no element is free. */
     private CompletableFuture<List<OpResult>> withFirst(final Free free, final Function<String, Op[]> steps)
     {
         Txn txn = null;

@@ -21,12 +21,12 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * Those of this process who wait for an element of a queue. Each element that comes wakes one of them, so that a
+ * The callers in this process that wait for an element of a queue. Each element that comes wakes one of them, so that a
  * process asks for it once, however many wait.
  */
 final class QueueWaiters implements WatchListener
 {
-    /** One who wants an element. */
+    /** A caller that wants an element. */
     private final class Taker<T>
     {
         private final CompletableFuture<T> wanted = new CompletableFuture<>();
@@ -74,11 +74,11 @@ final class QueueWaiters implements WatchListener
 
     private final Store store;
     private final QueueElements elements;
-    /** Guarded by this object, as what follows. In the order in which they began to wait. */
+    /** In the order in which they began to wait. Guarded by this object, like the fields below. */
     private final Set<Taker<?>> waiting = new LinkedHashSet<>();
     /** Null while there are no waiters. */
     private Watch watch;
-    /** Revision at which the last element has come that this process has heard of. */
+    /** The revision of the latest arrival of an element that this process knows of. */
     private long lastFreed;
 
     QueueWaiters(final Store store, final QueueElements elements)
@@ -88,10 +88,8 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * Tries to get an element, now and whenever one comes.
-     *
-     * @param giveBack gets an element that came when it was no longer wanted.
-     * @return the element. Cancel it to wait no longer.
+     * Tries to get an element, now and whenever one arrives. Cancel the future to stop waiting. {@code giveBack} gets
+     * an element that arrived when it was no longer wanted.
      */
     <T> CompletableFuture<T> next(final Supplier<CompletableFuture<Attempt<T>>> attempt, final Consumer<T> giveBack)
     {
@@ -107,10 +105,8 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * As above, but waits, though not for ever. An answer that is under way at the end is waited for: it may bring an
-     * element, which would have to be given back.
-     *
-     * @param onNoAnswer says what to do if none comes for a second.
+     * As above, but blocks up to a timeout. A reply that is under way by then is still awaited: it may bring an
+     * element, which would have to be given back. {@code onNoAnswer} decides the result if none comes within a second.
      */
     <T> Optional<T> next(
         final Supplier<CompletableFuture<Attempt<T>>> attempt,

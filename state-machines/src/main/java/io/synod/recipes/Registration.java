@@ -9,15 +9,15 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * An address that a {@link ServiceRegistry} shows until this object is closed or this process dies. If this process
- * loses the cluster for a while, it registers again by itself.
+ * An address that a {@link ServiceRegistry} lists until this object is closed or this process dies. If this process is
+ * cut off from the cluster for a while, it registers again by itself.
  */
 public final class Registration implements AutoCloseable
 {
     private final Store store;
     private final String key;
     private final CompletableFuture<Registration> registered = new CompletableFuture<>();
-    /** Guarded by this object, as what follows. The key as it was put last. */
+    /** The key as it was put last. Guarded by this object, like the next field. */
     private OwnKey own;
     private boolean isClosed;
 
@@ -99,7 +99,7 @@ public final class Registration implements AutoCloseable
     /**
      * Removes the address from the registry.
      *
-     * @return completed when the cluster knows.
+     * @return a future that completes when the cluster has removed it.
      */
     public CompletableFuture<Void> unregister()
     {
@@ -115,7 +115,7 @@ public final class Registration implements AutoCloseable
         });
     }
 
-    /** As {@link #unregister}, and waits for it. */
+    /** As {@link #unregister}, but waits for it to complete. */
     @Override
     public void close()
     {

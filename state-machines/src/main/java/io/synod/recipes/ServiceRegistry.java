@@ -35,7 +35,7 @@ public final class ServiceRegistry extends StoreUser
     /**
      * Returns the registry of a service. Any thread may use it.
      *
-     * @param store   its keys {@code services/NAME//...} are used.
+     * @param store   holds the registry, in the keys {@code services/NAME//...}.
      * @param service name of the service.
      */
     public static ServiceRegistry of(final Store store, final String service)
@@ -44,12 +44,12 @@ public final class ServiceRegistry extends StoreUser
     }
 
     /**
-     * Shows an address to others for as long as this process lives. If it dies, the address disappears when its lease
-     * ends ({@link Store#sharedLeaseTtl}).
+     * Publishes an address for as long as this process lives. If it dies, the address disappears when its lease ends
+     * ({@link Store#sharedLeaseTtl}).
      *
      * @param address any text. If several programs register the same one, it stays as long as one of them lives. It may
-     *                be missing for a moment when one of them goes.
-     * @return close it to remove the address.
+     *                be missing for a moment when one of them leaves.
+     * @return the registration; close it to remove the address.
      * @throws InterruptedException if this thread is interrupted while it waits. Nothing is registered then.
      */
     public Registration register(final String address) throws InterruptedException
@@ -57,7 +57,7 @@ public final class ServiceRegistry extends StoreUser
         return Outcomes.await(registerAsync(address), unwanted -> Outcomes.letRun(unwanted.unregister()));
     }
 
-    /** As {@link #register}, without blocking. Completed when others can see the address. */
+    /** As {@link #register}, without blocking. Completes when others can see the address. */
     public CompletableFuture<Registration> registerAsync(final String address)
     {
         return new Registration(store, prefix + Objects.requireNonNull(address, "address must not be null")).begin();
@@ -86,12 +86,12 @@ public final class ServiceRegistry extends StoreUser
     }
 
     /**
-     * Reports the addresses that are there now, and then each one that comes or goes. There is one call at a time; it
-     * may block. What a listener throws is printed.
+     * Reports the current addresses, and then each one that is added or removed. Calls are made one at a time, and may
+     * block. Exceptions of a listener are printed.
      *
      * @param onCome called with each new address.
      * @param onGo   called with each address that has disappeared.
-     * @return close it to stop listening.
+     * @return a handle; close it to stop listening.
      */
     public LiveKeys listen(final Consumer<String> onCome, final Consumer<String> onGo)
     {

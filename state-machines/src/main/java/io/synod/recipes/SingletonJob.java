@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.synod.store.Store;
 
 /**
- * Runs a job on one program of a pool at a time. Another one takes over if that dies or loses the cluster:
+ * Runs a job on one program of a pool at a time. Another one takes over if that program dies or is cut off from the
+ * cluster:
  * <pre>{@code
  * SingletonJob job = SingletonJob.start(store, "cleaner", leadership ->
  * {
@@ -20,8 +21,8 @@ import io.synod.store.Store;
  *     }
  * });
  * }</pre>
- * The job runs on a daemon thread, which does not keep the JVM alive: if the program has nothing else to do, let {@code
- * main} wait.
+ * The job runs on a daemon thread, which does not keep the JVM alive: if the program has nothing else to do, let
+ * {@code main} wait.
  */
 public final class SingletonJob implements AutoCloseable
 {
@@ -30,7 +31,7 @@ public final class SingletonJob implements AutoCloseable
     public interface Job
     {
         /**
-         * Works while this program leads. Called on a thread of its own, which is interrupted when the leadership is
+         * Runs while this program leads. Called on a thread of its own, which is interrupted when the leadership is
          * lost.
          * <p>
          * If it returns, another program may run the job next. If it throws, this program stands for election again
@@ -62,7 +63,7 @@ public final class SingletonJob implements AutoCloseable
      * Joins the pool of programs that can run a job.
      *
      * @param name of the job, the same in the whole pool.
-     * @return close it to leave the pool.
+     * @return a handle; close it to leave the pool.
      */
     public static SingletonJob start(final Store store, final String name, final Job job)
     {
@@ -70,7 +71,7 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * As {@link #start(Store, String, Job)}, and names this program for others that ask who runs the job.
+     * As {@link #start(Store, String, Job)}, with a name by which others can identify this program.
      *
      * @param runner what {@link #runner} returns while the job runs here, such as a host name.
      */
@@ -108,10 +109,10 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * Asks who runs a job. Programs outside the pool may ask as well.
+     * Looks up which program runs a job. Programs outside the pool may call this too.
      *
-     * @return the name that the program gave to {@link #start(Store, String, String, Job)}, by default the name of the
-     * job; empty if nobody runs it.
+     * @return the name that the program passed to {@link #start(Store, String, String, Job)}, by default the name of
+     * the job; empty if the job is not running.
      */
     public static CompletableFuture<Optional<String>> runner(final Store store, final String name)
     {

@@ -17,8 +17,8 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * Texts in a file that people can read, and programs as {@link Properties}: UTF-8, a line for each. The time of the
- * file says when the texts were the newest for sure.
+ * Texts in a file that is readable by people and as {@link Properties}: UTF-8, one line each. Its modification time
+ * says when the texts were last known to be up to date.
  */
 final class TextsFile
 {
@@ -72,7 +72,7 @@ final class TextsFile
         Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis() - age.toMillis()));
     }
 
-    /** Replaces the file at once: there is an old one or a new one, also after a crash. */
+    /** Replaces the file atomically, also across a crash. */
     void write(final Map<String, String> texts, final Duration age) throws IOException
     {
         final StringBuilder lines = new StringBuilder("# A copy for starts without the cluster. Changes made here " +

@@ -17,10 +17,9 @@ interface Turn
     CompletableFuture<Void> over();
 
     /**
-     * Gives the lock to the next waiter, as soon as this program knows that it no longer has it.
-     *
-     * @param told called when {@link #over} is completed; its future is completed when they know.
-     * @return completed when the cluster knows, or the lease is lost.
+     * Passes the lock to the next waiter, once this program knows that it no longer has it: {@code told} is called
+     * after {@link #over} has completed, and its future is awaited. Completes when the cluster knows, or the lease is
+     * lost.
      */
     CompletableFuture<Void> leave(Supplier<? extends CompletableFuture<?>> told);
 }

@@ -27,7 +27,6 @@ public final class UniqueNames extends StoreUser
 {
     private static final char BEFORE_LEASE = ' ';
 
-
     private UniqueNames(final Store store, final String prefix)
     {
         super(store, prefix);
@@ -36,7 +35,7 @@ public final class UniqueNames extends StoreUser
     /**
      * Returns the names of one kind. Any thread may use them.
      *
-     * @param store its keys {@code names/KIND//...} are used.
+     * @param store holds the names, in the keys {@code names/KIND//...}.
      * @param kind  names are unique within their kind.
      */
     public static UniqueNames of(final Store store, final String kind)
@@ -45,8 +44,8 @@ public final class UniqueNames extends StoreUser
     }
 
     /**
-     * Takes a name until it is {@linkplain #release released}. An owner may claim a name again that it already has, for
-     * instance after a crash.
+     * Takes a name until it is {@linkplain #release released}. An owner may claim its own name again, for instance
+     * after a crash.
      *
      * @return false if another owner has it.
      * @throws InterruptedException if this thread is interrupted while it waits. The name may have been taken.
@@ -64,7 +63,7 @@ public final class UniqueNames extends StoreUser
         return put(name, owner, 0);
     }
 
-    /** Returns whether the name has this value now. May do it twice. */
+    /** Returns whether the name has this value now. The command may run twice. */
     private CompletableFuture<Boolean> put(final String name, final String value, final long lease)
     {
         final String key = prefix + name;
@@ -75,7 +74,7 @@ public final class UniqueNames extends StoreUser
     }
 
     /**
-     * Gives back a name that was taken with {@link #claim}. Does nothing if another owner has it.
+     * Releases a name that was taken with {@link #claim}. Does nothing if another owner has it.
      *
      * @throws InterruptedException if this thread is interrupted while it waits.
      */
@@ -101,8 +100,8 @@ public final class UniqueNames extends StoreUser
     /**
      * Takes a name for as long as this process lives and can reach the cluster, or until it is closed.
      *
-     * @param owner what {@link #ownerOf} tells others.
-     * @return empty if somebody else has the name. Otherwise close it to give the name back.
+     * @param owner what {@link #ownerOf} returns.
+     * @return empty if the name is taken. Otherwise close it to release the name.
      * @throws InterruptedException if this thread is interrupted while it waits. It does not have the name then.
      */
     public Optional<HeldName> hold(final String name, final String owner) throws InterruptedException
@@ -145,7 +144,7 @@ public final class UniqueNames extends StoreUser
     }
 
     /**
-     * Asks who has a name.
+     * Looks up the owner of a name.
      *
      * @return the owner that was passed when the name was taken; empty if it is free.
      * @throws InterruptedException if this thread is interrupted while it waits.

@@ -24,9 +24,9 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * One that waits for a lock: a key that ends with a lease, behind the keys of all who came before. It watches only the
- * keys that must go just before its turn, so that a release wakes few; then it looks who is still ahead. It has the
- * lock until it leaves, or the lease is lost.
+ * Waits for a lock with a key that is attached to a lease, and sorts after those of all earlier waiters. It watches
+ * only the keys that must go just before its turn, so that a release wakes few waiters; then it checks who is still
+ * ahead. It holds the lock until it leaves, or the lease is lost.
  */
 final class Waiter extends StoreUser implements WatchListener, Turn
 {
@@ -47,11 +47,8 @@ final class Waiter extends StoreUser implements WatchListener, Turn
     private boolean isLeaving;
 
     /**
-     * Does not wait yet.
-     *
-     * @param prefix  of the keys of all who wait.
-     * @param value   tells this waiter from all others.
-     * @param awaited as in {@link Acquirable}.
+     * The keys of all waiters begin with the prefix, and the value tells this one from the others. For {@code awaited}
+     * see {@link Acquirable}. Waiting begins with {@link #join}.
      */
     Waiter(
         final Store store,
@@ -145,7 +142,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         });
     }
 
-    /** Nobody can still come in between: the keys are in the order in which they were put. */
+    /** No key can be inserted before this waiter's: keys sort in the order in which they were put. */
     private synchronized KeyRange throughMine()
     {
         return mine == null ? KeyRange.prefix(prefix) : through(prefix, mine.key());
@@ -282,11 +279,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         left.complete(null);
     }
 
-    /**
-     * Gives the turn to the next one, or waits no longer for it.
-     *
-     * @return done when the cluster knows, or the lease is lost.
-     */
+    /** Passes the lock on, or stops waiting for it. Completes when the cluster knows, or the lease is lost. */
     CompletableFuture<Void> leave()
     {
         return leave(() -> CompletableFuture.completedFuture(null));
@@ -321,8 +314,8 @@ final class Waiter extends StoreUser implements WatchListener, Turn
     }
 
     /**
-     * Nobody else makes a key with this name, so it does no harm to delete it twice. Whoever asks for the turn once the
-     * command is in the log comes behind it.
+     * No other waiter uses this key, so deleting it twice is harmless. Anyone who asks for the lock once the command is
+     * in the log is ordered after it.
      */
     private void delete()
     {

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.store.Store;
 
 /**
- * Distributes numbered partitions among workers, and moves as few as possible when a worker comes or goes. A partition
- * belongs to one worker at a time, which holds it like a {@link DistributedLock}:
+ * Distributes numbered partitions among workers, and moves as few as possible when a worker joins or leaves. A
+ * partition belongs to one worker at a time, which holds it like a {@link DistributedLock}:
  * <pre>{@code
  * try (WorkAllocation mine = WorkAllocation.join(store, "orders", 64, "host-7", new WorkListener()
  * {
@@ -28,7 +28,7 @@ public final class WorkAllocation implements AutoCloseable
     private final String worker;
     private final WorkListener listener;
     private final Callers callers = new Callers();
-    /** Guarded by this object, as what follows. Null for a partition that others are to have. */
+    /** Null for a partition that goes to another worker. Guarded by this object, like the fields below. */
     private final List<Candidate> candidates;
     /** Done for each partition when the listener knows that it is not this worker's. */
     private final List<CompletableFuture<Void>> left = new ArrayList<>();
@@ -55,12 +55,12 @@ public final class WorkAllocation implements AutoCloseable
     /**
      * Joins the workers, and gets a share of the partitions.
      *
-     * @param store      its keys {@code services/work/NAME//...} and {@code work/NAME/...} are used.
+     * @param store      holds the allocation, in the keys {@code services/work/NAME//...} and {@code work/NAME/...}.
      * @param partitions number of partitions, the same for all workers. They are numbered from 0.
      * @param worker     a name that no other worker has, such as a host name. If two have the same name, they get one
      *                   share between them, and the second waits until the first leaves.
-     * @param listener   told which partitions this worker gets and loses.
-     * @return close it to leave.
+     * @param listener   notified of the partitions this worker gets and loses.
+     * @return the allocation; close it to leave.
      * @throws InterruptedException if this thread is interrupted while it joins.
      */
     public static WorkAllocation join(
@@ -141,9 +141,9 @@ public final class WorkAllocation implements AutoCloseable
     }
 
     /**
-     * Who is to have each partition. All workers find the same, without asking each other: each partition goes to the
-     * worker for which their common number is greatest, unless that one has its share already. So few of them move when
-     * a worker comes or goes.
+     * The owner of each partition, by rendezvous hashing, so that all workers agree without asking each other: a
+     * partition goes to the worker with the highest rank for it that does not have its share yet. Few partitions move
+     * when a worker joins or leaves.
      */
     static List<String> ownersOf(final int partitions, final Collection<String> workers)
     {
@@ -176,9 +176,7 @@ public final class WorkAllocation implements AutoCloseable
         return (mixed ^ mixed >>> 32) * 0xd6e8feb86659fd93L >>> 1;
     }
 
-    /**
-     * Gives back all partitions, and waits until others can have them. Called by the listener itself, it does not wait.
-     */
+    /** Releases all partitions, and waits until others can take them, unless it is called from the listener. */
     @Override
     public void close()
     {

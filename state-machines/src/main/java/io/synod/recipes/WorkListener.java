@@ -2,19 +2,19 @@
 package io.synod.recipes;
 
 /**
- * Told which partitions a worker gets and loses: {@link WorkAllocation}. There is one call at a time for each
- * partition. Calls may block and may close the allocation. What they throw is printed.
+ * Notified of the partitions that a worker of a {@link WorkAllocation} gets and loses. For each partition, calls are
+ * made one at a time. They may block and may close the allocation. Exceptions are printed.
  */
 public interface WorkListener
 {
     /**
-     * This worker, and no other, has a partition now. If this method throws, the worker gives the partition back and
+     * This worker is now the only owner of a partition. If this method throws, the worker releases the partition and
      * waits for it again.
      *
-     * @param lock tells whether the worker still has the partition, and has a fencing token.
+     * @param lock tells whether the worker still owns the partition, and has a fencing token.
      */
     void onAssigned(int partition, HeldLock lock);
 
-    /** This worker no longer has a partition. */
+    /** This worker no longer owns a partition. */
     void onRevoked(int partition);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What programs on several machines do together, on a store: locks, leader elections, counters, queues and more.
+ * Coordination of programs on several machines, built on a store: locks, leader elections, counters, queues and more.
  *
  * <pre>
  *   locks, LeaderElection --&gt; Acquirable --&gt; Waiter         who is next

@@ -4,9 +4,9 @@ package io.synod.store;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Monotonic time that also goes on while the machine is suspended. {@code System.nanoTime} stands still then, and
- * whoever holds a lock would go on with it for as long as others have had it. So a wall clock that has gone ahead by
- * more than a second counts. If somebody has only set it, leases end too early, which does no harm.
+ * Monotonic time that keeps running while the machine is suspended. {@code System.nanoTime} stands still then, so the
+ * holder of a lock would carry on although others have had the lock since. Therefore a jump of the wall clock by more
+ * than a second is added. If the clock was merely set, leases end early, which is harmless.
  */
 final class AwakeClock implements NanoClock
 {

@@ -25,11 +25,11 @@ public final class Change
     }
 
     /**
-     * Makes a change out of two reads of a key, for copies that have missed changes in between.
+     * Creates a change from two reads of a key, for a cache that has missed the changes in between.
      *
      * @param revision at which the difference was found.
      * @param before   null if the key did not exist.
-     * @param now      null if the key does not exist. One of both is not null.
+     * @param now      null if the key does not exist. At least one of the two must not be null.
      */
     public static Change between(final long revision, final KeyValue before, final KeyValue now)
     {
@@ -73,7 +73,7 @@ public final class Change
         return Optional.ofNullable(before);
     }
 
-    /** Whether there was something before that is not here. */
+    /** Whether the key had a previous value that this change does not carry. */
     boolean lacksOld()
     {
         return before == null && (now == null || now.version() > 1);
@@ -84,7 +84,7 @@ public final class Change
         return new Change(revision, part, key, now, old);
     }
 
-    /** Bytes of keys and values, about. */
+    /** Approximate bytes of keys and values. */
     int length()
     {
         return key.length + (now == null ? 0 : now.value().length) + (before == null ? 0 : before.value().length);

@@ -5,11 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Some changes, and where they go on.
- *
- * @param revision     of the store.
- * @param nextRevision of the first change that was not looked at; behind {@code revision} if there is none.
- * @param nextPart     of that change.
+ * Some changes, and the store's revision. {@code nextRevision} and {@code nextPart} locate the first change that was
+ * not looked at; if there is none, {@code nextRevision} is greater than {@code revision}.
  */
 record ChangesPage(long revision, List<Change> changes, long nextRevision, int nextPart)
 {

@@ -88,7 +88,8 @@ public final class Condition
     /**
      * Compares a number with a property of the keys.
      *
-     * @param range    the condition must hold for each of its keys. If it has none, for a missing key.
+     * @param range    the condition must hold for each of its keys. If the range is empty, the condition is evaluated
+     *                 for a missing key.
      * @param property any but {@link Property#VALUE}.
      */
     public static Condition of(

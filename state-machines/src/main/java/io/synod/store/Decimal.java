@@ -12,7 +12,7 @@ final class Decimal
     {
     }
 
-    /** Adds to a number, where null counts as 0. Returns null if it is none, or if there is no room for the sum. */
+    /** Adds to a number, where null counts as 0. Returns null if it is not a number, or if the sum overflows. */
     static byte[] sum(final byte[] number, final long delta)
     {
         if (number != null && number.length > MAX_DIGITS)

@@ -8,18 +8,14 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** What futures lack. */
+/** Helpers for futures. */
 final class Futures
 {
     private Futures()
     {
     }
 
-    /**
-     * Goes on after a failure.
-     *
-     * @param next gets the exception; null if it is to stay.
-     */
+    /** After a failure, continues with the future that {@code next} makes of the exception; if that is null, fails. */
     static <T> CompletableFuture<T> recover(
         final CompletableFuture<T> future, final Function<Throwable, CompletableFuture<T>> next)
     {
@@ -30,14 +26,14 @@ final class Futures
         });
     }
 
-    /** Goes on when something is done, with its result or with what went wrong. */
+    /** Calls {@code next} on the executor with the result of a stage, or with its exception. */
     static <T> void then(
         final CompletionStage<T> stage, final Executor executor, final BiConsumer<? super T, Throwable> next)
     {
         stage.whenCompleteAsync(next, executor);
     }
 
-    /** Without what futures put around it. */
+    /** Unwraps a {@link CompletionException}. */
     static Throwable causeOf(final Throwable ex)
     {
         return ex instanceof CompletionException && ex.getCause() != null ? ex.getCause() : ex;

@@ -50,14 +50,14 @@ public final class HeldLease implements AutoCloseable
         return id;
     }
 
-    /** Whether the keys of this lease certainly still exist. Once false, it stays false. */
+    /** Whether the keys of this lease are certain to still exist. Once false, it stays false. */
     public boolean isHeld()
     {
         return !lost.isDone() && !isOver();
     }
 
     /**
-     * Completed as soon as the lease is lost or closed. Callbacks must not block: they run on the thread that renews
+     * Completes as soon as the lease is lost or closed. Callbacks must not block: they run on the thread that renews
      * leases.
      */
     public CompletableFuture<Void> lost()
@@ -85,13 +85,13 @@ public final class HeldLease implements AutoCloseable
         listeners.remove(listener);
     }
 
-    /** Makes a name that no other call returns, on this lease or any other. Recipes use it for their keys. */
+    /** Generates a name that no other call returns, on this lease or any other. Recipes use it for their keys. */
     public String newName()
     {
         return id + "-" + names.incrementAndGet();
     }
 
-    /** The lease lives from the time on at which its renewal was asked for, or longer. */
+    /** The lease lives at least for its time to live, counted from when the renewal was requested. */
     synchronized void onRenewed(final long askedNs)
     {
         if (!isOver())
@@ -111,7 +111,7 @@ public final class HeldLease implements AutoCloseable
         List.copyOf(listeners).stream().filter(listeners::remove).forEach(HeldLease::tell);
     }
 
-    /** One that throws must not keep others from hearing, nor other leases from being renewed. */
+    /** A listener that throws must not keep others from being called, nor other leases from being renewed. */
     private static void tell(final Runnable listener)
     {
         try

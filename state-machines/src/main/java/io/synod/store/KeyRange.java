@@ -23,10 +23,10 @@ public final class KeyRange
     }
 
     /**
-     * All keys from one to another.
+     * All keys from {@code from}, inclusive, to {@code limit}, exclusive.
      *
      * @param from  the first key.
-     * @param limit the first key that is not included. Null stands for no limit: {@link #startingAt} is the same.
+     * @param limit the first key that is not included; null for no limit, as with {@link #startingAt}.
      */
     public static KeyRange between(final byte[] from, final byte[] limit)
     {
@@ -34,7 +34,7 @@ public final class KeyRange
         return new KeyRange(from.clone(), limit == null ? null : limit.clone());
     }
 
-    /** All keys from one on. */
+    /** All keys from the given one onwards. */
     public static KeyRange startingAt(final byte[] from)
     {
         return between(from, null);
@@ -61,7 +61,7 @@ public final class KeyRange
         return new KeyRange(from, behind(from));
     }
 
-    /** The first key that is behind all with a prefix. */
+    /** The first key after all that have the prefix; null if there is none. */
     private static byte[] behind(final byte[] prefix)
     {
         for (int length = prefix.length; length > 0; length--)
@@ -82,7 +82,7 @@ public final class KeyRange
         return ALL;
     }
 
-    /** The smallest range that has all of some, which are not none. */
+    /** The smallest range that covers the given ones, of which there is at least one. */
     static KeyRange covering(final Collection<KeyRange> ranges)
     {
         final byte[] first = ranges.stream().map(range -> range.from).min(Arrays::compareUnsigned).orElseThrow();
@@ -90,19 +90,19 @@ public final class KeyRange
             new KeyRange(first, ranges.stream().map(range -> range.limit).max(Arrays::compareUnsigned).orElseThrow());
     }
 
-    /** Whether a key is one of these. */
+    /** Whether the key is in this range. */
     boolean has(final byte[] key)
     {
         return Arrays.compareUnsigned(from, key) <= 0 && (limit == null || Arrays.compareUnsigned(key, limit) < 0);
     }
 
-    /** Whether all keys that another range can have are of these, which must have a limit. */
+    /** Whether the other range lies within this one, which must have a limit. */
     boolean contains(final KeyRange other)
     {
         return has(other.from) && other.limit != null && Arrays.compareUnsigned(other.limit, limit) <= 0;
     }
 
-    /** Those changes that are of these keys. */
+    /** The changes whose keys are in this range. */
     List<Change> of(final List<Change> changes)
     {
         return changes.stream().filter(change -> has(change.keyBytes())).toList();

@@ -13,7 +13,7 @@ public final class KeyValue
     private static final int ELSEWHERE = -2;
 
     private final byte[] key;
-    /** Grows before anybody gets this, if it comes in parts. */
+    /** If it arrives in parts, it is complete before a user sees this object. */
     private byte[] value;
     private final long revision;
     private final long created;

@@ -39,9 +39,7 @@ final class Keys
     }
 
     /**
-     * A key that lies behind all with the same prefix that were made before it.
-     *
-     * @param part number of changes of the same revision before this one.
+     * A key that sorts after all earlier ones with the prefix. {@code part} counts the earlier changes of the revision.
      */
     static byte[] inOrder(final byte[] prefix, final long revision, final int part)
     {

@@ -11,7 +11,7 @@ import java.util.List;
  * @param id   of the lease.
  * @param ttl  its full time to live.
  * @param left remaining time, unless it is renewed.
- * @param keys that are deleted when it ends, in byte order.
+ * @param keys the keys that are deleted when it ends, in byte order.
  */
 public record LeaseStatus(long id, Duration ttl, Duration left, List<byte[]> keys)
 {

@@ -24,9 +24,9 @@ public final class LeaseTable
     }
 
     /**
-     * Creates a lease. It ends unless somebody calls {@link #renew} in time.
+     * Creates a lease. It ends unless {@link #renew} is called in time.
      *
-     * @param id  the id that it should have; 0 for any free one.
+     * @param id  the requested id; 0 for any free one.
      * @param ttl time to live, at least 1 second.
      * @return the id. Fails with {@link Refusal#LEASE_EXISTS} if it is taken.
      */

@@ -53,7 +53,7 @@ final class MessageReader
         return readFlags(1) != 0;
     }
 
-    /** Bits of a later release would be missed. */
+    /** Refuses unknown bits, which come from a later release. */
     int readFlags(final int known)
     {
         final int flags = readByte();
@@ -111,7 +111,7 @@ final class MessageReader
         return new String(readBytes(), StandardCharsets.UTF_8);
     }
 
-    /** A number of things that follow, of which each takes some bytes. */
+    /** The number of items that follow, each at least {@code leastLength} bytes long. */
     int readCount(final int leastLength)
     {
         final int count = readInt();

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 
 import org.agrona.ExpandableArrayBuffer;
 
-/** Writes a command, a query or an answer. What goes beyond the limit is left out, and {@link #isTooLong}. */
+/** Writes a command, a query or an answer. What exceeds the limit is dropped, and sets {@link #isTooLong}. */
 final class MessageWriter
 {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -21,7 +21,6 @@ final class MessageWriter
         this.limit = limit;
     }
 
-    /** Begins anew. */
     MessageWriter clear()
     {
         length = 0;

@@ -14,7 +14,7 @@ public abstract class Op
     static final int READ = 3;
     static final int TXN = 4;
     static final int ADD = 5;
-    /** Transactions inside each other, and steps of all of them. */
+    /** How deeply transactions may be nested. */
     static final int MAX_NESTED = 8;
 
     Op()
@@ -66,8 +66,8 @@ public abstract class Op
 
     /**
      * Adds to a number that is stored as decimal text. A missing key counts as 0. The result has the key with its new
-     * value. {@link OpResult#succeeded} is false if the value is not a number or the sum does not fit into a {@code
-     * long}; the other steps are done all the same.
+     * value. {@link OpResult#succeeded} is false if the value is not a number or the sum does not fit into a
+     * {@code long}; the other steps still run.
      */
     public static Add add(final String key, final long delta)
     {

@@ -30,16 +30,13 @@ public final class OpResult
         this.results = results;
     }
 
-    /**
-     * False if the step was a nested transaction whose conditions did not hold, or an {@link Op#add} that was not
-     * possible.
-     */
+    /** False if the step was a nested transaction whose conditions did not hold, or an {@link Op#add} that failed. */
     public boolean succeeded()
     {
         return succeeded;
     }
 
-    /** Number of keys that were deleted, or that the range has. */
+    /** The number of keys that were deleted, or that are in the range. */
     public long count()
     {
         return count;

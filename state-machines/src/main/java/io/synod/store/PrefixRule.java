@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What a client may ask of the store if its keys let it use only those that begin with a prefix. */
+/** Restricts a client to the keys of the store that begin with the prefix that its credentials name. */
 final class PrefixRule
 {
-    /** Of what a client has sent, in the reason that it and the member's log are told. */
+    /** How much of a client's request is quoted in a refusal and in the member's log. */
     private static final int MAX_SHOWN = 200;
 
     private PrefixRule()

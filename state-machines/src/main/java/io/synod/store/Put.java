@@ -30,7 +30,7 @@ public final class Put extends Op
     }
 
     /**
-     * Deletes the key when a lease ends.
+     * Attaches the key to a lease, so that it is deleted when the lease ends.
      *
      * @param newLease the {@link HeldLease#id}; 0 for none, so that the key stays.
      */
@@ -39,7 +39,7 @@ public final class Put extends Op
         return new Put(key, value, newLease, flags);
     }
 
-    /** Deletes the key when a lease ends. */
+    /** Attaches the key to a lease, so that it is deleted when the lease ends. */
     public Put withLease(final HeldLease newLease)
     {
         Objects.requireNonNull(newLease, "lease must not be null");

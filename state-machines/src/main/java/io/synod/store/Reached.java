@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How far all watches are that are up to date together: one number for all of them. */
+/** The progress of all watches that are up to date: one number for all of them. */
 final class Reached
 {
     /** Watches with futures that wait for a revision. */
     private final Set<Watch> awaited = ConcurrentHashMap.newKeySet();
     private volatile long next;
 
-    /** The revision behind all that these watches have been told, or had no part in. */
+    /** The first revision that these watches have neither been told of nor skipped. */
     long next()
     {
         return next;
@@ -30,7 +30,7 @@ final class Reached
         }
     }
 
-    /** Has a watch look again when this has moved. Any thread. */
+    /** Has a watch check again when the number has advanced. Any thread. */
     void await(final Watch watch)
     {
         awaited.add(watch);

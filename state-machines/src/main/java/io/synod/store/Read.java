@@ -42,8 +42,8 @@ public final class Read extends Op
     }
 
     /**
-     * Reads the keys as they were at a revision; 0 stands for the latest. Fails with {@link Refusal#COMPACTED} if the
-     * store no longer has it.
+     * Reads the keys as they were at a revision; 0 means the latest. Fails with {@link Refusal#COMPACTED} if the store
+     * no longer has it.
      */
     public Read atRevision(final long newRevision)
     {

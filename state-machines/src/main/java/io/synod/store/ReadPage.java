@@ -3,12 +3,7 @@ package io.synod.store;
 
 import java.util.List;
 
-/**
- * Some keys of a {@link Read}, and where it goes on.
- *
- * @param revision of the state that was read.
- * @param rest     the keys that are not here; null if there are no more.
- */
+/** Some keys of a {@link Read}, as of a revision. {@code rest} is the range still to read; null if there is none. */
 record ReadPage(long revision, List<KeyValue> keys, long count, KeyRange rest)
 {
     static ReadPage read(final Read read, final long revision, final MessageReader in)

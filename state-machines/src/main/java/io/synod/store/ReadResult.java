@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The keys that a {@link Read} has found.
  *
- * @param revision of the store when they were read. To hear of every later change, watch from {@code revision + 1}.
+ * @param revision of the store when they were read. To see every later change, watch from {@code revision + 1}.
  * @param keys     in byte order.
  * @param count    number of keys.
  * @param hasMore  whether the range has more keys than these.

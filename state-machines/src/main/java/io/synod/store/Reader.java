@@ -68,10 +68,8 @@ final class Reader
     }
 
     /**
-     * Writes the result of a step.
-     *
-     * @param maxCount keys to look at.
-     * @return the key from which to go on; null if there are no more.
+     * Writes the result of a step, looking at up to {@code maxCount} keys. Returns the key from which to continue; null
+     * if there are no more.
      */
     byte[] read(final Read read, final int maxCount, final MessageWriter answer)
     {
@@ -147,11 +145,8 @@ final class Reader
     }
 
     /**
-     * Writes the changes of some keys from a place in the history on, and from where to go on.
-     *
-     * @param ranges   of the keys.
-     * @param hasOld   whether to tell what the keys had before.
-     * @return false if there is no news: no change of these keys, and few of others.
+     * Writes the changes of the ranges from a place in the history on, with previous values if {@code hasOld}, and then
+     * where to continue. Returns false if there is no news: no change of these keys, and few of others.
      */
     boolean changes(
         final long fromRevision,

@@ -8,7 +8,7 @@ public enum Refusal
      * The request was not written by a store of this release or an earlier one, or the members do not host a store.
      */
     MALFORMED,
-    /** The store no longer has this revision. {@link StoreException#revision} is the oldest one that it has. */
+    /** The store no longer has this revision. {@link StoreException#revision} is the oldest one available. */
     COMPACTED,
     /** The revision does not exist yet. */
     FUTURE_REVISION,
@@ -25,9 +25,9 @@ public enum Refusal
      * at that revision.
      */
     ANSWER_TOO_LONG,
-    /** The members have no memory for more. Reads and deletes still work. */
+    /** The members are out of memory for the store. Reads and deletes still work. */
     NO_SPACE,
-    /** The keys of this client, those for the cluster, are for other keys of the store. */
+    /** The client's credentials are limited to a prefix, and the request uses keys outside it. */
     NO_RIGHT;
 
     private static final Refusal[] ALL = values();
@@ -38,7 +38,7 @@ public enum Refusal
         return ordinal() + 1;
     }
 
-    /** For clients of releases that do not know this one. Behind the text stands {@link #code} then. */
+    /** The code for clients of releases that do not know this refusal. The real {@link #code} then follows the text. */
     int oldCode()
     {
         return this == NO_SPACE ? LIMIT.code() : code();

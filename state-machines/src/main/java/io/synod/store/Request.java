@@ -19,7 +19,7 @@ final class Request
     static final int KEEP_HISTORY = 20;
     /** Stands for a command that there was no heap for. */
     static final int NO_ROOM = 21;
-    /** A member tells how much it can bear. */
+    /** A member reports its heap limit. */
     static final int LIMIT = 22;
 
     /** Lets values be longer than earlier releases take. */
@@ -27,7 +27,7 @@ final class Request
 
     /** Stands for a request of a client that has no right to it. */
     static final int NO_RIGHT = 24;
-    /** Holds one about a lease, to be done only if all its keys begin with a prefix. */
+    /** Wraps a request about a lease, which runs only if all keys of the lease begin with a prefix. */
     static final int BELOW = 25;
 
     /** The next version of the users. */
@@ -61,9 +61,8 @@ final class Request
     }
 
     /**
-     * Asks for a lease and its keys.
-     *
-     * @param behind the keys that are known; null for none. Releases that do not know it tell the first keys again.
+     * Asks for a lease and its keys after {@code behind}; for all keys if that is null. Releases that do not know this
+     * field send the first keys again.
      */
     static byte[] lease(final long id, final byte[] behind)
     {
@@ -76,7 +75,7 @@ final class Request
         return out.toBytes();
     }
 
-    /** Asks for what a value still lacks that is longer than an answer. */
+    /** Asks for the rest of a value that is longer than an answer. */
     static byte[] value(final KeyValue key)
     {
         final MessageWriter out = begin(VALUE);

@@ -32,11 +32,11 @@ import io.synod.store.engine.Keyspace;
  * <p>
  * <b>Errors.</b> If the store refuses a request, its future fails with a {@link StoreException}. Otherwise futures fail
  * as those of {@link OrderedLog#submit} and {@link OrderedLog#query} do: with {@link io.synod.UnknownOutcomeException}
- * if nobody can tell whether a change was made. A future waits for as long as the cluster has no leader; use {@link
- * CompletableFuture#orTimeout} to limit that.
+ * if it is unknown whether a change was made. A future waits for as long as the cluster has no leader; use
+ * {@link CompletableFuture#orTimeout} to limit that.
  * <p>
  * <b>Threads.</b> A store may be used by any thread. Methods return at once, unless thousands of requests are pending:
- * then they wait for room.
+ * then they block until there is room.
  */
 public final class Store implements AutoCloseable
 {
@@ -111,7 +111,8 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Sets a key that is deleted when a lease ends. Fails with {@link Refusal#NO_LEASE} if the lease has already ended.
+     * Sets a key and attaches it to a lease, so that it is deleted when the lease ends. Fails with
+     * {@link Refusal#NO_LEASE} if the lease has already ended.
      *
      * @param lease from {@link #sharedLease()} or {@link #newLease}.
      * @return the revision of the change.
@@ -122,7 +123,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Sets a key that is not text and is deleted when a lease ends.
+     * Sets a key that is not text, and attaches it to a lease.
      *
      * @return the revision of the change.
      */
@@ -168,8 +169,8 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Reads all keys of a range, in byte order and as of one revision. Use {@link #readPage} for more than fits into
-     * memory.
+     * Reads all keys of a range, in byte order and as of one revision. Use {@link #readPage} if the range may not fit
+     * into memory.
      */
     public CompletableFuture<List<KeyValue>> list(final KeyRange range)
     {
@@ -177,7 +178,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Reads keys as of one revision. A long result is fetched in pages, and the future is done when all have arrived.
+     * Reads keys as of one revision. A long result is fetched in pages, and the future completes when all have arrived.
      *
      * @param read which keys, and optionally an old revision: {@link Op#list}.
      */
@@ -263,7 +264,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Runs a transaction. Either all its steps are done, at one revision, or none.
+     * Runs a transaction. Either all its steps take effect, at one revision, or none does.
      *
      * @return the result of each step, and whether the conditions held.
      */
@@ -279,10 +280,11 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Runs a transaction without waiting for its result, which takes less time than {@link #commit}. You will not learn
+     * Runs a transaction without waiting for its result, which is faster than {@link #commit}. You will not learn
      * whether its conditions held or whether the store refused it. It stays in order with other calls.
      *
-     * @return done when the transaction is certain to run. Later transactions and linearizable reads see its changes.
+     * @return a future that completes when the transaction is certain to run. Later transactions and linearizable reads
+     * see its changes.
      */
     public CompletableFuture<Void> commitWithoutResult(final Txn txn)
     {
@@ -291,12 +293,12 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Calls a listener for every change of some keys: in order, once, without gaps, and with all changes of a
+     * Calls a listener for every change in a range of keys: in order, once, without gaps, and with all changes of a
      * transaction in one call.
      *
      * @param fromRevision the first revision to report; 0 to begin with the next change.
      * @param listener     called by one thread at a time. It may block.
-     * @return close it to stop watching.
+     * @return the watch; close it to stop watching.
      */
     public Watch watch(final KeyRange range, final long fromRevision, final WatchListener listener)
     {
@@ -336,7 +338,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * The highest revision that any response to this store has shown; 0 before the first one. The cluster may be ahead.
+     * The highest revision that this object has seen in a response; 0 before the first one. The cluster may be ahead.
      */
     public long lastRevision()
     {
@@ -347,7 +349,7 @@ public final class Store implements AutoCloseable
      * The lease that the locks, elections and other recipes of this store share. It is created by the first call, and
      * replaced if it is lost.
      *
-     * @return do not close this lease: it ends when the store is closed.
+     * @return the lease. Do not close it: it ends when the store is closed.
      */
     public CompletableFuture<HeldLease> sharedLease()
     {
@@ -427,10 +429,10 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Reads what a gateway keeps about its users, and who may use which keys. The store does not look at it.
+     * Reads a gateway's users and their permissions. The store does not interpret these bytes.
      *
-     * @param known what was read before; without bytes if nothing was.
-     * @return the same array if nothing has changed; without bytes if there are no users.
+     * @param known the result of the previous call; an empty array for the first call.
+     * @return the same array if nothing has changed; an empty array if there are no users.
      */
     public CompletableFuture<byte[]> users(final byte[] known, final Consistency consistency)
     {
@@ -448,9 +450,9 @@ public final class Store implements AutoCloseable
      * Replaces what {@link #users} reads. Call it only when all members run a release with this method: an older one
      * would refuse what the others accept, and stop.
      *
-     * @param next begins with a number of 8 bytes, the greatest first: one more than in the present users, or 1. Has
-     *             at most {@link #MAX_VALUE_LENGTH} bytes.
-     * @return false if somebody else was faster.
+     * @param next at most {@link #MAX_VALUE_LENGTH} bytes. The first 8 are a big-endian version: one more than the
+     *             current one, or 1 if there is none.
+     * @return false if another client has replaced them first.
      */
     public CompletableFuture<Boolean> replaceUsers(final byte[] next)
     {
@@ -507,8 +509,8 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Closes all watches and leases of this store, and waits up to a second until the cluster knows. The log stays
-     * open.
+     * Closes all watches and leases of this store, and waits up to a second for the cluster to confirm it. The log
+     * stays open.
      */
     @Override
     public void close()

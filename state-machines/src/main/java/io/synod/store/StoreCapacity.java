@@ -33,19 +33,19 @@ public final class StoreCapacity
         return heapBytes;
     }
 
-    /** Heap above which puts are refused. The member with the least heap decides. */
+    /** The heap size above which puts are refused: the lowest limit of all members. */
     public long heapLimit()
     {
         return heapLimit;
     }
 
-    /** Bytes that a value may have if {@link Store#allowLongValues} was called; else 0. */
+    /** The maximum length of a value in bytes if {@link Store#allowLongValues} was called; otherwise 0. */
     public int longestValue()
     {
         return longestValue;
     }
 
-    /** Whether puts are refused. They are accepted again once enough was deleted. */
+    /** Whether puts are refused. They are accepted again once enough has been deleted. */
     public boolean isFull()
     {
         return heapBytes >= heapLimit;

@@ -38,7 +38,8 @@ public final class StoreMachine implements ReplicatedStateMachine
     private Timers timers;
 
     /**
-     * Makes a store with a limit on its memory. By default the store takes as much of the heap as the member can spare.
+     * Creates a store with a limit on its memory. By default the store takes as much of the heap as the member can
+     * spare.
      *
      * @param mostBytes approximate heap that the store may take on this member, with its history. Above the lowest
      *                  limit of all members, puts are refused with {@link Refusal#NO_SPACE}.
@@ -203,7 +204,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return lease;
     }
 
-    /** The lease that a request of a client is about whose keys have a prefix: those of the lease must have it too. */
+    /** The lease in a request of a client that is limited to a prefix. All keys of the lease must have that prefix. */
     private Lease leaseBelow(final MessageReader in, final int wantedKind)
     {
         final String prefix = in.readText();
@@ -368,7 +369,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return reader.changes(fromRevision, fromPart, Request.readRanges(in), hasOld, answer);
     }
 
-    /** Tells a lease, and its keys behind one, as many as fit. */
+    /** Writes a lease, and as many of its keys after {@code behind} as fit. */
     private void tell(final Lease lease, final byte[] behind)
     {
         answer.writeLong(lease.ttlNs());

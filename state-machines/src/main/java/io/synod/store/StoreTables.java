@@ -63,7 +63,7 @@ final class StoreTables
         return tables(keyspace, locks, "other keys that end with one: " + others);
     }
 
-    /** The name of what a key is a claim to: null if it is none. Clients of etcd put the lease behind it. */
+    /** The name of the lock that a key claims; null if there is none. Clients of etcd append the lease to the name. */
     private static String lockOf(final String key, final long lease)
     {
         final String end = "/" + Long.toHexString(lease);

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A transaction: a list of steps that are all done at one revision, or not at all.
+ * A transaction: a list of steps that all take effect at one revision, or not at all.
  * <pre>{@code
  * Txn.when(Condition.isMissing("leader")).then(Op.put("leader", me)).otherwise(Op.get("leader"))
  * }</pre>
- * If all conditions hold, the steps of {@link #then} are done, otherwise those of {@link #otherwise}. Each step sees
- * the changes of the steps before it. Conditions look at the state before the first step, also those of nested
- * transactions.
+ * If all conditions hold, the steps of {@link #then} run, otherwise those of {@link #otherwise}. Each step sees the
+ * changes of the steps before it. All conditions, including those of nested transactions, see the state before the
+ * first step.
  * <p>
  * Transactions are immutable: each method returns a new one.
  */
@@ -32,25 +32,25 @@ public final class Txn extends Op
         this.otherwise = otherwise;
     }
 
-    /** Begins a transaction that has conditions. Without any, they count as met. */
+    /** Begins a transaction with conditions. An empty list of conditions always holds. */
     public static Txn when(final Condition... conditions)
     {
         return new Txn(listOf(conditions, "conditions"), List.of(), List.of());
     }
 
-    /** Makes a transaction without conditions. */
+    /** Creates a transaction without conditions. */
     public static Txn of(final Op... steps)
     {
         return when().then(steps);
     }
 
-    /** Sets the steps to do if all conditions hold. */
+    /** Sets the steps to run if all conditions hold. */
     public Txn then(final Op... steps)
     {
         return new Txn(conditions, listOf(steps, "steps"), otherwise);
     }
 
-    /** Sets the steps to do if any condition does not hold. */
+    /** Sets the steps to run if any condition does not hold. */
     public Txn otherwise(final Op... steps)
     {
         return new Txn(conditions, then, listOf(steps, "steps"));

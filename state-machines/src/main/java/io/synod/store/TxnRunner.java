@@ -33,12 +33,7 @@ final class TxnRunner
         reader = new Reader(keyspace);
     }
 
-    /**
-     * Runs a transaction.
-     *
-     * @param answer gets the result.
-     * @throws Refused if it cannot be done. Then nothing has changed.
-     */
+    /** Runs a transaction and writes its result. Throws {@link Refused} if it cannot run; nothing has changed then. */
     void run(final Txn txn, final MessageWriter answer)
     {
         final int ranges = rangesIn(txn);
@@ -149,7 +144,7 @@ final class TxnRunner
         }
     }
 
-    /** A lease of before a restore takes no more keys, but those that it has may be set. */
+    /** A lease from before a restore takes no new keys, but those that it has may be set. */
     private boolean takes(final Lease lease, final byte[] key)
     {
         final Version old = lease == null || lease.isRenewable() ? null : keyspace.get(key);

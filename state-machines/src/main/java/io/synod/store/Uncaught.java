@@ -8,7 +8,7 @@ final class Uncaught
     {
     }
 
-    /** Tells the handler of this thread, as if it had ended the thread. Without a handler that prints it. */
+    /** Passes it to the thread's uncaught exception handler, which by default prints it. */
     static void tell(final Throwable thrown)
     {
         final Thread thread = Thread.currentThread();

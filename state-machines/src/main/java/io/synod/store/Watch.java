@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Reports changes of some keys to a listener until it is closed: {@link Store#watch}. */
+/** Reports changes in a range of keys to a listener until it is closed: {@link Store#watch}. */
 public final class Watch implements AutoCloseable
 {
     /** Revisions that wait for the listener before the watch is left behind the others, to go on by itself. */
@@ -75,7 +75,7 @@ public final class Watch implements AutoCloseable
         started.complete(revision);
     }
 
-    /** From now on this watch has come as far as others; null for as far as it is now, by itself. */
+    /** From now on this watch advances together with others; if null, by itself from where it is. */
     void share(final Reached newShared)
     {
         synchronized (waiting)
@@ -90,15 +90,15 @@ public final class Watch implements AutoCloseable
         answerAwaited();
     }
 
-    /** Completed with the first revision that this watch reports, as soon as that is known. */
+    /** Completes with the first revision that this watch reports, as soon as that is known. */
     public CompletableFuture<Long> started()
     {
         return started;
     }
 
     /**
-     * Completed when the listener has returned from all changes up to a revision, which may lie in the future. Never
-     * completed if the watch ends before that.
+     * Completes when the listener has processed all changes up to a revision, which may lie in the future. Never
+     * completes if the watch ends before that.
      */
     public CompletableFuture<Void> toldThrough(final long revision)
     {
@@ -134,7 +134,7 @@ public final class Watch implements AutoCloseable
     }
 
     /**
-     * Completed when the watch was closed. If it ended by itself, fails with the exception of
+     * Completes when the watch is closed. If it ends by itself, fails with the exception that is passed to
      * {@link WatchListener#onEnd}.
      */
     public CompletableFuture<Void> end()
@@ -142,7 +142,7 @@ public final class Watch implements AutoCloseable
         return ended;
     }
 
-    /** The listener has been told of all changes up to this revision. */
+    /** The revision up to which all changes have been reported to the listener. */
     public long revision()
     {
         synchronized (waiting)
@@ -152,10 +152,8 @@ public final class Watch implements AutoCloseable
     }
 
     /**
-     * Takes changes that come in the order of revisions, and leaves out those that it has had.
-     *
-     * @param changes    of the keys that it watches.
-     * @param nextBefore the revision behind all of them.
+     * Takes changes of the watched keys in the order of revisions, and skips those that it has had. {@code nextBefore}
+     * is the revision after all of them.
      */
     void take(final List<Change> changes, final long nextBefore)
     {
@@ -252,7 +250,7 @@ public final class Watch implements AutoCloseable
         }
     }
 
-    /** Whether a part of what may wait is free. */
+    /** Whether less than {@code 1 / part} of the queue is in use. */
     private boolean hasRoom(final int part)
     {
         return waiting.size() < MAX_WAITING / part && waitingBytes < MAX_WAITING_BYTES / part;
@@ -268,7 +266,7 @@ public final class Watch implements AutoCloseable
         }
     }
 
-    /** Ends the watch behind what it has been told so far. */
+    /** Ends the watch once the listener has had the changes that are queued. */
     void end(final Throwable why)
     {
         put(new Call(next(), 0, () -> endWith(why)));
@@ -300,7 +298,7 @@ public final class Watch implements AutoCloseable
         return !ended.isDone();
     }
 
-    /** Stops the watch. A call of the listener that is under way goes on. */
+    /** Stops the watch. A call of the listener that is in progress is not interrupted. */
     @Override
     public void close()
     {

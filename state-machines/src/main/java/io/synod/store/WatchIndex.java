@@ -72,7 +72,7 @@ final class WatchIndex
         return all;
     }
 
-    /** Different ranges that have all keys: those of the watches, if they are not more than some. */
+    /** Distinct ranges that cover all watched keys: those of the watches, or a single one if they are too many. */
     Collection<KeyRange> ranges(final int maxRanges)
     {
         final Set<KeyRange> both = new LinkedHashSet<>(ranges.keySet());

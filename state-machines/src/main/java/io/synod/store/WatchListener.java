@@ -31,7 +31,7 @@ public interface WatchListener
      * Called if the watch ends by itself, not if it is closed.
      *
      * @param why what {@link #onChanges} threw, or a {@link StoreException} with {@link Refusal#COMPACTED} if the store
-     *            no longer has the changes that come next. In that case read the keys again, and watch from the
+     *            no longer has the changes that the watch needs. In that case read the keys again, and watch from the
      *            revision after that.
      */
     default void onEnd(final Throwable why)

@@ -24,12 +24,7 @@ public final class AccessRules
     {
     }
 
-    /**
-     * Whether somebody may do something with a node.
-     *
-     * @param permission bits of {@link Acl}, of which one is enough.
-     * @param caller     all identities that somebody has.
-     */
+    /** Whether a caller with these identities has one of the bits of {@link Acl} in {@code permission}. */
     @SuppressWarnings("ReferenceEquality") // Most lists are this very one. Equal ones are looked through.
     public static boolean allows(final List<Acl> acl, final int permission, final List<Identity> caller)
     {
@@ -64,12 +59,11 @@ public final class AccessRules
     }
 
     /**
-     * The list that a node gets if somebody asks for one.
+     * The list that a node gets when {@code wanted} is asked for: the caller's identities replace the scheme
+     * {@code auth}.
      *
-     * @param caller   stands in it for the scheme {@code auth}.
-     * @param maxBytes of heap.
-     * @throws TreeRefusal if the list is empty or too long, names somebody in no known way, or has {@code auth} for a
-     *                     caller who has proved nothing.
+     * @throws TreeRefusal if the list is empty, takes more than {@code maxBytes} of heap, has an invalid identity, or
+     *                     has {@code auth} for a caller that has not authenticated.
      */
     static List<Acl> settle(final List<Acl> wanted, final List<Identity> caller, final long maxBytes)
     {

@@ -6,23 +6,19 @@ import java.util.List;
 import io.synod.tree.TreeRequest.Origin;
 
 /**
- * One step of a {@link TreeMachine}: a command that was applied, or sessions and nodes whose time was over.
+ * One step of a {@link TreeMachine}: a command that was applied, or the expiry of sessions and nodes.
  *
- * @param view    the tree behind the step.
+ * @param view    the tree after the step.
  * @param origin  of the command; null if there was none.
  * @param error   one of {@link TreeError}, for the command as a whole.
- * @param results of each change of the command; empty for others.
+ * @param results of each change of the command; empty for other steps.
  * @param changes what watchers are told.
- * @param session that the step has opened, moved or ended; null if it was none.
+ * @param session the one that the step has opened, moved or ended; null if there is none.
  */
 public record Applied(
     TreeView view, Origin origin, int error, List<OpResult> results, List<NodeChange> changes, SessionState session)
 {
-    /**
-     * What a session is now.
-     *
-     * @param attachment of its connection: those with another one have lost it; 0 if it has ended.
-     */
+    /** A session now. Connections with another attachment have lost it; that is 0 once the session has ended. */
     public record SessionState(long id, int timeoutMs, long attachment)
     {
         static SessionState ended(final long id)

@@ -19,7 +19,7 @@ final class CopiedTree
     private long sequence;
     private TreeFollower follower;
 
-    /** Tells somebody each step as soon as the copy is whole. Call this first. */
+    /** Sets the follower, which is told each step once the copy is whole. Call this first. */
     void follow(final TreeFollower newFollower)
     {
         follower = newFollower;
@@ -63,10 +63,9 @@ final class CopiedTree
     }
 
     /**
-     * Takes an answer.
+     * Takes an answer, and returns its kind, as {@link CopyQuery} names them.
      *
-     * @return its kind, as {@link CopyQuery} names them.
-     * @throws MalformedRecordException if it is none of a tree.
+     * @throws MalformedRecordException if the answer is not from a tree.
      */
     int take(final byte[] answer)
     {

@@ -18,11 +18,7 @@ final class CopyAnswers
     private final RecentSteps steps;
     private final int maxBytes;
 
-    /**
-     * For one tree.
-     *
-     * @param maxBytes of steps in an answer, and as much of nodes.
-     */
+    /** An answer has up to {@code maxBytes} of steps, and as many of nodes. */
     CopyAnswers(final Tree tree, final RecentSteps steps, final int maxBytes)
     {
         this.tree = tree;

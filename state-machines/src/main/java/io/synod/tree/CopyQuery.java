@@ -2,10 +2,10 @@
 package io.synod.tree;
 
 /**
- * What a copy of a tree asks a member: all that has changed, and the next nodes, unless it has all.
+ * What a copy of a tree asks a member for: all that has changed, and the next nodes, unless it has all.
  *
- * @param step       behind which the copy is; {@link #NOTHING} if it is to begin.
- * @param digest     of the tree behind that step, as a member has told it.
+ * @param step       the last one that the copy has; {@link #NOTHING} if it is to begin.
+ * @param digest     of the tree after that step, as a member has reported it.
  * @param isWhole    whether the copy has all nodes.
  * @param lastKey    of the nodes that it has; null if it has none.
  * @param stepOffset bytes that it has of the next step.

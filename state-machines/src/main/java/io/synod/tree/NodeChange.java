@@ -4,10 +4,8 @@ package io.synod.tree;
 import java.util.List;
 
 /**
- * What watchers of a node are told.
- *
- * @param acl       who may know of it: the node's list, before it was deleted.
- * @param parentAcl the same for the parent, whose children are others now; null if only the data has changed.
+ * What watchers of a node are told. The node's {@code acl}, from before a deletion, says who may know of it.
+ * {@code parentAcl} says the same for the change of the parent's children; it is null if only the data has changed.
  */
 public record NodeChange(Kind kind, String path, long zxid, List<Acl> acl, List<Acl> parentAcl)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
-/** With what a node ends: clients see it in one number, which is a session's unless its first bit is set. */
+/** What ends the life of a node, as one number: the id of a session, unless its highest bit is set. */
 public final class NodeOwner
 {
     /** Stays until it is deleted. */

@@ -2,11 +2,8 @@
 package io.synod.tree;
 
 /**
- * What has become of one change.
- *
- * @param error one of {@link TreeError}; the rest is null then.
- * @param path  of the node, with its number if it got one.
- * @param stat  as it is now; null if the node is gone.
+ * The result of one change: one of {@link TreeError}, and if that is OK the node's path, with its number if it got one,
+ * and its present stat. The stat is null if the node is gone; both are null after an error.
  */
 public record OpResult(int error, String path, Stat stat)
 {

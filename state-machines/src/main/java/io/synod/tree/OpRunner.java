@@ -227,7 +227,7 @@ final class OpRunner
         return new OpResult(TreeError.OK, path, null);
     }
 
-    /** Whoever asks for it may do so, and the node has no children. */
+    /** The caller has checked the permission, and that the node has no children. */
     void remove(final String path, final Znode node)
     {
         tree.remove(path, node);

@@ -15,11 +15,8 @@ final class Pieces
     private int checksum;
 
     /**
-     * Writes a record, or a piece of it.
-     *
-     * @param offset how much of it is known.
-     * @param limit  the most bytes to write, at least 1.
-     * @return whether that was the end of the record.
+     * Writes a record, or up to {@code limit} bytes of it, at least 1, after the {@code offset} bytes that the reader
+     * has. Returns whether that was the end of the record.
      */
     static boolean write(final RecordWriter out, final byte[] record, final int offset, final int limit)
     {

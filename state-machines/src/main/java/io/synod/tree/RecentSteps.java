@@ -12,7 +12,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 final class RecentSteps
 {
-    /** For so long a copy is followed after a command has said so. */
+    /** How long steps are kept after a command has asked for it. */
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** A step, and the digest of the tree behind it. */
@@ -31,7 +31,7 @@ final class RecentSteps
     private TreeView view;
     private long untilNs;
 
-    /** Keeps so much at most, but for a single step. */
+    /** Keeps at most this many bytes, but always one step. */
     RecentSteps(final long maxBytes)
     {
         this.maxBytes = maxBytes;
@@ -43,12 +43,7 @@ final class RecentSteps
         return timeNs < untilNs;
     }
 
-    /**
-     * Somebody copies the tree.
-     *
-     * @param now    the tree behind the last step.
-     * @param digest of that tree.
-     */
+    /** Keeps steps from now on, for a copy. {@code now} and the digest are those of the tree after the last step. */
     void keep(final long timeNs, final TreeView now, final long digest)
     {
         if (!areKept(timeNs))
@@ -58,7 +53,7 @@ final class RecentSteps
         untilNs = timeNs + KEPT_NS;
     }
 
-    /** Begins anew. */
+    /** Drops all steps. */
     void forget(final TreeView now, final long digest)
     {
         steps.clear();
@@ -69,12 +64,7 @@ final class RecentSteps
         view = now;
     }
 
-    /**
-     * Adds the next step.
-     *
-     * @param keys   of all nodes that it has changed.
-     * @param digest of the tree behind it.
-     */
+    /** Adds the next step, with the keys of all nodes that it has changed and the digest of the tree after it. */
     void add(final Applied step, final List<byte[]> keys, final long digest)
     {
         final Kept kept = new Kept(StepRecord.of(step, view, keys), digest);

@@ -4,13 +4,14 @@ package io.synod.tree;
 import java.util.Arrays;
 
 /**
- * A client, wherever it is connected. Whoever knows its number and password may go on with it.
+ * The session of a client, wherever it is connected. Anyone who knows its id and password may resume it.
  *
- * @param id         only one ever has it.
+ * @param id         never reused.
  * @param timeoutMs  how long it lives after its client was last heard.
  * @param attachment of the connection that has it now: what comes from earlier ones is refused.
- * @param logSession of the log, in which that connection sends. When it ends, some of what the connection has sent may
- *                   be lost, so what comes in the next one is refused: no change is done without those before it.
+ * @param logSession the log's session in which that connection sends. When it ends, some of what the connection has
+ *                   sent may be lost, so what comes in the next one is refused: no change is done without those before
+ *                   it.
  * @param deadlineNs by the clock of the sessions.
  * @param isLost     whether it only waits for its end, because its client may know more than the tree.
  */

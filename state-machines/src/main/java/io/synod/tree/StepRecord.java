@@ -17,12 +17,7 @@ final class StepRecord
     {
     }
 
-    /**
-     * Writes a step.
-     *
-     * @param before the tree before it.
-     * @param keys   of all nodes that it has changed, and perhaps of others.
-     */
+    /** Encodes a step, given the tree before it. The keys include those of all nodes that it has changed. */
     static byte[] of(final Applied step, final TreeView before, final List<byte[]> keys)
     {
         final RecordWriter out = new RecordWriter().writeLong(step.view().zxid());

@@ -183,12 +183,7 @@ final class Tree
         return nodes.get(key);
     }
 
-    /**
-     * Makes a node as it is elsewhere. Its parent comes by itself.
-     *
-     * @param old  what is there now; null if nothing is.
-     * @param next null if there is to be nothing.
-     */
+    /** Replaces a node by its copy from elsewhere; null means no node. The parent is copied separately. */
     void copy(final Znode old, final Znode next)
     {
         if (old != null && next != null && old.owner() == next.owner())
@@ -206,13 +201,7 @@ final class Tree
         }
     }
 
-    /**
-     * Reads nodes in the order of their keys.
-     *
-     * @param from    the first key, or the next one behind it.
-     * @param visitor says whether to go on.
-     * @return whether all were read.
-     */
+    /** Visits nodes in order, from a key on, while the visitor returns true. Returns whether it saw all. */
     boolean scan(final byte[] from, final Predicate<Znode> visitor)
     {
         return nodes.scan(from, null, visitor);

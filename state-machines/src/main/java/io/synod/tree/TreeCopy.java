@@ -47,11 +47,8 @@ public final class TreeCopy implements AutoCloseable
     private long currentNs;
 
     /**
-     * Copies nothing yet.
-     *
-     * @param log   of the tree's own commands and queries; stays open.
-     * @param loop  runs one task after the other.
-     * @param clock that nobody sets.
+     * Copies nothing yet. The log takes the tree's own commands and queries, and stays open. The loop runs one task at
+     * a time, and the clock is monotonic.
      */
     public TreeCopy(final OrderedLog log, final ScheduledExecutorService loop, final NanoClock clock)
     {
@@ -70,10 +67,8 @@ public final class TreeCopy implements AutoCloseable
     }
 
     /**
-     * Begins to copy.
-     *
-     * @param follower is told of each step. {@link TreeFollower#onReplaced} is called when there is a whole copy, and
-     *                 when it is none any more.
+     * Begins to copy, and tells the follower each step. {@link TreeFollower#onReplaced} is called when the copy becomes
+     * whole, and when it stops being whole.
      */
     public void start(final TreeFollower follower)
     {

@@ -24,10 +24,8 @@ final class TreeImport
     private static final long MAX_ZXID = 1L << 62;
 
     /**
-     * What has become of a part.
-     *
-     * @param error  one of {@link TreeError}; unless it is 0, nothing has changed.
-     * @param number of the node that was refused, counted from the first one of all parts; or what the error says.
+     * The result of a part. Unless {@code error}, one of {@link TreeError}, is 0, nothing has changed. {@code number}
+     * is that of the refused node, counted over all parts, or the count that the error is about.
      */
     record Result(int error, int number, List<NodeChange> changes)
     {

@@ -59,7 +59,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         this(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_COPIED_BYTES);
     }
 
-    /** Keeps and tells so many bytes at most for copies of the tree. */
+    /** For copies of the tree, keeps at most {@code mostKept} bytes and answers with {@code mostTold} at a time. */
     TreeMachine(final long mostKept, final int mostTold)
     {
         recent = new RecentSteps(mostKept);
@@ -67,10 +67,9 @@ public final class TreeMachine implements ReplicatedStateMachine
     }
 
     /**
-     * Makes a tree with a limit on its memory. By default it takes as much of the heap as the member can spare.
-     *
-     * @param mostBytes approximate heap that the tree may take on this member. Above the lowest limit of all members,
-     *                  new nodes and data are refused with {@link TreeError#QUOTA_EXCEEDED}.
+     * A tree that may take about {@code mostBytes} of heap on this member; by default it takes as much as the member
+     * can spare. Above the lowest limit of all members, new nodes and data are refused with
+     * {@link TreeError#QUOTA_EXCEEDED}.
      */
     public static TreeMachine withLimit(final long mostBytes)
     {
@@ -79,11 +78,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         return machine;
     }
 
-    /**
-     * Tells somebody each step from now on. There may be one at a time.
-     *
-     * @param newFollower null if nobody is to be told any more.
-     */
+    /** Sets the one follower that is told each step from now on; null for none. */
     public void follow(final TreeFollower newFollower)
     {
         follower = newFollower;
@@ -374,7 +369,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** What clients have seen behind the backup is gone, so their sessions are lost, and zxids go on far above. */
+    /** What clients have seen since the backup is gone, so their sessions are lost, and zxids jump far ahead. */
     @Override
     public void onRestored(final long timeNs)
     {

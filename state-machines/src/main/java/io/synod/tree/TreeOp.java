@@ -18,10 +18,8 @@ public sealed interface TreeOp
     }
 
     /**
-     * Creates a node.
-     *
-     * @param isSequential whether a number is added to the path, greater than that of all earlier children.
-     * @param ttlMs        0 unless the lifetime is {@link Lifetime#TTL}.
+     * Creates a node. If it is sequential, a number is added to the path, greater than that of all earlier children.
+     * {@code ttlMs} is 0 unless the lifetime is {@link Lifetime#TTL}.
      */
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
     record Create(String path, byte[] data, List<Acl> acl, Lifetime lifetime, boolean isSequential, long ttlMs)

@@ -50,10 +50,8 @@ public final class TreeRequest
     }
 
     /**
-     * Changes that are done all or not at all.
-     *
-     * @param attachment of the connection: if it is no longer that of the session, all are refused.
-     * @param isMulti    whether each has a result of its own.
+     * Changes that are done all or not at all. All are refused if the connection's attachment is no longer that of the
+     * session. In a multi, each has a result of its own.
      */
     public record Change(
         long session, long attachment, List<Identity> identities, boolean isMulti, List<TreeOp> ops)
@@ -61,23 +59,21 @@ public final class TreeRequest
     }
 
     /**
-     * Nodes of another tree, which keep their figures. All parts are sent in their order, and each is done as a whole
-     * or not at all.
+     * Nodes of another tree, which keep their stats. All parts are sent in order, and each is applied as a whole or not
+     * at all.
      *
-     * @param source   names the tree. The members take no part of another one before the last one of this.
-     * @param zxid     greater than any that clients of that tree know.
-     * @param from     how many nodes are in the parts before.
-     * @param nodes    each behind its parent.
+     * @param source names the tree. The members take no part of another one before the last part of this one.
+     * @param zxid   greater than any that clients of that tree know.
+     * @param from   how many nodes are in the parts before.
+     * @param nodes  each after its parent.
      */
     public record Import(String source, long zxid, int from, boolean isLast, List<ForeignNode> nodes)
     {
     }
 
     /**
-     * A node as another tree had it.
-     *
-     * @param stat its {@code cversion} is how many children were ever created, as a ZooKeeper keeps it on its disk. The
-     *             number of children and the length do not count.
+     * A node as another tree had it. The {@code cversion} of its stat is how many children were ever created, as
+     * ZooKeeper keeps it on disk. The number of children and the length are ignored.
      */
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
     public record ForeignNode(String path, byte[] data, List<Acl> acl, Stat stat)
@@ -107,7 +103,7 @@ public final class TreeRequest
         return begin(FOLLOW, new Origin(0, 0)).toBytes();
     }
 
-    /** Opens a session. Draw the password by chance: whoever knows it can go on with the session. */
+    /** Opens a session. Use a random password: anyone who knows it can resume the session. */
     public static byte[] open(final Origin origin, final byte[] password, final int timeoutMs)
     {
         return begin(OPEN, origin).writeBytes(password).writeInt(timeoutMs).toBytes();
@@ -147,11 +143,7 @@ public final class TreeRequest
                 .writeBytes(node.data).writeAcl(node.acl).writeStat(node.stat)).toBytes();
     }
 
-    /**
-     * Lets clients know who the members are.
-     *
-     * @param list as clients read it at {@link #MEMBERS_PATH}: one line for each. Its version comes behind it.
-     */
+    /** Publishes the members at {@link #MEMBERS_PATH}. The list has a line for each; its version is appended. */
     public static byte[] members(final Origin origin, final String list)
     {
         return begin(MEMBERS, origin).writeText(list).toBytes();
@@ -169,9 +161,8 @@ public final class TreeRequest
     }
 
     /**
-     * What stands in the place of a command when there is no heap for more.
-     *
-     * @return null if it may be done all the same, or cannot be read: it is refused for that.
+     * What replaces a command when there is no heap for more. Null if it may run anyway, or cannot be read: it is
+     * refused for that.
      */
     static byte[] refusalOf(final RecordReader command)
     {
@@ -213,10 +204,8 @@ public final class TreeRequest
     }
 
     /**
-     * What each command is answered with: how far the tree is.
-     *
-     * @param error  one of {@link TreeError}, for the command as a whole.
-     * @param number of an import: how many nodes have come, or which one was refused; else 0.
+     * The answer to each command: how far the tree is, and one of {@link TreeError} for the command as a whole.
+     * {@code number} is 0 except for an import: how many nodes have come, or which one was refused.
      */
     public record Position(long step, long zxid, int error, int number)
     {

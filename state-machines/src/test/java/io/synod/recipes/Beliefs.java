@@ -52,11 +52,7 @@ final class Beliefs
         this.what = what;
     }
 
-    /**
-     * Takes in what a process has printed.
-     *
-     * @return whether the line was about this.
-     */
+    /** Takes in a line that a process has printed, and returns whether it was about this. */
     boolean hear(final int process, final String line)
     {
         final Matcher matcher = LINE.matcher(line);

@@ -28,13 +28,7 @@ final class ClientProcess extends JavaProcess
     /** The beginning of a line that is not written whole yet. */
     private String begun = "";
 
-    /**
-     * Starts a process.
-     *
-     * @param number    no other one has it.
-     * @param directory for what it prints.
-     * @param members   of the cluster.
-     */
+    /** Starts a process with a unique number. What it prints goes to the directory. */
     ClientProcess(final int number, final Path directory, final String members)
     {
         super("client " + number, directory.resolve("client-" + number + ".log"));

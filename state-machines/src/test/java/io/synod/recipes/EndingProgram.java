@@ -25,9 +25,8 @@ final class EndingProgram
     }
 
     /**
-     * Begins something, and leaves it to others to end it.
-     *
-     * @param args what it is, the members of the cluster, and a directory if this is one of them.
+     * Begins something, and leaves it to others to end it. Arguments: what it is, the members of the cluster, and a
+     * directory if this process is one of them.
      */
     public static void main(final String[] args) throws Exception
     {

@@ -39,9 +39,8 @@ final class FadingLog implements OrderedLog
     private long lastAnswerNs;
 
     /**
-     * Good links, as yet.
-     *
-     * @param lostEach one of so many commands has an unknown outcome, because its session has ended; 0 if none has.
+     * The links are good at first. One in {@code lostEach} commands has an unknown outcome, because its session has
+     * ended; 0 for none.
      */
     FadingLog(final ProgramHost host, final int lostEach)
     {

@@ -27,13 +27,7 @@ final class LockClient implements ElectionListener
     {
     }
 
-    /**
-     * Runs a client.
-     *
-     * @param args members of the cluster.
-     * @throws IOException          if the input cannot be read.
-     * @throws InterruptedException never.
-     */
+    /** Runs a client. The argument lists the members of the cluster. */
     public static void main(final String[] args) throws IOException, InterruptedException
     {
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(args[0]));

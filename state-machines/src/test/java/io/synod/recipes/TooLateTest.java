@@ -61,9 +61,8 @@ class TooLateTest
     }
 
     /**
-     * Interrupts a thread when it is just about to get what it waits for, and looks what is left.
-     *
-     * @param wait gives what is to be closed, if it comes nevertheless.
+     * Interrupts a thread just as it is about to get what it waits for, and checks what is left. {@code wait} returns
+     * what is to be closed if it comes anyway.
      */
     private void interrupt(final Callable<AutoCloseable> wait, final String keys, final int left) throws Exception
     {

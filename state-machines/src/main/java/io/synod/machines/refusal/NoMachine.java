@@ -27,10 +27,8 @@ public final class NoMachine
     }
 
     /**
-     * Explains an answer to a client of a machine that the members may host alone.
-     *
-     * @param client the class that was given the log.
-     * @return what to write instead, if the members host several machines and the command had no name; else null.
+     * Advice for a {@code client} class that was given the plain log although the members host several machines; null
+     * if the answer is not such a refusal.
      */
     public static String adviceFor(final byte[] answer, final Class<?> client)
     {
@@ -40,11 +38,7 @@ public final class NoMachine
             "given to StateMachines.add";
     }
 
-    /**
-     * Reads an answer.
-     *
-     * @return the sentence; null if a machine has answered.
-     */
+    /** The sentence of a refusal; null if a machine has answered. */
     public static String textOf(final byte[] answer)
     {
         return answer.length < MARK.length || !Arrays.equals(answer, 0, MARK.length, MARK, 0, MARK.length) ? null :

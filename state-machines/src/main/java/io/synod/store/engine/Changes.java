@@ -10,7 +10,7 @@ final class Changes
 {
     private static final int CHUNK_LENGTH = 1 << 10;
 
-    /** What each commit asks about old versions lies side by side: they themselves have long left the caches. */
+    /** What each commit reads of old versions is kept in arrays: the versions have long left the CPU's caches. */
     private static final class Chunk
     {
         private final Version[] versions;
@@ -63,7 +63,7 @@ final class Changes
         return chunks.get((int)(place / CHUNK_LENGTH)).revisions[(int)(place % CHUNK_LENGTH)];
     }
 
-    /** What was said when the version at an index was added. */
+    /** The size with which the version at an index was added. */
     long bytes(final long index)
     {
         final long place = first + index;

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * How much heap a state may take: what the member with the least can give. A member whose heap is filling tells the
- * others, in the log. That is no part of the state: it is said again as long as it matters, and forgotten by who starts
- * anew.
+ * others, through the log. That is not part of the state: it is repeated as long as it matters, and forgotten at a
+ * restart.
  */
 public final class HeapShare
 {
@@ -17,7 +17,7 @@ public final class HeapShare
     private static final double NEAR = 0.75;
     private static final long TELL_INTERVAL_NS = 10_000_000_000L;
     private static final long FORGET_NS = 3 * TELL_INTERVAL_NS;
-    /** A heap that is just enough for the member leaves this to a small state all the same. */
+    /** A small state gets this much even if the heap is barely enough for the member. */
     private static final long MIN_LIMIT = 4L << 20;
 
     /** What a member has told, in replicated time. */
@@ -55,7 +55,7 @@ public final class HeapShare
 
     // Called by the thread that applies commands.
 
-    /** The state takes so much now. */
+    /** Sets what the state takes now. */
     public void onUsed(final long bytes)
     {
         used = bytes;
@@ -72,7 +72,7 @@ public final class HeapShare
         }
     }
 
-    /** A member has told how much it can bear. */
+    /** Another member has reported its limit. */
     public void onTold(final int teller, final long itsLimit, final long timeNs)
     {
         told.put(teller, new Told(itsLimit, timeNs));
@@ -103,7 +103,7 @@ public final class HeapShare
         return used >= limit();
     }
 
-    /** What this member can bear. */
+    /** The limit of this member alone. */
     public long ownLimit()
     {
         return isSet ? mostBytes : Math.max(MIN_LIMIT, mostBytes - others);

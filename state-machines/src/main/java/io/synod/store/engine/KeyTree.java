@@ -7,8 +7,6 @@ import java.util.function.Predicate;
 /**
  * One item for each key, in the order of the keys: a B+ tree. {@link #freeze} costs nothing: each node belongs to an
  * edition, only those of the present edition are changed in place, and others are copied first.
- *
- * @param <T> of the items; the store has the newest version of each key.
  */
 public final class KeyTree<T extends KeyTree.Item>
 {
@@ -184,13 +182,7 @@ public final class KeyTree<T extends KeyTree.Item>
         node.remove(index + 1);
     }
 
-    /**
-     * Reads keys in their order.
-     *
-     * @param from  the first key, or the next one behind it.
-     * @param limit not included; null if there is none.
-     * @return false if the visitor has said so.
-     */
+    /** Visits the keys in {@code [from, limit)} in order; a null limit is none. False if the visitor stopped it. */
     public boolean scan(final byte[] from, final byte[] limit, final Predicate<T> visitor)
     {
         return scan(root, from, limit, visitor);

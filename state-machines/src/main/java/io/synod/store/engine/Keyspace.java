@@ -23,7 +23,7 @@ public final class Keyspace
     private static final long FIRST_REVISION = 1;
     /** More changes than are made behind a backup, for a clock that was set back. */
     private static final long RESTORED_GAP = 1L << 32;
-    /** There are fewer changes in this time than one. */
+    /** An upper bound of the rate of changes: fewer than one in this time. */
     private static final long NS_FOR_A_CHANGE = 1_000;
     /** Compacted changes that a watch may still go on from. */
     private static final int MAX_COMPACTED = 1 << 12;
@@ -132,17 +132,13 @@ public final class Keyspace
         return digest + usersDigest;
     }
 
-    /** Of gateways, as these have written them; empty if there are none. Never changed in place. */
+    /** The users of gateways, as those wrote them; empty if there are none. Never changed in place. */
     public byte[] users()
     {
         return users;
     }
 
-    /**
-     * Replaces them, if nobody else has done that meanwhile: they begin with a number, which must be one more.
-     *
-     * @return whether that was so.
-     */
+    /** Replaces the users if their leading version number is one more than the present one; else returns false. */
     public boolean replaceUsers(final byte[] next)
     {
         final boolean isNext = next.length >= Long.BYTES && numberOf(next) == numberOf(users) + 1;
@@ -153,7 +149,7 @@ public final class Keyspace
         return isNext;
     }
 
-    /** Of the version of some users; 0 if there are none. */
+    /** The version number with which users begin; 0 if there are none. */
     public static long numberOf(final byte[] users)
     {
         return users.length == 0 ? 0 : ByteBuffer.wrap(users).getLong();
@@ -166,12 +162,8 @@ public final class Keyspace
     }
 
     /**
-     * Reads keys in their order.
-     *
-     * @param from       the first key, or the next one behind it.
-     * @param limit      not included; null if there is none.
-     * @param atRevision 0 for the newest versions.
-     * @return false if the visitor has said so.
+     * Visits the keys in {@code [from, limit)} in order, as of a revision. A null limit is none, and revision 0 is the
+     * newest. Returns false if the visitor stopped it.
      */
     public boolean scan(
         final byte[] from, final byte[] limit, final long atRevision, final Predicate<Version> visitor)
@@ -194,11 +186,7 @@ public final class Keyspace
         return version;
     }
 
-    /**
-     * Sets a key.
-     *
-     * @param lease with which it ends, which must exist; 0 for none.
-     */
+    /** Sets a key, attached to a lease that must exist; 0 for none. */
     public Version put(final byte[] key, final byte[] value, final long lease)
     {
         return change(key, value, lease);
@@ -294,7 +282,7 @@ public final class Keyspace
         return longestValue;
     }
 
-    /** Lets values be so long from now on. It stays: what was put must be read again. */
+    /** Raises the limit of a value's length. It never falls: what was put must stay readable. */
     public void allowValues(final int newLongest)
     {
         longestValue = Math.max(longestValue, newLongest);
@@ -317,11 +305,7 @@ public final class Keyspace
         mostHistoryBytes = newMostBytes;
     }
 
-    /**
-     * Gives up what is older than a revision.
-     *
-     * @param newOldest not below {@link #oldest}, and not above {@link #revision}.
-     */
+    /** Gives up what is older than a revision, which lies from {@link #oldest} through {@link #revision}. */
     public void compact(final long newOldest)
     {
         oldest = newOldest;
@@ -343,9 +327,9 @@ public final class Keyspace
     }
 
     /**
-     * Goes on behind all revisions that any cluster of this log can have given out since the backup, also one that was
-     * restored from a younger backup: with the time in microseconds. Whoever knows an old revision is told that it was
-     * compacted.
+     * Jumps past all revisions that any cluster of this log can have given out since the backup, even one that was
+     * restored from a later backup, by taking the time in microseconds. A client that knows an old revision is told
+     * that it was compacted.
      */
     public void leap(final long timeNs)
     {
@@ -402,12 +386,7 @@ public final class Keyspace
         }
     }
 
-    /**
-     * Reads changes in their order.
-     *
-     * @param fromRevision not below {@link #oldestTold}.
-     * @param fromPart     of that revision.
-     */
+    /** Visits changes in order, from a part of a revision that is not below {@link #oldestTold}. */
     public void changes(final long fromRevision, final int fromPart, final Predicate<Version> visitor)
     {
         changes.forEach(changes.indexOf(fromRevision, fromPart), visitor);

@@ -78,12 +78,7 @@ public final class KeyspaceView implements AutoCloseable
         this.onClose = onClose;
     }
 
-    /**
-     * Writes all of it. The same state gives the same bytes.
-     *
-     * @param to is not closed.
-     * @throws IOException if {@code to} throws it.
-     */
+    /** Writes the whole state, and leaves the stream open. The same state gives the same bytes. */
     public void writeTo(final OutputStream to) throws IOException
     {
         final DataOutputStream out = new DataOutputStream(to);

@@ -84,11 +84,7 @@ final class TreeNode
         return index >= 0 && Arrays.equals(keys[index], key);
     }
 
-    /**
-     * Puts an item at an index.
-     *
-     * @return null, or a new node with the upper part of this one, which was full.
-     */
+    /** Inserts an item. If this node was full, returns a new one with its upper part; else null. */
     TreeNode insert(final int index, final byte[] key, final Object item)
     {
         if (count < CAPACITY)

@@ -15,12 +15,7 @@ import io.synod.store.WriteUser;
 /** Runs of programs with a store, for {@link MutantRunner}. */
 public final class StoreSeeds
 {
-    /**
-     * What came of a run.
-     *
-     * @param failure   what was found; null if nothing was.
-     * @param invariant a word for it; null if nothing was found.
-     */
+    /** What a run found, and a word for the broken invariant; both null if it found nothing. */
     public record Result(String failure, String invariant)
     {
         static Result of(final Optional<String> failure)
