@@ -106,11 +106,7 @@ public class ApplierBenchmark
         return true;
     }
 
-    /**
-     * One of ten.
-     *
-     * @return 1.
-     */
+    /** One command of a batch of ten. */
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
     public int command()

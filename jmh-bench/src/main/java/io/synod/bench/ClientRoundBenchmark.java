@@ -125,11 +125,7 @@ public class ClientRoundBenchmark
         return awaitAck(offer());
     }
 
-    /**
-     * 256 at once, and the next when all are acknowledged.
-     *
-     * @return the last request id.
-     */
+    /** 256 at once, and the next when all are acknowledged. */
     @Benchmark
     @OperationsPerInvocation(MANY)
     public long many()

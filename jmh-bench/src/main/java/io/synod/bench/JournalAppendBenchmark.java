@@ -245,11 +245,7 @@ public class JournalAppendBenchmark
         return making.append(batch);
     }
 
-    /**
-     * The same bytes, checked by the same checksum, copied whole.
-     *
-     * @return the last checksum.
-     */
+    /** The same bytes, checked by the same checksum, copied whole. */
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
     public long putBytesAndChecksum(final Plain plain)

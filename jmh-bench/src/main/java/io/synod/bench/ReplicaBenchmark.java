@@ -56,11 +56,7 @@ public class ReplicaBenchmark
             beginNs = threads.getCurrentThreadCpuTime();
         }
 
-        /**
-         * What a slot has cost in this iteration.
-         *
-         * @return nanoseconds.
-         */
+        /** What a slot has cost in this iteration. */
         public double cpuNsPerSlot()
         {
             return (double)(threads.getCurrentThreadCpuTime() - beginNs) / slots;
@@ -82,11 +78,7 @@ public class ReplicaBenchmark
         requests = 0;
     }
 
-    /**
-     * Eight slots in flight.
-     *
-     * @return the last sequence.
-     */
+    /** Eight slots in flight. */
     @Benchmark
     @OperationsPerInvocation(FEW)
     public long slotOfEightInFlight(final Cpu cpu)
@@ -95,11 +87,7 @@ public class ReplicaBenchmark
         return decide(FEW);
     }
 
-    /**
-     * Sixty-four slots in flight.
-     *
-     * @return the last sequence.
-     */
+    /** Sixty-four slots in flight. */
     @Benchmark
     @OperationsPerInvocation(MANY)
     public long slotOfSixtyFourInFlight(final Cpu cpu)

@@ -75,10 +75,8 @@ final class Configuration<S>
     }
 
     /**
-     * Whether all that can follow another configuration can follow this one, too.
-     *
-     * @param other with the same state.
-     * @return true if each operation is free here, or the same in both.
+     * Whether all that can follow another configuration with the same state can follow this one too: each operation is
+     * free here, or the same in both.
      */
     boolean covers(final Configuration<S> other)
     {

@@ -5,11 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Some operations that no order explains.
- *
- * @param operations     in the order of their calls.
- * @param operationCount of the whole history.
- * @param states         in which the system may have been before them.
+ * Some operations that no order explains, in the order of their calls. {@code operationCount} is that of the whole
+ * history, and the states are those that the system may have been in before them.
  */
 record Contradiction<S, I, O>(List<Operation<I, O>> operations, int operationCount, List<S> states)
 {

@@ -69,11 +69,7 @@ final class Decision<S, I, O>
         }
     }
 
-    /**
-     * Explains why there is no order: leaves out of account what it can, for as long as there is still none.
-     *
-     * @return the contradiction.
-     */
+    /** Explains why there is no order: leaves out as many operations as it can while there is still none. */
     Contradiction<S, I, O> contradiction()
     {
         final int from = completeLimit - complete.size() + 1;

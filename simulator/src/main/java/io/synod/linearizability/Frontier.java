@@ -13,12 +13,7 @@ final class Frontier<S>
 {
     private final Map<StateNode<S>, List<Configuration<S>>> byState = new LinkedHashMap<>();
 
-    /**
-     * Adds one.
-     *
-     * @param added a configuration.
-     * @return false if another one covers it.
-     */
+    /** Adds a configuration, or returns false if another one covers it. */
     boolean add(final Configuration<S> added)
     {
         final List<Configuration<S>> others = byState.computeIfAbsent(added.state, state -> new ArrayList<>(2));

@@ -31,13 +31,11 @@ final class Search<S, I, O>
     private boolean isNarrowed;
 
     /**
-     * Begins at any event.
+     * Begins at any event of the timeline of one key.
      *
-     * @param model    of the system.
-     * @param timeline of one key.
      * @param ignored  operations of which only the times count.
      * @param event    the first one to look at.
-     * @param from     the configurations before it; null if it is the first one.
+     * @param from     the configurations before that event; null if it is the first of the history.
      * @param maxSteps how many configurations may be looked at.
      */
     @SuppressWarnings("unchecked")
@@ -91,11 +89,9 @@ final class Search<S, I, O>
     }
 
     /**
-     * Passes the next event.
-     *
-     * @param maxWidth how many configurations to keep. If some had to go, the search can find an order, but can no
-     *                 longer tell that there is none.
-     * @return false if no configuration is left: the frontier and the event stay as they are.
+     * Passes the next event, and keeps up to {@code maxWidth} configurations. If some had to go, the search can still
+     * find an order, but no longer tell that there is none. Returns false if no configuration is left: the frontier and
+     * the event then stay as they are.
      */
     boolean advance(final int maxWidth)
     {

@@ -123,12 +123,8 @@ final class StateGraph<S, I, O>
     }
 
     /**
-     * Which operations without an answer may do something else in one state than in another one.
-     *
-     * @param before one state.
-     * @param after  another one.
-     * @param word   number of 64 slots.
-     * @return their bits, of those that change the second state.
+     * The operations without an answer that change the state {@code after}, and may do something else in the state
+     * {@code before}: their bits, in one word of 64 slots.
      */
     long dependentEffects(final StateNode<S> before, final StateNode<S> after, final int word)
     {

@@ -125,12 +125,7 @@ final class Timeline<I, O>
         return twins[operation];
     }
 
-    /**
-     * What is under way before an event.
-     *
-     * @param event number of the event.
-     * @return the operation in each slot, or -1.
-     */
+    /** What is under way before an event: the operation in each slot, or -1. */
     int[] pendingBefore(final int event)
     {
         final int[] pending = new int[slotLimit];

@@ -27,10 +27,8 @@ final class ClusterFiles
     private int driverCount;
 
     /**
-     * Makes directories.
-     *
-     * @param given for all but the media drivers; null for a temporary one.
-     * @param size  number of members.
+     * Makes directories for {@code size} members. All but the media drivers go into the given one, or into a temporary
+     * one if that is null.
      */
     ClusterFiles(final Path given, final int size) throws IOException
     {

@@ -24,11 +24,7 @@ final class CutLinks
     /** A byte for each ordered pair, 1 if its link is cut. Freed by the garbage collector, after its last user. */
     private final UnsafeBuffer pairs;
 
-    /**
-     * Opens the file, or makes it with all links whole.
-     *
-     * @param file the same in all processes.
-     */
+    /** Opens the file that all processes share, or creates it with all links up. */
     CutLinks(final Path file) throws IOException
     {
         try (FileChannel channel = FileChannel.open(

@@ -46,11 +46,8 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
     private static volatile LossySockets installed;
 
     /**
-     * Has each media driver that this process starts from now on use such sockets.
-     *
-     * @param links    to be looked up for each datagram.
-     * @param memberId the member of this process.
-     * @param members  addresses of all, with different ports.
+     * Has each media driver that this process starts from now on use such sockets. The member is that of this process;
+     * all members must have different ports. The links are looked up for each datagram.
      */
     static void install(final CutLinks links, final int memberId, final MemberAddresses members)
     {

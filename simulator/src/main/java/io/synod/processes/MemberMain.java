@@ -21,11 +21,9 @@ final class MemberMain
     }
 
     /**
-     * Runs a member.
+     * Runs a member. Arguments: the file with the options of the node, the file with the {@link MachineFactory}, the
+     * file with the {@link CutLinks}, and a directory for the media driver.
      *
-     * @param args file with the options of the node, file with the {@link MachineFactory}, file with the
-     *             {@link CutLinks}, directory for the media driver.
-     * @throws IOException            if a file cannot be read.
      * @throws ClassNotFoundException if the factory was made with other classes.
      */
     public static void main(final String[] args) throws IOException, ClassNotFoundException

@@ -20,14 +20,7 @@ final class MemberProcess extends JavaProcess
     private final Path options;
     private final List<String> jvmOptions;
 
-    /**
-     * Starts nothing yet.
-     *
-     * @param memberId   of the member.
-     * @param files      where it has its own.
-     * @param options    of the node, a file.
-     * @param jvmOptions more than the usual ones.
-     */
+    /** Starts nothing yet. The node's options are in a file; those of the JVM are added to the usual ones. */
     MemberProcess(final int memberId, final ClusterFiles files, final Path options, final List<String> jvmOptions)
     {
         super("member " + memberId, files.log(memberId));

@@ -8,12 +8,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/**
- * Clients that all ask things of the same kind.
- *
- * @param count  of clients.
- * @param source makes what they ask.
- */
+/** A number of clients whose requests all come from one source. */
 record Crowd(int count, Function<? super Random, byte[]> source)
 {
     private static final int MAX_CLIENTS = 1000;
@@ -29,11 +24,7 @@ record Crowd(int count, Function<? super Random, byte[]> source)
         return crowds.stream().mapToInt(Crowd::count).sum();
     }
 
-    /**
-     * All that they ask in a run.
-     *
-     * @param each number of commands or queries of a client.
-     */
+    /** All their requests in a run: {@code each} commands or queries for each client. */
     static List<List<byte[]>> draw(final List<Crowd> crowds, final long seed, final int each)
     {
         final SplittableRandom seeds = new SplittableRandom(seed);

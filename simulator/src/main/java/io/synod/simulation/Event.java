@@ -6,11 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/**
- * A command, a timer or a restore, as state machines get it.
- *
- * @param bytes null for a timer.
- */
+/** A command, a timer or a restore, as state machines get it. Only a command has bytes; else they are null. */
 record Event(
     long sequence,
     long sessionId,

@@ -24,7 +24,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     private final M machine;
     private final Judge<M> judge;
     private Subject<M> subject;
-    /** Number of commands and timers that the state has. */
+    /** How many commands and timers have been applied. */
     private int index;
     private int restoredAt;
     /** A machine that copies on write may expect to write one snapshot at a time. */

@@ -40,9 +40,9 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
      * Before a run.
      *
      * @param longest bytes of a command that members take.
-     * @param lines   gets what happens, line by line; null if nobody wants to know.
+     * @param lines   gets what happens, line by line; null if it is not wanted.
      * @param faults  gets the number of each fault that happens.
-     * @param names   gets what is asked.
+     * @param names   gets the name of each command and query that is sent.
      */
     Judge(
         final Supplier<M> machines,
@@ -84,11 +84,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return new Hosted<>(memberId, machines.get(), this);
     }
 
-    /**
-     * What must come of the next command or timer of a member.
-     *
-     * @param index how many the member's machine had before.
-     */
+    /** What must come of the next command or timer of a member whose machine has had {@code index} of them. */
     Outcome expected(final int memberId, final int index, final Event event)
     {
         if (event.isRestored() && (index == reference.size() || !event.isSame(reference.event(index))))

@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/**
- * What a client asks.
- *
- * @param client from 1.
- * @param number of the command or query of this client, from 1.
- */
+/** Names a command or query by its client and its number there. Both count from 1. */
 record Name(int client, int number)
 {
 }

@@ -8,10 +8,9 @@ import java.util.Objects;
 /**
  * What can be seen of a state machine after a command or timer.
  *
- * @param answer   to the command; null if it gave none.
- * @param timers   that it set, with their deadlines, and cancelled, without one.
- * @param digest   of its state.
- * @param snapshot that it would write; null if it takes none, or was not asked.
+ * @param answer   null if it gave none.
+ * @param timers   those that it set, with their deadlines, and those that it cancelled, without one.
+ * @param snapshot what it would write; null if it takes none, or was not asked.
  */
 record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffer snapshot)
 {

@@ -41,12 +41,7 @@ final class Programs
         restorePhase = phase;
     }
 
-    /**
-     * Starts a program, or starts it again.
-     *
-     * @param number of the program, from 1.
-     * @param lines  gets what it tells.
-     */
+    /** Starts a program, or starts it again. Programs are numbered from 1. {@code lines} gets what it tells. */
     CompletableFuture<?> start(final int number, final SimProcess process, final Consumer<String> lines)
         throws Exception
     {

@@ -4,11 +4,8 @@ package io.synod.simulation;
 import java.nio.ByteBuffer;
 
 /**
- * What a state machine does when it is asked.
- *
- * @param answer null if there is none, now or ever.
- * @param thrown null if it throws nothing.
- * @param delay  whether it wants to answer later.
+ * What a state machine does with a query: its answer and what it throws, each null if there is none, and whether it
+ * wants to answer later.
  */
 record Reaction(ByteBuffer answer, RuntimeException thrown, Asking.Delay delay)
 {

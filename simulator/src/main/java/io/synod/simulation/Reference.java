@@ -22,7 +22,7 @@ final class Reference<M extends ReplicatedStateMachine>
     /** Bytes of snapshots for each command, timer or query, so that large ones are looked at less often. */
     private static final int BYTES_LOOKED_AT = 1 << 12;
 
-    /** A query to the state behind so many commands and timers. */
+    /** A query to the state after {@code index} commands and timers. */
     private record QueryKey(int index, ByteBuffer text, Asking.Delay delay)
     {
     }
@@ -64,7 +64,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return outcomes.get(index);
     }
 
-    /** The same as it was behind so many commands and timers: those that follow are lost. */
+    /** The reference as it was after {@code index} commands and timers: those that follow are lost. */
     Reference<M> through(final int index)
     {
         final Reference<M> begun = new Reference<>(machines);
@@ -72,7 +72,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return begun;
     }
 
-    /** What can be seen of the state behind so many commands and timers. */
+    /** What can be seen of the state after {@code index} commands and timers. */
     Outcome state(final int index)
     {
         return index == 0 ? start : outcomes.get(index - 1);
@@ -104,10 +104,8 @@ final class Reference<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Compares what a member's machine did when it was asked with what others did in the same state.
-     *
-     * @param index    number of commands and timers that the member's machine has.
-     * @param text a copy.
+     * Compares how a member's machine reacted to a query, after {@code index} commands and timers, with what others did
+     * in the same state. The text is a copy of the query.
      */
     void check(
         final int index, final ReplicatedStateMachine.Query query, final ByteBuffer text, final Reaction reaction)
@@ -177,7 +175,7 @@ final class Reference<M extends ReplicatedStateMachine>
         }
     }
 
-    /** The last command of the state behind so many commands and timers; 0 if there is none. */
+    /** The sequence of the last command among the first {@code index} commands and timers; 0 if there is none. */
     long sequenceAt(final int index)
     {
         int last = index - 1;

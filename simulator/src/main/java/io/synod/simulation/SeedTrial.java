@@ -60,11 +60,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             seed, settings, longest, asked.commands(), asked.queries(), asked.programs().size());
     }
 
-    /**
-     * Runs the seed, and tells if it fails.
-     *
-     * @param lines gets the steps of a run that does not fail; null if nobody wants them.
-     */
+    /** Runs the seed, and returns whether it fails. If it does not, {@code lines} gets its steps, unless null. */
     boolean fails(final Consumer<String> lines)
     {
         final List<String> story = new ArrayList<>();
@@ -77,11 +73,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Runs with some of the faults and commands.
-     *
-     * @param isKept which.
-     * @param story  gets the steps; null if nobody wants them.
-     * @return null if nothing is found.
+     * Runs with the faults and commands that are kept, and returns the failure; null if there is none. The steps are
+     * added to the story, unless that is null.
      */
     Failure run(final IntPredicate isKept, final List<String> story)
     {
@@ -152,10 +145,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Finds out what is enough for the failure.
-     *
-     * @param lines gets the steps that lead to it; null if nobody wants them.
-     * @return says all that is known.
+     * Finds out what is enough for the failure, and returns an error that says all that is known. {@code lines} gets
+     * the steps that lead to it, unless null.
      */
     AssertionError explain(final Consumer<String> lines)
     {

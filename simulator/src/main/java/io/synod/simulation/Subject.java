@@ -31,10 +31,8 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
     }
 
     /**
-     * Applies a command or timer.
-     *
-     * @param reply    gets the answer too; null if nobody waits for it.
-     * @param isLooked whether a snapshot is a part of the outcome.
+     * Applies a command or timer. The reply gets the answer too, unless it is null. The outcome includes a snapshot if
+     * {@code isLooked}.
      */
     Outcome apply(final Event event, final ReplicatedStateMachine.Reply reply, final boolean isLooked)
     {
@@ -81,11 +79,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         }
     }
 
-    /**
-     * What can be seen of the state now.
-     *
-     * @param isLooked whether a snapshot is a part of it.
-     */
+    /** What can be seen of the state now, including a snapshot if {@code isLooked}. */
     Outcome state(final boolean isLooked)
     {
         return new Outcome(null, Map.of(), machine.digest(), isLooked ? snapshot() : null);

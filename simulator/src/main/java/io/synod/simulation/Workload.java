@@ -9,12 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What all clients do in a run.
- *
- * @param commands  of each client that submits.
- * @param queries of each client that asks; these clients come behind the others.
- * @param programs  of clients whose code is the user's; these come last.
- * @param text      of a command, for people.
+ * What all clients do in a run. Clients are numbered in this order: those that submit commands, those that send
+ * queries, those that run a program of the user. {@code text} describes a command for people.
  */
 record Workload(
     List<List<byte[]>> commands,

@@ -13,18 +13,10 @@ import io.synod.ReplicatedStateMachine;
  */
 public interface Application extends ClientListener
 {
-    /**
-     * A member starts.
-     *
-     * @return a new machine, which gets the log from its beginning, or a snapshot first.
-     */
+    /** A new machine for a member that starts. It gets the log from the beginning, or a snapshot first. */
     ReplicatedStateMachine newMachine(int memberId);
 
-    /**
-     * Before the first member starts.
-     *
-     * @param phase of backups and restores: odd between a backup and the restore from it.
-     */
+    /** Called before the first member starts. The phase is odd between a backup and the restore from it. */
     default void restores(final IntSupplier phase)
     {
         // Few want to know.
@@ -44,43 +36,23 @@ public interface Application extends ClientListener
      */
     void check();
 
-    /**
-     * A client sends its next command.
-     *
-     * @param client  that sends it.
-     * @param command its bytes.
-     */
+    /** A client sends its next command. */
     void onCommand(int client, int number, byte[] command);
 
-    /**
-     * A client asks its next query.
-     *
-     * @param client      that asks.
-     * @param query    its bytes.
-     * @param consistency how new the state must be that answers.
-     */
+    /** A client sends its next query. */
     void onQuery(int client, int number, byte[] query, Consistency consistency);
 
-    /**
-     * The last command that any client knows to be in the log.
-     *
-     * @return 0 if there is none.
-     */
+    /** The last command that any client knows to be in the log; 0 if there is none. */
     long lastKnown();
 
     /**
-     * A process starts: a client whose program is that of the user.
+     * A process starts the user's program. The client is the same after each start.
      *
-     * @param client the same after each start.
      * @throws Exception if the program throws it.
      */
     CompletableFuture<?> startProgram(int client, SimProcess process) throws Exception;
 
-    /**
-     * Something has happened to a process.
-     *
-     * @param event in words, behind the name of the client.
-     */
+    /** Something has happened to a process. The event is in words that follow the name of the client. */
     void onProcess(int client, String event);
 
     /** A program has failed. Must throw nothing: that may be caught by the program. */

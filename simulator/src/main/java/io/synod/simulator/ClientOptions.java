@@ -6,16 +6,14 @@ import io.synod.role.Timing;
 /**
  * What a seed draws for the clients.
  *
- * @param appenders        clients that append.
  * @param pauseNs          mean time between two commands of a client.
  * @param window           requests that a client leaves unanswered at once.
- * @param subscribers      clients that read.
  * @param sessionTimeoutNs of silence, after which a session expires.
  * @param maxConnections   that a member takes.
  * @param maxPartLength    bytes of an entry that are sent to a subscriber at once.
  * @param streamLength     frames that a stream holds.
- * @param spoilt           of a frame arriving with other bytes.
- * @param faults           that strike clients and their links.
+ * @param spoilt           probability that a frame arrives with other bytes.
+ * @param faults           how many strike clients and their links.
  */
 public record ClientOptions(
     int appenders,

@@ -8,11 +8,7 @@ final class CrashPoint
 
     private int callsLeft = NEVER;
 
-    /**
-     * Dies at a call from now.
-     *
-     * @param calls which one, from 1.
-     */
+    /** Dies at the n-th call from now, counted from 1. */
     void arm(final int calls)
     {
         callsLeft = calls;

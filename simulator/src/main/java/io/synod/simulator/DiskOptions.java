@@ -65,11 +65,8 @@ public record DiskOptions(
     }
 
     /**
-     * The same members with small disks that fill up for good: no snapshot is ever due, so the log can only be
-     * truncated because the disk is full.
-     *
-     * @param newSegmentLength bytes of a journal's file.
-     * @param newSize          bytes of each disk.
+     * The same members with disks of {@code newSize} bytes that fill up for good: no snapshot is ever due, so the log
+     * can only be truncated because the disk is full.
      */
     public DiskOptions withSize(final int newSegmentLength, final long newSize)
     {

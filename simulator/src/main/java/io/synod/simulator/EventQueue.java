@@ -30,12 +30,7 @@ public final class EventQueue
         events.add(new Event(nowNs + delayNs, count++, action));
     }
 
-    /**
-     * Lets time pass.
-     *
-     * @param limitNs nothing due at or after it happens.
-     * @return false if nothing is left to happen before the limit.
-     */
+    /** Runs the next event that is due before the limit. If there is none, advances to the limit and returns false. */
     public boolean step(final long limitNs)
     {
         final Event next = events.peek();

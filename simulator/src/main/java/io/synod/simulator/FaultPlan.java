@@ -17,12 +17,7 @@ public final class FaultPlan
     {
     }
 
-    /**
-     * Draws a plan.
-     *
-     * @param isKept which faults, by number, are not left out.
-     * @return in order of time.
-     */
+    /** Draws a plan, in order of time. {@code isKept} selects faults by their numbers. */
     public static List<Fault> draw(final SimOptions options, final IntPredicate isKept)
     {
         final SimRandom random = new SimRandom(options.seed(), "faults");

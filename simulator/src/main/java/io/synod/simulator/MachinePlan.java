@@ -18,11 +18,11 @@ import io.synod.role.Timing;
 /**
  * What is to happen in a run with hosted state machines.
  *
- * @param seed      decides all that the others leave open.
- * @param longest   bytes of a command or query, with those that are left out.
- * @param commands  of each client that submits, in their order; null for one that is left out.
- * @param queries of each client that asks, in their order; null for one that is left out.
- * @param programs  number of clients that run a program.
+ * @param seed     decides all that the other fields leave open.
+ * @param longest  bytes of a command or query, including those that are left out.
+ * @param commands of each client that submits, in order; null for one that is left out.
+ * @param queries  of each client that asks, in order; null for one that is left out.
+ * @param programs number of clients that run a program.
  */
 public record MachinePlan(
     long seed,
@@ -100,11 +100,7 @@ public record MachinePlan(
         return hasOnlyPrograms ? new SimRandom(seed, "length").pick(1, 2, 8) : 1;
     }
 
-    /**
-     * The faults of this run. Those with the same number belong together.
-     *
-     * @return in order of time.
-     */
+    /** The faults of this run, in order of time. Those with the same number belong together. */
     public List<Fault> faults()
     {
         final SimOptions options = options();

@@ -23,12 +23,7 @@ public final class MachineRun
     private final List<SimUser> users = new ArrayList<>();
     private final List<SimProgram> programs = new ArrayList<>();
 
-    /**
-     * Prepares a run, and starts the members.
-     *
-     * @param application whose state machine is hosted.
-     * @param isKept      which faults of the plan, by number, are not left out.
-     */
+    /** Prepares a run, and starts the members. {@code isKept} selects faults of the plan by their numbers. */
     public MachineRun(final MachinePlan plan, final Application application, final IntPredicate isKept)
     {
         this.application = application;
@@ -122,11 +117,7 @@ public final class MachineRun
         return text.toString();
     }
 
-    /**
-     * Virtual time.
-     *
-     * @return nanoseconds since the beginning.
-     */
+    /** Virtual time since the beginning. */
     public long nowNs()
     {
         return cluster.events.nowNs();

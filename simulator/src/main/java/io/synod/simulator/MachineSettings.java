@@ -2,11 +2,8 @@
 package io.synod.simulator;
 
 /**
- * What holds for all runs with the same hosted state machine.
- *
- * @param hasSteadyClocks   whether clocks are never set.
- * @param hasAnyConsistency whether some queries may be answered from a state that is behind.
- * @param hasRestores       whether the cluster is restored from backups.
+ * What holds for all runs with the same hosted state machine. Steady clocks are never set. With any consistency, some
+ * queries may be answered from a state that is behind. Restores are from backups.
  */
 public record MachineSettings(
     int members, boolean hasFaults, boolean hasSteadyClocks, boolean hasAnyConsistency, boolean hasRestores)

@@ -32,12 +32,7 @@ public final class Replays
         }
     }
 
-    /**
-     * Runs seeds again, interpreted.
-     *
-     * @param digests of the traces of the first runs, by seed.
-     * @return the seeds whose traces differ; empty if none does.
-     */
+    /** Runs seeds again, interpreted. Takes the digests of the first runs by seed; returns the seeds that differ. */
     public static List<Long> differing(final Map<Long, Long> digests)
     {
         if (digests.isEmpty())

@@ -18,14 +18,7 @@ public final class SeedRunner
     private final long deadlineNs;
     private final int threads;
 
-    /**
-     * A runner.
-     *
-     * @param fromSeed  first seed.
-     * @param seeds     how many at most.
-     * @param maxTimeNs how long at most; at least one seed is run.
-     * @param threads   that run at once.
-     */
+    /** Runs up to {@code seeds} seeds, for up to {@code maxTimeNs}, but at least one. */
     public SeedRunner(final long fromSeed, final long seeds, final long maxTimeNs, final int threads)
     {
         this.nextSeed = new AtomicLong(fromSeed);
@@ -34,11 +27,7 @@ public final class SeedRunner
         this.threads = threads;
     }
 
-    /**
-     * Runs, and returns when all is done.
-     *
-     * @param listener told of each run, by one thread at a time, in no particular order of seeds.
-     */
+    /** Returns when all is done. The listener is told of each run, by one thread at a time, in no order of seeds. */
     public SimTotals run(final Consumer<SimReport> listener)
     {
         final SimTotals totals = new SimTotals();

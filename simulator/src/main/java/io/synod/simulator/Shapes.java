@@ -30,12 +30,7 @@ public final class Shapes
     {
     }
 
-    /**
-     * Whether a link is up in a shape.
-     *
-     * @param from sender, with the centre as 0.
-     * @param to   receiver, with the centre as 0.
-     */
+    /** Whether a link is up in a shape of {@code n} members, which are numbered with the centre as 0. */
     public static boolean isUp(final int shape, final int from, final int to, final int n)
     {
         if (from == to)

@@ -23,11 +23,8 @@ public final class Shrinker
     }
 
     /**
-     * Shrinks a failure.
-     *
-     * @param failed  report of the failing run with all its faults.
-     * @param maxRuns how many runs it may take.
-     * @return numbers of the faults that are enough to break the same invariant; empty if it needs none.
+     * Shrinks a run that has failed with all its faults, in up to {@code maxRuns} runs. Returns the numbers of the
+     * faults that are enough to break the same invariant; empty if it needs none.
      */
     public static List<Integer> shrink(final SimReport failed, final int maxRuns)
     {
@@ -41,11 +38,8 @@ public final class Shrinker
     }
 
     /**
-     * Shrinks anything.
-     *
-     * @param all     numbers that are enough together.
-     * @param maxRuns how often it may be tried.
-     * @return some that are enough, in the order of {@code all}; if tries did not run out, none can be left out.
+     * Shrinks any numbers that fail together, in up to {@code maxRuns} tries. Returns some that are enough, in their
+     * original order; unless the tries ran out, none of them can be left out.
      */
     public static List<Integer> shrink(
         final List<Integer> all, final int maxRuns, final Predicate<Set<Integer>> stillFails)

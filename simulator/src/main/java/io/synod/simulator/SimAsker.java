@@ -13,10 +13,8 @@ final class SimAsker extends SimUser
     private int asked;
 
     /**
-     * A client that begins soon.
-     *
-     * @param queries         in their order; null for one that is left out.
-     * @param hasAnyConsistency whether some may be answered from a state that is behind.
+     * A client that begins soon, and sends the queries in order; null stands for one that is left out. With any
+     * consistency, some may be answered from a state that is behind.
      */
     SimAsker(
         final int client,

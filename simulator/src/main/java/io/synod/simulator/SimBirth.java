@@ -15,8 +15,8 @@ import io.synod.transport.PeerIdentity;
  *
  * @param incarnation 0 for the first one.
  * @param description of the membership that its log begins with.
- * @param fromSlot    whose entry made that membership; {@link Slot#NONE} if none did.
- * @param backup      with which its log begins; null if it begins empty.
+ * @param fromSlot    the slot whose entry made that membership; {@link Slot#NONE} if none did.
+ * @param backup      what its log begins with; null if it begins empty.
  */
 record SimBirth(int memberId, int incarnation, DirectBuffer description, long fromSlot, DirectBuffer backup)
 {

@@ -54,10 +54,8 @@ final class SimClientService implements ResponseLinks, Feeds
     private SimHost host;
 
     /**
-     * A member that has not started yet.
-     *
-     * @param application whose state machine the member hosts; null without one.
-     * @param wake makes the member do its work soon.
+     * A member that has not started yet. It hosts the state machine of the application, unless that is null.
+     * {@code wake} makes it do its work soon.
      */
     SimClientService(
         final int memberId, final SimOptions options, final Application application, final Runnable wake)

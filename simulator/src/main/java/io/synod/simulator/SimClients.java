@@ -47,7 +47,9 @@ final class SimClients
         all.addAll(subscribers);
     }
 
-    /** Signs of life often enough for the slowest clock against the fastest, and no member taken for gone too soon. */
+    /**
+     * Keep-alives are frequent enough for the slowest clock against the fastest, and no member is given up too soon.
+     */
     ClientTimes times()
     {
         final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;

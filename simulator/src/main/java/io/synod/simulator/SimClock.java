@@ -4,7 +4,7 @@ package io.synod.simulator;
 /** A machine's clocks: one that runs at its own rate from its own origin, and one on the wall that can be set. */
 final class SimClock
 {
-    /** Long enough for everybody, and no sum of times overflows. */
+    /** Longer than any run, and short enough that no sum of times overflows. */
     private static final long NEVER_NS = Long.MAX_VALUE / 4;
     /** Of a clock that a time server sets. */
     private static final long SERVED_ERROR_NS = 5_000_000L;
@@ -36,7 +36,7 @@ final class SimClock
         return (hasTimeServer ? START_NS + events.nowNs() : localNs()) + wallOffsetNs;
     }
 
-    /** How long it takes until this clock has gone on by so much. */
+    /** How long it takes this clock to advance by {@code localNs}. */
     long whileNs(final long localNs)
     {
         return localNs <= 0 ? 0 : 1 + (long)Math.ceil(Math.min(localNs, NEVER_NS) / rate);

@@ -81,11 +81,8 @@ final class SimCluster
     }
 
     /**
-     * Another cluster takes the place of this one.
-     *
-     * @param lastSlot   of the log with which all of them begin.
-     * @param membership the first one.
-     * @param formation  tells clients that it is another one.
+     * Another cluster takes the place of this one, with this first membership and the log through {@code lastSlot}. The
+     * formation tells clients that it is another one.
      */
     void replaceAll(final List<SimBirth> births, final long lastSlot, final Group membership, final long formation)
     {
@@ -104,11 +101,7 @@ final class SimCluster
         return members.get(memberId);
     }
 
-    /**
-     * Lets virtual time pass.
-     *
-     * @param limitNs until then.
-     */
+    /** Lets virtual time pass, until the limit. */
     void runUntil(final long limitNs)
     {
         boolean goesOn = true;

@@ -114,11 +114,7 @@ final class SimDisk extends SimPart
         return new SimJournal(memberId, mapped, memory, firstRecord, crashPoint, this::onAppended);
     }
 
-    /**
-     * A new machine gets what a backup holds.
-     *
-     * @return the first slot behind the backup.
-     */
+    /** A new machine gets what a backup holds. Returns the first slot after the backup. */
     long restore(final DirectBuffer backup, final SnapshotStore snapshots)
     {
         final SimJournal journal = start(record -> {});
@@ -153,7 +149,7 @@ final class SimDisk extends SimPart
         return first;
     }
 
-    /** The machine dies, or only the process: what was not forced is lost in the one case. Returns true for it. */
+    /** The machine dies, or only the process. Returns true for the machine: what was not forced is lost then. */
     boolean crash()
     {
         isForcing = false;

@@ -9,9 +9,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * A future of a simulated process, and of what the program attaches to it. It is completed in virtual time. There is
- * one thread, so whoever waited for it would wait for ever, and is told so instead.
- *
- * @param <T> what it gives.
+ * one thread, so waiting for it would never end, and throws instead.
  */
 final class SimFuture<T> extends CompletableFuture<T>
 {

@@ -41,9 +41,8 @@ final class SimHost implements MemberServices
     private long publishedThrough;
 
     /**
-     * Starts a machine behind the newest snapshot.
-     *
-     * @param maxReply the longest answer that the service does not keep as it is.
+     * Starts a machine from the newest snapshot. {@code maxReply} is the longest answer that the service does not keep
+     * as it is.
      */
     SimHost(
         final ReplicatedStateMachine machine,

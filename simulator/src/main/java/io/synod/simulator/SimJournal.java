@@ -32,11 +32,9 @@ final class SimJournal implements Journal
     private boolean isReplaying;
 
     /**
-     * A journal that was opened, and one in memory with the records that are left.
-     *
-     * @param memory      to be replayed with it.
-     * @param firstRecord index of the one with which the journal begins, if older ones were removed.
-     * @param onAppended  told of the answer to each append, which it returns.
+     * A journal that was opened, and one in memory with the records that are left, to be replayed with it. The journal
+     * begins with the record at {@code firstRecord}, if older ones were removed. {@code onAppended} is told the result
+     * of each append, and returns it.
      */
     SimJournal(
         final int memberId,

@@ -14,7 +14,7 @@ import io.synod.transport.client.ReplyInbox;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
 
-/** The ways from one client to all members, from its first day to its last. */
+/** The links from one client to all members, for its whole life. */
 final class SimLinks implements MemberLinks
 {
     /** A few commands. Three of four clients send each alone: members have more undecided slots to differ in then. */

@@ -19,9 +19,9 @@ public final class SimNetwork extends SimPart
     }
 
     private static final int MAX_IN_FLIGHT = 20_000;
-    /** So many copies arrive when their sender may long be elsewhere: replies to an older ballot, replayed frames. */
+    /** The share of copies that arrive when their sender has long moved on: old replies, replayed frames. */
     private static final double LATE_COPIES = 0.5;
-    /** So much of what is on its way when its link is cut still arrives. */
+    /** The share of frames on their way that still arrive when their link is cut. */
     private static final double OUTLIVES_LINK = 0.5;
 
     private final Receiver receiver;
@@ -43,11 +43,7 @@ public final class SimNetwork extends SimPart
         linkChanges = 0;
     }
 
-    /**
-     * Takes a frame.
-     *
-     * @return false if the outbox has no room now.
-     */
+    /** Takes a frame, or returns false if the outbox has no room now. */
     boolean send(final int from, final int to, final byte[] frame)
     {
         if (!isCalm(from, to) && random.chance(options.backPressure()))

@@ -13,10 +13,10 @@ import io.synod.role.Timing;
  *
  * @param safetyNs      length of the phase with faults.
  * @param delayNs       mean of the random part of a delay.
- * @param heavyTail     of a message being late by up to some leader timeouts.
+ * @param heavyTail     probability that a message is late by up to some leader timeouts.
  * @param campaigns     number of campaigns that members are told to begin, whether or not there is a leader.
  * @param maxClockRate  clocks run between {@code 1/maxClockRate} and {@code maxClockRate} of the true rate.
- * @param crashInside   of a crash striking inside a step instead of between two.
+ * @param crashInside   probability that a crash strikes inside a step instead of between two.
  * @param hasTimeServer whether wall clocks are kept together, so that replicated time goes on under a new leader.
  */
 public record SimOptions(
@@ -46,11 +46,7 @@ public record SimOptions(
     /** Leases count on clocks that run almost alike: two of these differ by less than a sixteenth. */
     static final double MAX_RATE_WITH_LEASES = 1.03;
 
-    /**
-     * Draws the options of a seed.
-     *
-     * @return always the same for the same seed.
-     */
+    /** Draws the options of a seed: always the same for the same seed. */
     public static SimOptions draw(final long seed)
     {
         final SimRandom random = new SimRandom(seed, "options");
@@ -127,11 +123,9 @@ public record SimOptions(
     }
 
     /**
-     * For how long leaders may read without asking, in each eighth seed. In half of them longer than a node allows, so
-     * that another leader is often elected meanwhile; in the others so short that answers are often late. Not without
-     * changes of links: then all that is read is new.
-     *
-     * @return 0 if they have to ask for each read.
+     * How long leaders may read without asking, in every eighth seed; 0 if they must ask for each read. In half of
+     * these seeds it is longer than a node allows, so that another leader is often elected meanwhile; in the others so
+     * short that answers are often late. Not without changes of links: then all that is read is new.
      */
     public long leaseNs()
     {

@@ -21,7 +21,7 @@ abstract class SimPolled extends SimPart implements SimParticipant
         clock = new SimClock(options, events, random);
     }
 
-    /** Polls it from now on, about so often. */
+    /** Polls it from now on, at about this interval. */
     final void pollEvery(final long pauseNs)
     {
         events.after(random.between(pauseNs / 2, 3 * pauseNs / 2), () ->

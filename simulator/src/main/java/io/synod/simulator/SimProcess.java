@@ -35,11 +35,7 @@ public final class SimProcess
     private long pausedUntilNs;
     private int scheduled;
 
-    /**
-     * A process that starts at once.
-     *
-     * @param onEnd called when the program has ended well.
-     */
+    /** A process that starts at once. {@code onEnd} is called if the program ends without a failure. */
     SimProcess(
         final int client,
         final SimClients clients,
@@ -65,51 +61,31 @@ public final class SimProcess
 
     // What the program has.
 
-    /**
-     * The log, with {@code submit}, {@code append} and {@code query}.
-     *
-     * @return always the same.
-     */
+    /** The log, with {@code submit}, {@code append} and {@code query}. */
     public ProgramLog log()
     {
         return log;
     }
 
-    /**
-     * Runs tasks in virtual time.
-     *
-     * @return always the same.
-     */
+    /** Runs tasks in virtual time. */
     public ScheduledExecutorService executor()
     {
         return executor;
     }
 
-    /**
-     * The clock of the machine. It goes on while the process stands still.
-     *
-     * @return always the same.
-     */
+    /** The clock of the machine. It goes on while the process stands still. */
     public NanoClock clock()
     {
         return clock::localNs;
     }
 
-    /**
-     * Chance, which the seed decides.
-     *
-     * @return always the same.
-     */
+    /** Random numbers, which the seed decides. */
     public Random random()
     {
         return random;
     }
 
-    /**
-     * Whether the program runs, or will go on.
-     *
-     * @return false if it has ended or died.
-     */
+    /** Whether the program runs, or will go on: false once it has ended or died. */
     public boolean isAlive()
     {
         return isAlive;
@@ -158,7 +134,7 @@ public final class SimProcess
         application.onProcess(client, event);
     }
 
-    /** Does something in the process when so much time has passed on its clock, or later if it stands still then. */
+    /** Runs an action in the process after a delay on its clock, or later if it stands still then. */
     void after(final long delayNs, final Runnable action)
     {
         scheduled++;

@@ -18,12 +18,7 @@ public final class SimRandom
         return probability > 0 && random.nextDouble() < probability;
     }
 
-    /**
-     * A number in {@code [from, through]}.
-     *
-     * @param from    inclusive.
-     * @param through inclusive.
-     */
+    /** A number in {@code [from, through]}. */
     public int between(final int from, final int through)
     {
         return from + random.nextInt(through - from + 1);
@@ -44,11 +39,7 @@ public final class SimRandom
         return choices[random.nextInt(choices.length)];
     }
 
-    /**
-     * A waiting time with a memoryless distribution.
-     *
-     * @return from 0.
-     */
+    /** A waiting time, from 0, with a memoryless distribution. */
     public long exponential(final long meanNs)
     {
         return (long)(-StrictMath.log1p(-random.nextDouble()) * meanNs);

@@ -8,11 +8,10 @@ package io.synod.simulator;
  * @param virtualNs   time that passed inside.
  * @param elections   leaders that began to lead.
  * @param linkChanges directions of links that were cut or healed.
- * @param commands    in the order.
- * @param slots       in the order.
+ * @param commands    in the total order, like {@code slots}.
  * @param truncations times that a member cut its log.
  * @param installs    snapshots that members got from peers.
- * @param memberships that were decided, the first one left out.
+ * @param memberships that were decided, not counting the first one.
  * @param leaderLate  whether the healed core had its leader only after more than 4 leader timeouts.
  */
 public record SimReport(
@@ -37,11 +36,7 @@ public record SimReport(
         return failure != null;
     }
 
-    /**
-     * The name of the invariant that was broken.
-     *
-     * @return null if none was.
-     */
+    /** The name of the invariant that was broken; null if none was. */
     public String invariant()
     {
         return failure == null ? null : failure.substring(0, Math.max(0, failure.indexOf(':')));

@@ -49,12 +49,7 @@ public final class SimRun
         return run(SimOptions.draw(seed), number -> true, null);
     }
 
-    /**
-     * Runs with given options.
-     *
-     * @param isKept which planned faults, by number, are not left out.
-     * @param lines  where the trace goes; null if nobody wants it.
-     */
+    /** Runs with given options and the planned faults that are kept, by number. {@code lines} may be null. */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
         return run(options, isKept, lines, false);
@@ -169,7 +164,7 @@ public final class SimRun
             .reduce(MemberSet.EMPTY, (a, b) -> a | b) & ~core & ~options.disks().rotten();
     }
 
-    /** Who was only without room catches up. */
+    /** Members that only lacked room catch up. */
     private void makeRoom(final long core)
     {
         final long full = fullDisksBeside(core);

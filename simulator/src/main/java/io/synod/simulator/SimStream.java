@@ -12,11 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SimStream
 {
-    /**
-     * A frame under way.
-     *
-     * @param isSpoilt whether they are not those that were sent.
-     */
+    /** A frame under way. If it is spoilt, its bytes are not those that were sent. */
     record Frame(long arrivesNs, DirectBuffer bytes, boolean isSpoilt)
     {
     }
@@ -30,7 +26,7 @@ final class SimStream
         this.capacity = capacity;
     }
 
-    /** It holds at least so many frames from now on. */
+    /** It holds at least this many frames from now on. */
     void widen(final int newCapacity)
     {
         capacity = Math.max(capacity, newCapacity);
@@ -64,11 +60,7 @@ final class SimStream
         inFlight.add(good);
     }
 
-    /**
-     * The next frame that has arrived.
-     *
-     * @return null if there is none; the same again until it is removed.
-     */
+    /** The next frame that has arrived, the same one until it is removed; null if there is none. */
     Frame arrived(final long nowNs)
     {
         final Frame first = inFlight.peek();

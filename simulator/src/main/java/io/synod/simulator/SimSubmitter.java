@@ -13,11 +13,7 @@ final class SimSubmitter extends SimUser
     private int offered;
     private int window;
 
-    /**
-     * A client that begins soon.
-     *
-     * @param commands in their order; null for one that is left out.
-     */
+    /** A client that begins soon, and sends the commands in order; null stands for one that is left out. */
     SimSubmitter(
         final int client, final SimClients clients, final Application application, final List<byte[]> commands)
     {

@@ -9,11 +9,7 @@ import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * A task of a simulated process.
- *
- * @param <V> what it gives.
- */
+/** A task of a simulated process. */
 final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<V>
 {
     private final SimExecutor executor;

@@ -63,13 +63,7 @@ public final class SimTotals
         return virtualNs;
     }
 
-    /**
-     * For people.
-     *
-     * @param seconds of real time that it took.
-     * @param threads that ran at once.
-     * @return counts, rates a minute, and how much faster than real time each core was.
-     */
+    /** Counts, rates a minute, and how much faster than real time each core was, given the real time taken. */
     public String describe(final double seconds, final int threads)
     {
         return String.format(

@@ -17,12 +17,7 @@ public final class Simulation
         return SimRun.run(seed);
     }
 
-    /**
-     * As {@link SimRun#run(SimOptions, IntPredicate, Consumer)}.
-     *
-     * @param isKept which planned faults, by number, are not left out.
-     * @param lines  where the trace goes; null if nobody wants it.
-     */
+    /** As {@link SimRun#run(SimOptions, IntPredicate, Consumer)}. */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
         return SimRun.run(options, isKept, lines);

@@ -30,11 +30,7 @@ public final class Trace
     private long elections;
     private final Long2LongHashMap epochs = new Long2LongHashMap(0);
 
-    /**
-     * An empty trace.
-     *
-     * @param lines where JSON lines go; null if nobody wants them.
-     */
+    /** An empty trace. JSON lines go to {@code lines}, unless that is null. */
     Trace(final EventQueue events, final Consumer<String> lines)
     {
         this.events = events;

@@ -21,11 +21,8 @@ final class BruteForce<S, I, O>
     }
 
     /**
-     * Whether an order explains a history.
-     *
-     * @param model      of the system.
-     * @param operations of the history.
-     * @param ignored    those that need not have happened, and may have given any answer.
+     * Whether some order explains a history. {@code ignored} operations need not have happened, and may have given any
+     * answer.
      */
     static <S, I, O> boolean isLinearizable(
         final SequentialModel<S, I, O> model, final List<Operation<I, O>> operations, final BitSet ignored)

@@ -8,12 +8,6 @@ public final class HostedLeases
     {
     }
 
-    /**
-     * Runs a seed.
-     *
-     * @param seed any.
-     * @return what came of it.
-     */
     public static HostedSeeds.Result run(final long seed)
     {
         return HostedSeeds.run(8 * seed + 1);

@@ -10,12 +10,7 @@ public final class HostedSeeds
 {
     private static final int EACH = 20;
 
-    /**
-     * What came of a run.
-     *
-     * @param failure   what was found; null if nothing was.
-     * @param invariant a word for it; null if nothing was found.
-     */
+    /** What a run found, and a word for the broken invariant; both null if it found nothing. */
     public record Result(String failure, String invariant)
     {
     }
@@ -24,12 +19,6 @@ public final class HostedSeeds
     {
     }
 
-    /**
-     * Runs a seed.
-     *
-     * @param seed any.
-     * @return what came of it.
-     */
     public static Result run(final long seed)
     {
         final Workload workload = new Workload(

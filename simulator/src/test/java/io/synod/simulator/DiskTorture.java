@@ -54,12 +54,7 @@ public final class DiskTorture
         rot = new Rot(storage, SEGMENT_LENGTH, random);
     }
 
-    /**
-     * What came of it.
-     *
-     * @param failure   null if nothing was found.
-     * @param invariant null if nothing was found.
-     */
+    /** What a run found; both null if it found nothing. */
     public record Outcome(String failure, String invariant)
     {
         public boolean isFailure()

@@ -24,10 +24,10 @@ final class ElectionLab
     /**
      * What came of a change of links.
      *
-     * @param timeouts leader timeouts from the change until the leader stood that still led at the end; infinite if
-     *                 none did.
+     * @param timeouts leader timeouts from the change until the election of the leader that still led at the end;
+     *                 infinite if none did.
      * @param changes  leaders that took over since the change.
-     * @param slots    decided since that leader stood.
+     * @param slots    decided since that leader was elected.
      */
     record Outcome(double timeouts, long changes, long slots)
     {
@@ -43,7 +43,6 @@ final class ElectionLab
             new DiskOptions(1 << 14, Durability.FLUSHED, 0, 0, Long.MAX_VALUE, 1 << 14, Long.MAX_VALUE), false), null);
         run(SETTLE_TIMEOUTS);
     }
-
 
     SimNetwork network()
     {

@@ -27,12 +27,7 @@ public final class MemoryCompiler
     {
     }
 
-    /**
-     * Compiles sources, which must be right.
-     *
-     * @param texts by their file names.
-     * @return classes by their names.
-     */
+    /** Compiles sources, given by file name, which must be correct. Returns the classes by name. */
     public static Map<String, byte[]> compile(final String classPath, final Map<String, String> texts)
     {
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

@@ -38,10 +38,8 @@ final class SpecRun
     private String fault = "";
 
     /**
-     * A run to come.
-     *
-     * @param isExhaustive     whether nothing may be left on the queue.
-     * @param stopAfterSeconds after which TLC ends the search, and calls what it found so far good; 0 for never.
+     * A run that has not started. If it is exhaustive, nothing may be left on the queue. After
+     * {@code stopAfterSeconds}, unless that is 0, TLC ends the search and accepts what it has found so far.
      */
     SpecRun(final String name, final boolean isExhaustive, final int stopAfterSeconds)
     {
@@ -55,22 +53,13 @@ final class SpecRun
         return isExhaustive;
     }
 
-    /**
-     * What is wrong with how it ended.
-     *
-     * @return empty if it ended as it must.
-     */
+    /** What is wrong with how it ended; empty if it ended as it must. */
     String fault()
     {
         return fault;
     }
 
-    /**
-     * Runs TLC to its end.
-     *
-     * @param deadlineNs of {@link System#nanoTime()}: then it is killed, which is a fault.
-     * @throws Exception if the files or the process cannot be had.
-     */
+    /** Runs TLC to its end. At the deadline, by {@link System#nanoTime()}, it is killed, which is a fault. */
     String call(final long deadlineNs) throws Exception
     {
         final long startNs = System.nanoTime();

@@ -49,10 +49,8 @@ public final class OneThreadDriver implements AutoCloseable
     }
 
     /**
-     * Starts a driver that the caller's thread runs.
-     *
-     * @param seatId of the member, or {@code members} for the client.
-     * @return to be run by {@link #doWork()}.
+     * Starts a driver that the caller runs with {@link #doWork()}. The seat is a member's id, or {@code members} for
+     * the client.
      */
     public static OneThreadDriver launch(final ClusterSetup setup, final int seatId)
     {
@@ -69,10 +67,8 @@ public final class OneThreadDriver implements AutoCloseable
     }
 
     /**
-     * Options of a driver for low latency on a machine with few processors, without its threads.
-     *
-     * @param seatId of the member, or {@code members} for the client.
-     * @return options; the threading mode is to be set.
+     * Options of a driver for low latency on a machine with few processors; the threading mode is still to be set. The
+     * seat is as for {@link #launch}.
      */
     public static MediaDriver.Context context(final ClusterSetup setup, final int seatId)
     {
@@ -122,21 +118,13 @@ public final class OneThreadDriver implements AutoCloseable
         return driverInvoker.invoke() + clientInvoker.invoke();
     }
 
-    /**
-     * The client of the driver.
-     *
-     * @return for the thread that runs this.
-     */
+    /** The client of the driver, for the thread that runs this. */
     public Aeron aeron()
     {
         return aeron;
     }
 
-    /**
-     * Runs the driver alone, for what has to wait for it in a call.
-     *
-     * @return on the thread that runs this.
-     */
+    /** Runs the driver alone, on the same thread, for calls that have to wait for it. */
     public AgentInvoker invoker()
     {
         return driverInvoker;

@@ -43,9 +43,8 @@ public final class ClientMain
     }
 
     /**
-     * One run.
+     * One run. Arguments: the file that {@link RunSpec#write} wrote, and the number of this client, from 0.
      *
-     * @param args the file that {@link RunSpec#write} wrote, and the number of this client, from 0 on.
      * @throws Exception whatever the contender's client throws.
      */
     public static void main(final String[] args) throws Exception

@@ -9,11 +9,11 @@ import org.agrona.BitUtil;
  * What one client does to a cluster.
  *
  * @param payload       bytes of a command; at least 8.
- * @param window        commands that may be without an acknowledgement at once.
- * @param rate          commands a second, for those that have one.
- * @param warmUpSeconds of the same load before anything counts.
- * @param seconds       that count.
- * @param stopped       followers that stand still in the time that counts.
+ * @param window        commands that may be unacknowledged at once.
+ * @param rate          commands a second, for the kinds that go by the clock.
+ * @param warmUpSeconds of the same load before anything is measured.
+ * @param seconds       how long it is measured.
+ * @param stopped       followers that stand still while it is measured.
  */
 public record Load(Kind kind, int payload, int window, double rate, int warmUpSeconds, int seconds, int stopped)
 {
@@ -56,15 +56,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         }
     }
 
-    /**
-     * A load of a cluster that is whole.
-     *
-     * @param payload       bytes of a command; at least 8.
-     * @param window        commands that may be without an acknowledgement at once.
-     * @param rate          commands a second, for those that have one.
-     * @param warmUpSeconds of the same load before anything counts.
-     * @param seconds       that count.
-     */
+    /** A load without stopped followers. */
     public Load(
         final Kind kind,
         final int payload,
@@ -82,23 +74,13 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return new Load(kind, payload, window, rate, warmUpSeconds, seconds, followers);
     }
 
-    /**
-     * One command at a time and no other before its acknowledgement.
-     *
-     * @param payload       bytes.
-     * @param warmUpSeconds before anything counts.
-     * @param seconds       that count.
-     */
+    /** One command at a time: the next is sent when the last is acknowledged. */
     public static Load closed(final int payload, final int warmUpSeconds, final int seconds)
     {
         return new Load(Kind.WINDOW, payload, 1, 0, warmUpSeconds, seconds);
     }
 
-    /**
-     * Read back.
-     *
-     * @param from written by {@link #write}.
-     */
+    /** Reads what {@link #write} wrote. */
     public static Load read(final Properties from)
     {
         return new Load(

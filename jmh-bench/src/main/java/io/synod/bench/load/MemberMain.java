@@ -22,9 +22,9 @@ public final class MemberMain
     }
 
     /**
-     * Runs until standard input ends.
+     * Runs until standard input ends. Arguments: the file that {@link RunSpec#write} wrote, and the member's number,
+     * from 0.
      *
-     * @param args the file that {@link RunSpec#write} wrote, and the member's number, from 0 on.
      * @throws Exception whatever the contender's member throws.
      */
     public static void main(final String[] args) throws Exception

@@ -19,11 +19,7 @@ public final class Orders
     private final AtomicLong killedNs = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean isToStop;
 
-    /**
-     * Begins to listen.
-     *
-     * @param in a line for each order; its end is one too.
-     */
+    /** Begins to read a line for each order. The end of the stream is an order to stop. */
     public Orders(final InputStream in)
     {
         final Thread reader = new Thread(() -> read(in), "orders");
@@ -82,7 +78,7 @@ public final class Orders
         return killedNs.get() == Long.MAX_VALUE ? Long.MAX_VALUE : killedNs.getAndSet(Long.MAX_VALUE);
     }
 
-    /** Whether the word to begin has come. */
+    /** Whether the order to begin has come. */
     public boolean isToGo()
     {
         return go.getCount() == 0;

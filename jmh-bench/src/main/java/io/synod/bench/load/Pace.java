@@ -10,18 +10,10 @@ interface Pace
         return load.kind() == Load.Kind.WINDOW ? new Unpaced() : new ByTheClock(startNs, 1e9 / load.rate());
     }
 
-    /**
-     * Whether one more is due.
-     *
-     * @return true if one may be offered.
-     */
+    /** Whether the next command may be offered. */
     boolean isDue(long nowNs);
 
-    /**
-     * The one that is due has been taken.
-     *
-     * @return the time from which on its latency counts.
-     */
+    /** Takes the command that is due, and returns the time from which its latency counts. */
     long take(long nowNs);
 
     /** As soon as there is room. */

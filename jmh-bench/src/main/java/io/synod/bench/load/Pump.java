@@ -14,7 +14,7 @@ import io.synod.bench.system.Client;
  */
 final class Pump implements Client.Acks
 {
-    /** So many at once, before acknowledgements are looked for again. */
+    /** Commands offered in a row before acknowledgements are polled again. */
     private static final int BURST = 64;
     /**
      * Under way at least, for most of the warm-up: compilers wait until something has run often, which takes a minute
@@ -164,11 +164,7 @@ final class Pump implements Client.Acks
         killedNs = atNs;
     }
 
-    /**
-     * How long the last kill was felt.
-     *
-     * @return nanoseconds; 0 while it still is.
-     */
+    /** How long the recovery from the last kill took; 0 until it is over. */
     long recoveredNs()
     {
         return recoveredNs;

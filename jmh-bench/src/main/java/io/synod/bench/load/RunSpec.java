@@ -53,12 +53,7 @@ public record RunSpec(String contender, Load load, ClusterSetup setup)
         }
     }
 
-    /**
-     * Reads it again.
-     *
-     * @param file written by {@link #write}.
-     * @return the same.
-     */
+    /** Reads what {@link #write} wrote. */
     public static RunSpec read(final Path file)
     {
         final Properties properties = new Properties();

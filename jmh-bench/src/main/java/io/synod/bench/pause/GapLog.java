@@ -19,11 +19,7 @@ public final class GapLog
     /** Made with room for more than a long run has, so that nothing is allocated while it runs. */
     private final LongArrayList ends = new LongArrayList(1 << 16, 0);
 
-    /**
-     * Keeps it if it is long.
-     *
-     * @param fromNs the acknowledgement before.
-     */
+    /** Keeps the gap between two acknowledgements if it is long. */
     public void add(final long fromNs, final long toNs)
     {
         if (toNs - fromNs >= MIN_NS)
@@ -49,13 +45,7 @@ public final class GapLog
         }
     }
 
-    /**
-     * Read back.
-     *
-     * @param file written by {@link #write}.
-     * @return in the order of their times.
-     * @throws IOException if it cannot be read.
-     */
+    /** Reads what {@link #write} wrote, in order of time. */
     public static List<Span> read(final Path file) throws IOException
     {
         final List<Span> spans = new ArrayList<>();

@@ -22,11 +22,7 @@ public final class MachinePauses implements AutoCloseable
         thread.setDaemon(true);
     }
 
-    /**
-     * Begins to measure.
-     *
-     * @return to be closed.
-     */
+    /** Measures until it is closed. */
     public static MachinePauses start()
     {
         final MachinePauses pauses = new MachinePauses();
@@ -46,11 +42,7 @@ public final class MachinePauses implements AutoCloseable
         }
     }
 
-    /**
-     * The longest so far.
-     *
-     * @return nanoseconds.
-     */
+    /** The longest so far. */
     public long longestNs()
     {
         return longestNs;

@@ -2,10 +2,8 @@
 package io.synod.bench.pause;
 
 /**
- * A time in which a JVM stopped all its threads.
- *
- * @param operation that the JVM did, as it calls it; a garbage collection is one.
- * @param span      from the request until the threads ran again.
+ * A time in which a JVM stopped all its threads, from the request until they ran again. The operation is named as the
+ * JVM names it; a garbage collection is one.
  */
 public record Safepoint(String process, String operation, Span span)
 {

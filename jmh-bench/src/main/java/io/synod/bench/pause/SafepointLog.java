@@ -19,11 +19,7 @@ public final class SafepointLog
     {
     }
 
-    /**
-     * Makes a JVM write it.
-     *
-     * @param directory for the files; each has the id of its process in its name.
-     */
+    /** Makes a JVM write the log into a directory, with the id of its process in the file's name. */
     public static List<String> jvmOptions(final Path directory)
     {
         // async: the thread that logs would wait for a busy disk, and all others for that thread.
@@ -32,9 +28,8 @@ public final class SafepointLog
     }
 
     /**
-     * Reads the log of one process.
+     * Reads the log of one process, in order of time.
      *
-     * @return in the order of their times.
      * @throws IOException if there is no such log.
      */
     public static List<Safepoint> read(final Path directory, final long processId, final String process)

@@ -23,11 +23,7 @@ public final class StolenTime
         before = read();
     }
 
-    /**
-     * Begins to count.
-     *
-     * @return to be asked when it is over.
-     */
+    /** Begins to count. */
     public static StolenTime start()
     {
         return start(PROCESSORS);
@@ -38,11 +34,7 @@ public final class StolenTime
         return new StolenTime(file);
     }
 
-    /**
-     * What was stolen since then.
-     *
-     * @return from 0 to 1, of all processors.
-     */
+    /** The share of all processors' time that was stolen since the start, from 0 to 1. */
     public double share()
     {
         final long[] now = read();

@@ -5,11 +5,8 @@ import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
 /**
- * One row of a comparison: the same for each contender.
- *
- * @param isForced  whether commands are forced before they are acknowledged.
- * @param mtuLength of those that send datagrams.
- * @param failOver  how soon a dead leader is found.
+ * One row of a comparison, the same for each contender. The fields are as in
+ * {@link io.synod.bench.system.ClusterSetup}.
  */
 record Case(Load load, boolean isForced, int mtuLength, FailOver failOver)
 {

@@ -68,7 +68,7 @@ final class Child extends JavaProcess implements AutoCloseable
         }
     }
 
-    /** Waits for a line that begins so; what else it says until then is skipped. */
+    /** Waits for a line with this beginning, and skips the lines before it. */
     String await(final String start, final Duration limit)
     {
         final long deadlineNs = System.nanoTime() + limit.toNanos();

@@ -33,12 +33,7 @@ final class ClusterRun implements AutoCloseable
     private final Processes processes;
     private final List<Long> recoveriesNs = new ArrayList<>();
 
-    /**
-     * A run that begins when it is told to.
-     *
-     * @param spec      of it; its directory is there, and empty.
-     * @param contender the one that the spec names.
-     */
+    /** A run that has not begun. The spec names the contender; its directory exists, and is empty. */
     ClusterRun(
         final RunSpec spec, final Contender contender, final List<String> jvmOptions, final String classPath)
     {
@@ -47,11 +42,7 @@ final class ClusterRun implements AutoCloseable
         processes = new Processes(spec, contender, jvmOptions, classPath);
     }
 
-    /**
-     * Runs it.
-     *
-     * @param clientCount so many clients with the same load.
-     */
+    /** Runs it with clients that each have the same load. */
     Result run(final int clientCount, final int round)
     {
         processes.startMembers();

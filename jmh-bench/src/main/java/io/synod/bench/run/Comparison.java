@@ -24,10 +24,9 @@ final class Comparison
     private int runs;
 
     /**
-     * A comparison that has not begun.
+     * A comparison that has not begun. The contenders take turns in the given order. Runs write their files below the
+     * directory of the options, and delete them afterwards.
      *
-     * @param options    of all of it; runs write their files below its directory, and they are deleted after.
-     * @param contenders their names, in the order of their turns.
      * @throws ConfigException if there is no such contender, or it has not been built.
      */
     Comparison(final BenchOptions options, final List<String> contenders, final PrintWriter screen)

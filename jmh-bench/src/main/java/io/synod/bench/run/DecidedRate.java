@@ -15,9 +15,8 @@ final class DecidedRate
     private long fromSequence;
 
     /**
-     * Begins to count.
+     * Begins to count, at a member that leads until the end.
      *
-     * @param leader its number; it leads until the end.
      * @throws IOException if the member has no counters.
      */
     DecidedRate(final ClusterSetup setup, final int leader) throws IOException
@@ -38,7 +37,7 @@ final class DecidedRate
         return (leader.decidedSequence() - fromSequence) * 1e9 / Math.max(1, System.nanoTime() - fromNs);
     }
 
-    /** Begins anew and lets the load go on for so long. */
+    /** Begins anew, and lets the load run for that many seconds. */
     double over(final int seconds, final Child client)
     {
         begin();

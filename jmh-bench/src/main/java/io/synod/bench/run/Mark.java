@@ -21,11 +21,7 @@ record Mark(double limit, boolean isLeast, boolean isRatio)
     private static final double MAX_FAST_MS = 80;
     private static final int HEAVY = 1024;
 
-    /**
-     * The mark of a figure.
-     *
-     * @return null if there is none.
-     */
+    /** The mark of a figure; null if there is none. */
     static Mark of(final Case row, final Metric metric)
     {
         if (row.load().payload() > HEAVY)
@@ -51,9 +47,8 @@ record Mark(double limit, boolean isLeast, boolean isRatio)
     }
 
     /**
-     * Whether it is reached, and by how much not.
-     *
-     * @param rivals the other's; not a number if it was not measured, 0 if it acknowledged nothing.
+     * Whether it is reached, or by how much it is missed. The rival's figure is NaN if it was not measured, and 0 if
+     * the rival acknowledged nothing.
      */
     String judge(final double figure, final double rivals)
     {

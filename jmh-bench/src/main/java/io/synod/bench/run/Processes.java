@@ -33,12 +33,7 @@ final class Processes implements AutoCloseable
     private final List<Child> others = new ArrayList<>();
     private final Map<Long, String> names = new LinkedHashMap<>();
 
-    /**
-     * None yet.
-     *
-     * @param spec      of the run; its directory is there, and empty.
-     * @param contender the one that the spec names.
-     */
+    /** Starts none yet. The spec names the contender; its directory exists, and is empty. */
     Processes(
         final RunSpec spec, final Contender contender, final List<String> jvmOptions, final String classPath)
     {

@@ -19,11 +19,7 @@ final class Report
     private final BenchOptions options;
     private final String command;
 
-    /**
-     * A report that is not written yet.
-     *
-     * @param command that was run.
-     */
+    /** A report, not yet written, of the command that was run. */
     Report(final BenchOptions options, final String command)
     {
         this.options = options;

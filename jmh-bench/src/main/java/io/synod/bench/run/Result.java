@@ -10,17 +10,17 @@ import io.synod.bench.load.RunSpec;
 /**
  * What one run of one cluster measured.
  *
- * @param clients       so many at once, all with the same load.
- * @param round         from 1 on.
+ * @param clients       how many ran at once, all with the same load.
+ * @param round         from 1.
  * @param acks          of all clients, in the time that counts.
  * @param neverAcked    commands that were offered and never acknowledged.
  * @param latencies     of all clients, nanoseconds.
  * @param pauseNs       longest time for which the machine did not run a thread that only sleeps, beside the run.
  * @param stolen        part of the processors' time that the host gave to others, from 0 to 1.
  * @param membersCpuNs  processor time of all members in the time that counts.
- * @param clientsCpuNs  processor time of all clients in it.
+ * @param clientsCpuNs  the same for all clients.
  * @param allocated     bytes that the threads of all members and clients allocated in their heaps in that time.
- * @param allocatedMost of these by the one process that allocated most.
+ * @param allocatedMost the part of these of the one process that allocated most.
  * @param recoveriesNs  for each kill of a leader, until a command that was offered after it was acknowledged.
  */
 record Result(

@@ -46,11 +46,7 @@ abstract class SynodCommand implements Callable<Integer>
     /** Runs it, and says what came of it: Markdown. */
     abstract String measure(Launch launch) throws IOException;
 
-    /**
-     * All that a run needs to begin.
-     *
-     * @param spec its own; the directory is there, and empty.
-     */
+    /** All that a run needs to begin. The directory of the spec exists, and is empty. */
     record Launch(RunSpec spec, Contender contender, List<String> jvmOptions, String classPath)
     {
         Processes processes()

@@ -10,11 +10,7 @@ final class Table
     private final List<String> contenders;
     private final StringBuilder text = new StringBuilder();
 
-    /**
-     * An empty table.
-     *
-     * @param contenders its columns; the first is the one that the others are compared with.
-     */
+    /** An empty table with a column for each contender. The others are compared with the first. */
     Table(final List<String> contenders)
     {
         this.contenders = contenders;

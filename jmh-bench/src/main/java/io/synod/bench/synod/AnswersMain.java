@@ -96,11 +96,9 @@ public final class AnswersMain
     }
 
     /**
-     * Asks.
+     * Arguments: the file that {@link RunSpec#write} wrote, then the kinds.
      *
-     * @param args the file that {@link RunSpec#write} wrote, then the kinds.
-     * @throws InterruptedException if this thread is interrupted.
-     * @throws ExecutionException   if a request fails.
+     * @throws ExecutionException if a request fails.
      */
     public static void main(final String[] args) throws InterruptedException, ExecutionException
     {

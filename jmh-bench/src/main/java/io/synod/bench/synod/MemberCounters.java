@@ -18,9 +18,8 @@ public final class MemberCounters
     private final boolean isMachineHosted;
 
     /**
-     * Of a member that says it is running: each start makes new ones.
+     * Opens those of a member that says it is running: each start makes new ones.
      *
-     * @param memberId from 0 on.
      * @throws IOException if it has none.
      */
     public MemberCounters(final ClusterSetup setup, final int memberId) throws IOException
@@ -34,31 +33,19 @@ public final class MemberCounters
         counters.forEach((final int id, final String label) -> ids.put(label.split(":", 2)[0], id));
     }
 
-    /**
-     * The last sequence that it knows to be decided.
-     *
-     * @return 0 for none.
-     */
+    /** The last sequence that it knows to be decided; 0 for none. */
     public long decidedSequence()
     {
         return value("decidedSequence");
     }
 
-    /**
-     * The last slot that it knows to be decided, with all before it.
-     *
-     * @return 0 for none.
-     */
+    /** The last slot that it knows to be decided, with all before it; 0 for none. */
     public long decidedThrough()
     {
         return value("decidedThrough");
     }
 
-    /**
-     * The last slot that it has stored for the leader it follows.
-     *
-     * @return 0 for none.
-     */
+    /** The last slot that it has stored for the leader it follows; 0 for none. */
     public long acceptedThrough()
     {
         return value("acceptedThrough");

@@ -28,11 +28,7 @@ final class PagedState implements ReplicatedStateMachine
     private long digest;
     private volatile Frozen frozen;
 
-    /**
-     * All numbers are 0.
-     *
-     * @param mebibytes length of the state, up to 1,024.
-     */
+    /** A state of up to 1,024 MiB in which all numbers are 0. */
     PagedState(final int mebibytes)
     {
         pageCount = mebibytes * (MEBIBYTE / PAGE_LENGTH);

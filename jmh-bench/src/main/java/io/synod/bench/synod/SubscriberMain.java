@@ -60,10 +60,8 @@ public final class SubscriberMain
     }
 
     /**
-     * Reads until it is told to end.
-     *
-     * @param args the file that {@link RunSpec#write} wrote, the member to read from, how many subscriptions, and the
-     *             first sequence for all.
+     * Reads until it is told to end. Arguments: the file that {@link RunSpec#write} wrote, the member to read from, the
+     * number of subscriptions, and the first sequence for all.
      */
     public static void main(final String[] args)
     {

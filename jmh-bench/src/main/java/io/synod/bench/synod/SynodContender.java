@@ -80,13 +80,7 @@ public final class SynodContender implements Contender
         };
     }
 
-    /**
-     * Starts a member as this contender has it, for another one that is built on it.
-     *
-     * @param memberId from 0 on.
-     * @param machine  that it hosts; null for none.
-     * @return the member, which runs.
-     */
+    /** Starts a member as this contender does, for another one that is built on it. The machine may be null. */
     public static SynodNode launch(
         final ClusterSetup setup, final int memberId, final ReplicatedStateMachine machine)
     {

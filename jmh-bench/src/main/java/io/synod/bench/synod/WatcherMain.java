@@ -34,9 +34,8 @@ public final class WatcherMain
     }
 
     /**
-     * Watches until it is told to end.
+     * Watches until it is told to end. Arguments: the file that {@link RunSpec#write} wrote, and the number of watches.
      *
-     * @param args the file that {@link RunSpec#write} wrote, and how many watches.
      * @throws Exception if a watch does not begin.
      */
     public static void main(final String[] args) throws Exception

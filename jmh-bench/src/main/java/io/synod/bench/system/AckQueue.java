@@ -20,11 +20,7 @@ public final class AckQueue
     private int inFlight;
     private volatile Thread sleeper;
 
-    /**
-     * For so many commands under way.
-     *
-     * @param limit of them; a power of two.
-     */
+    /** For up to {@code limit} commands under way, a power of two. */
     public AckQueue(final int limit)
     {
         this.limit = limit;
@@ -32,10 +28,8 @@ public final class AckQueue
     }
 
     /**
-     * Counts a command that is to be sent; each that is must be told as {@link #acked} or {@link #lost} later. On the
-     * client's thread.
-     *
-     * @return false if as many as may be are under way.
+     * Counts a command that is to be sent, or returns false if too many are under way. Each one that is counted must be
+     * reported as {@link #acked} or {@link #lost} later. On the client's thread.
      */
     public boolean begin()
     {
@@ -47,11 +41,7 @@ public final class AckQueue
         return true;
     }
 
-    /**
-     * On any thread.
-     *
-     * @param number of the command that a majority has.
-     */
+    /** On any thread: a majority has the command with this number. */
     public void acked(final long number)
     {
         add(number);
@@ -73,11 +63,7 @@ public final class AckQueue
         }
     }
 
-    /**
-     * Tells the command as acked or lost when its answer comes.
-     *
-     * @param answer an error if it has failed, or nobody knows.
-     */
+    /** Reports the command as acked when its answer comes, or as lost if that is an error. */
     public void follow(final long number, final CompletionStage<?> answer)
     {
         answer.whenComplete((ignored, error) ->

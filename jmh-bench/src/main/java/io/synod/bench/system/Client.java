@@ -7,28 +7,21 @@ import org.agrona.DirectBuffer;
 public interface Client extends AutoCloseable
 {
     /**
-     * Offers one command.
-     *
-     * @param number  of the command: 0, 1, 2 and so on, the next only when this one was taken.
-     * @param command its bytes start at 0; the system copies them before this returns.
-     * @param length  bytes; at least 8.
+     * Offers one command of at least 8 bytes, from offset 0; the system copies them before this returns. Commands are
+     * numbered from 0, and the next is offered only when this one was taken.
      */
     boolean offer(long number, DirectBuffer command, int length);
 
     /**
-     * Does what is to be done, and tells which commands were acknowledged since.
-     *
-     * @param acks told each number once. A command that is lost is never told, nor is one that may be.
-     * @return work done, 0 for none.
+     * Does its work and returns how much, 0 for none. Reports each newly acknowledged command once; one that is lost,
+     * or may be, is never reported.
      */
     int poll(Acks acks);
 
     /**
-     * Asked when there is nothing to offer for so long: a client that hears of acknowledgements on other threads may
-     * sleep until one comes, and leave them the processor.
-     *
-     * @param atMostNs that it may sleep.
-     * @return true if there is something to poll for. One that does not wait says false.
+     * Called when there is nothing to offer for {@code atMostNs}: a client that hears of acknowledgements on other
+     * threads may sleep until one comes, and leave them the processor. Returns whether there is something to poll for;
+     * false if it does not wait.
      */
     default boolean awaitAck(final long atMostNs)
     {

@@ -7,14 +7,13 @@ import java.util.Map;
 /**
  * What all contenders are asked to be: the same for all of one comparison.
  *
- * @param members     of the cluster, all on this machine; an odd number.
- * @param firstPort   of the ports that are free for it: member i may have those from {@link #port} on, 20 of them.
- * @param directory   for all that it writes; member i takes {@link #directoryOf}.
- * @param isForced    whether a command is acknowledged when a majority has forced it to disk, or when a majority has
- *                    written it.
- * @param mtuLength   bytes of a datagram, for those that send datagrams.
- * @param failOver    how soon a dead leader is found.
- * @param options     more of them, by name, for the contender that knows them.
+ * @param members   of the cluster, all on this machine; an odd number.
+ * @param firstPort of the ports that are free for it: each member has 20, from {@link #port} on.
+ * @param directory for all that it writes; each member takes {@link #directoryOf}.
+ * @param isForced  whether a command is acknowledged when a majority has forced it to disk, or when a majority has
+ *                  written it.
+ * @param mtuLength bytes of a datagram, for those that send datagrams.
+ * @param options   further ones, by name, for the contender that knows them.
  */
 public record ClusterSetup(
     int members,
@@ -37,22 +36,13 @@ public record ClusterSetup(
         FAST
     }
 
-    /**
-     * The first of a member's ports, on the loopback address.
-     *
-     * @param memberId from 0 on; {@code members} gives ports for the client.
-     */
+    /** The first of a member's ports, on the loopback address. Ids count from 0; {@code members} is the client. */
     public int port(final int memberId)
     {
         return firstPort + memberId * PORTS;
     }
 
-    /**
-     * Where a member may write.
-     *
-     * @param memberId from 0 on.
-     * @return a directory that may not exist yet.
-     */
+    /** Where a member may write. The directory may not exist yet. */
     public Path directoryOf(final int memberId)
     {
         return directory.resolve(Integer.toString(memberId));

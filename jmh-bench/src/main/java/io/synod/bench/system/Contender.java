@@ -12,54 +12,27 @@ public interface Contender
     /** An option of the setup: {@code true} if clients read what they have written once, instead of writing. */
     String READS = "bench.reads";
 
-    /**
-     * Name on the command line and in the tables.
-     *
-     * @return in lower case, with hyphens.
-     */
+    /** Name on the command line and in the tables: lower case, with hyphens. */
     String name();
 
-    /**
-     * Options that the JVMs of its members and clients need beside those that all get.
-     *
-     * @return may be empty.
-     */
+    /** Options that the JVMs of its members and clients need beside those that all get. */
     default List<String> jvmOptions()
     {
         return List.of();
     }
 
-    /**
-     * Whether others go on when its leader dies. What has no protocol can't.
-     *
-     * @return false if there is nothing to measure then.
-     */
+    /** Whether others go on when its leader dies. Without a protocol they cannot, and there is nothing to measure. */
     default boolean survivesItsLeader()
     {
         return true;
     }
 
-    /**
-     * What was chosen where the system leaves a choice, in one line for the report.
-     *
-     * @return settings, as its users would write them.
-     */
+    /** What was chosen where the system leaves a choice, as its users would write it: one line for the report. */
     String settings(ClusterSetup setup);
 
-    /**
-     * Starts a member in this process. It need not have found the others when this returns.
-     *
-     * @param memberId from 0 on.
-     * @return the member, which runs.
-     * @throws Exception whatever hinders it.
-     */
+    /** Starts a member in this process; ids count from 0. It need not have found the others when this returns. */
     Member startMember(ClusterSetup setup, int memberId) throws Exception;
 
-    /**
-     * Connects, and returns when commands can be offered, or fails after a minute.
-     *
-     * @return the client, for one thread.
-     * @throws Exception whatever hinders it.
-     */
+    /** Connects a client for one thread. Returns when commands can be offered, or fails after a minute. */
     Client connect(ClusterSetup setup) throws Exception;
 }

@@ -95,7 +95,7 @@ public final class ManyNodes implements AutoCloseable
         awaitReplies(0);
     }
 
-    /** Waits until so many events have come in all. */
+    /** Waits until this many events have come in all. */
     public void awaitEvents(final int count) throws IOException
     {
         while (connection.events() < count)

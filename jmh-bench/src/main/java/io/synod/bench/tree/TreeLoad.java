@@ -104,10 +104,8 @@ public final class TreeLoad implements AutoCloseable
     private final List<Client> clients = new ArrayList<>();
 
     /**
-     * Opens sessions, in turns at all servers.
-     *
-     * @param servers the leader first: a single client is there.
-     * @param payload bytes of data of each node.
+     * Opens sessions at all servers in turn, with {@code payload} bytes of data in each node. The leader comes first,
+     * so that a single client is there.
      */
     public TreeLoad(final List<InetSocketAddress> servers, final int count, final int payload) throws IOException
     {
@@ -139,11 +137,7 @@ public final class TreeLoad implements AutoCloseable
         }
     }
 
-    /**
-     * Puts the servers under load.
-     *
-     * @param inFlight requests of each client under way at once.
-     */
+    /** Puts the servers under load, with {@code inFlight} requests of each client under way at once. */
     public Figures run(final Kind kind, final int inFlight, final double seconds) throws IOException
     {
         latencies.reset();

@@ -53,12 +53,7 @@ public final class ChosenLog
         changes.add(new Change(0, new Group(membership)));
     }
 
-    /**
-     * A member has accepted, durably or not yet.
-     *
-     * @param ballot at which.
-     * @param slot   which.
-     */
+    /** A member has accepted, durably or not yet. */
     public void onAccept(final long ballot, final long slot, final long originBallot)
     {
         final long before = values.get(key(ballot, slot));
@@ -80,11 +75,7 @@ public final class ChosenLog
         }
     }
 
-    /**
-     * A member has accepted an entry that replaces the membership.
-     *
-     * @param description as in {@link io.synod.protocol.MembershipDescriptor}.
-     */
+    /** A member has accepted a new membership, described as in {@link io.synod.protocol.MembershipDescriptor}. */
     public void onMembership(final long slot, final long originBallot, final DirectBuffer description)
     {
         proposed.putIfAbsent(key(originBallot, slot), description);
@@ -108,11 +99,7 @@ public final class ChosenLog
         return changes.size() - 1;
     }
 
-    /**
-     * Whether the last membership that is chosen has a member.
-     *
-     * @return false also if it names another incarnation.
-     */
+    /** Whether the last membership that is chosen has a member, in this incarnation. */
     public boolean names(final int memberId, final long digest)
     {
         final Change last = changes.get(changes.size() - 1);
@@ -129,23 +116,13 @@ public final class ChosenLog
         return changes.get(i);
     }
 
-    /**
-     * A member has accepted durably, in its chain.
-     *
-     * @param ballot at which.
-     * @param slot   which.
-     */
+    /** A member has accepted durably, in its chain. */
     public void onVote(final int memberId, final long ballot, final long slot, final long originBallot)
     {
         onVote(memberId, 0, ballot, slot, originBallot);
     }
 
-    /**
-     * As the other one, of a member that may have taken the place of one with the same id.
-     *
-     * @param ballot at which.
-     * @param slot   which.
-     */
+    /** The same for a member that may have taken the place of one with the same id. */
     public void onVote(
         final int memberId, final long digest, final long ballot, final long slot, final long originBallot)
     {
@@ -164,11 +141,7 @@ public final class ChosenLog
         }
     }
 
-    /**
-     * A member takes a slot as decided.
-     *
-     * @param slot which.
-     */
+    /** A member takes a slot as decided. */
     public void onDecided(final int memberId, final long slot, final long originBallot)
     {
         Violation.check(chosenOrigin.get(slot) != Ballot.NONE, "I9", "decided before chosen", memberId, slot);
@@ -177,21 +150,13 @@ public final class ChosenLog
         decidedThrough = Math.max(decidedThrough, slot);
     }
 
-    /**
-     * The greatest slot that any member knew decided: all that anybody was told is there.
-     *
-     * @return 0 if there is none.
-     */
+    /** The greatest slot that any member knew decided, or 0: all that any client was told is there. */
     public long decidedThrough()
     {
         return decidedThrough;
     }
 
-    /**
-     * A leader takes a slot as decided by the votes of its ballot.
-     *
-     * @param slot which.
-     */
+    /** A leader takes a slot as decided by the votes of its ballot. */
     public void onLeaderDecided(final long ballot, final long slot)
     {
         final Membership membership = before(slot).group().membership();
@@ -201,12 +166,7 @@ public final class ChosenLog
             "I7", "decided without a quorum of exactly this ballot", ballot, slot, count);
     }
 
-    /**
-     * A member begins to lead.
-     *
-     * @param firstUndecided first slot of its chain.
-     * @param fence          last recovered slot.
-     */
+    /** A member begins to lead. Its chain begins at {@code firstUndecided}; the fence is the last recovered slot. */
     public void onLead(final long ballot, final long firstUndecided, final long fence)
     {
         for (long slot = firstUndecided; slot <= chosenThrough; slot++)
@@ -230,11 +190,7 @@ public final class ChosenLog
         return chosenOrigin.get(slot);
     }
 
-    /**
-     * The greatest slot with a chosen value.
-     *
-     * @return 0 if there is none.
-     */
+    /** The greatest slot with a chosen value; 0 if there is none. */
     public long chosenThrough()
     {
         return chosenThrough;
@@ -284,12 +240,7 @@ public final class ChosenLog
             chosenOrigin.get(slot));
     }
 
-    /**
-     * New members go on from a backup: whatever was proposed behind it is gone.
-     *
-     * @param throughSlot last one of the backup.
-     * @param members     the first ones.
-     */
+    /** New members go on from a backup that ends with {@code throughSlot}: whatever was proposed after it is gone. */
     public void restore(final long throughSlot, final Group members)
     {
         for (long slot = throughSlot + 1; slot <= chosenThrough; slot++)

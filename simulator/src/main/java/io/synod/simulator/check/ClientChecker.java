@@ -23,12 +23,7 @@ public final class ClientChecker
         this.order = order;
     }
 
-    /**
-     * A client sends a command, for the first time or again.
-     *
-     * @param sessionId whose request it is.
-     * @param buffer    with the command.
-     */
+    /** A client sends a command, for the first time or again. */
     public void onSent(final long sessionId, final long requestId, final DirectBuffer buffer, final int offset)
     {
         final long command = order.numberOf(sessionId, requestId, buffer, offset);
@@ -50,11 +45,7 @@ public final class ClientChecker
         Violation.check(!sessionsEnded.contains(sessionId), "I14", "a session that has ended begins again", sessionId);
     }
 
-    /**
-     * A client was told that its session is not open.
-     *
-     * @param sessionId which.
-     */
+    /** A client was told that its session is not open. */
     public void onSessionEnded(final long sessionId)
     {
         sessionsEnded.add(sessionId);

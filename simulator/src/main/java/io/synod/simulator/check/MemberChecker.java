@@ -21,7 +21,7 @@ public final class MemberChecker
         void onLead(int memberId, ReplicaView view);
     }
 
-    /** More often no member starts. */
+    /** No member starts more often than this. */
     private static final long MAX_RUNS = 1 << 20;
 
     private final LeadListener leads;
@@ -40,10 +40,8 @@ public final class MemberChecker
     private long ledBefore;
 
     /**
-     * A checker of a member that has not started yet.
-     *
-     * @param runOfBallot shared by all members: in which life of its owner a ballot was used.
-     * @param leads       told when the member begins to lead.
+     * A checker of a member that has not started yet. All members share {@code runOfBallot}: in which life of its owner
+     * a ballot was used.
      */
     public MemberChecker(
         final int memberId,
@@ -55,13 +53,7 @@ public final class MemberChecker
         this(memberId, 0, 0, chosen, order, runOfBallot, leads);
     }
 
-    /**
-     * A checker of a member that may have taken the place of one with the same id.
-     *
-     * @param incarnation how many had this id before.
-     * @param runOfBallot shared by all members: in which life of its owner a ballot was used.
-     * @param leads       told when the member begins to lead.
-     */
+    /** The same for a member that may have taken the place of others: {@code incarnation} had this id before. */
     public MemberChecker(
         final int memberId,
         final int incarnation,
@@ -107,11 +99,7 @@ public final class MemberChecker
         mirror.onDurable(record);
     }
 
-    /**
-     * Reads from the member, if it leads.
-     *
-     * @param replica after a step.
-     */
+    /** Reads from the member after a step, if it leads. */
     public void read(final Replica replica, final boolean isRead)
     {
         if (isRead)
@@ -122,8 +110,7 @@ public final class MemberChecker
 
     /**
      * The member has started again from what its disk holds, all of which was given to {@link #onDurable}.
-     *
-     * @param installed the snapshot that it has installed at once, because its last life had not got so far; or null.
+     * {@code installed} is the snapshot that it installed at once, because its last life had not got that far; or null.
      */
     public void onStart(final Replica replica, final MemoryRecord installed)
     {
@@ -243,11 +230,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /**
-     * The member vouches for its chain.
-     *
-     * @param acceptedThrough inclusive.
-     */
+    /** The member vouches for its chain, up to and including {@code acceptedThrough}. */
     public void onSendAccepted(final long ballot, final long acceptedThrough)
     {
         Violation.check(mirror.acceptedThroughAt(ballot) >= acceptedThrough, "I6",
@@ -255,11 +238,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /**
-     * The member vouches for its chain: what it vouches for can be read.
-     *
-     * @param acceptedThrough inclusive.
-     */
+    /** The member vouches for its chain, up to and including {@code acceptedThrough}: all of that can be read. */
     public void onVouched(final long ballot, final long acceptedThrough, final Journal journal)
     {
         if (ballot != mirror.chainBallot())

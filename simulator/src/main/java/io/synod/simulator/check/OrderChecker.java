@@ -46,11 +46,7 @@ public final class OrderChecker
         this(true);
     }
 
-    /**
-     * For any commands.
-     *
-     * @param isNumbered whether each begins with eight bytes that no other begins with.
-     */
+    /** For any commands. They are numbered if each begins with eight bytes that no other begins with. */
     public OrderChecker(final boolean isNumbered)
     {
         this.isNumbered = isNumbered;
@@ -62,11 +58,7 @@ public final class OrderChecker
         return isNumbered ? buffer.getLong(offset) : sessionId << 32 | requestId;
     }
 
-    /**
-     * A member has decided a slot; only the first to do so adds it.
-     *
-     * @param record that it holds there.
-     */
+    /** A member has decided the slot of a record that it holds; only the first to do so adds it. */
     public void onDecided(final MemoryRecord record)
     {
         if (record.slot() <= slots)
@@ -95,11 +87,7 @@ public final class OrderChecker
         }
     }
 
-    /**
-     * New members go on from a backup: what was decided behind it is gone.
-     *
-     * @param throughSlot last one of the backup.
-     */
+    /** New members go on from a backup that ends with {@code throughSlot}: what was decided after it is gone. */
     public void restore(final long throughSlot)
     {
         final List<MemoryRecord> kept = List.copyOf(decided.subList(0, (int)throughSlot));
@@ -139,12 +127,7 @@ public final class OrderChecker
         }
     }
 
-    /**
-     * A member's table of sessions at a slot.
-     *
-     * @param memberId whose.
-     * @param slot     up to which it has decided.
-     */
+    /** A member's table of sessions, when it has decided up to a slot. */
     public void onSessions(final int memberId, final long slot, final SessionTable sessions)
     {
         if (onDigest(memberId, slot, sessions.digest()) && slot == slots)
@@ -153,12 +136,7 @@ public final class OrderChecker
         }
     }
 
-    /**
-     * A member's positions of named subscriptions at a slot.
-     *
-     * @param memberId whose.
-     * @param slot     up to which it has decided.
-     */
+    /** A member's positions of named subscriptions, when it has decided up to a slot. */
     public void onPositions(final int memberId, final long slot, final SavedPositions table)
     {
         positions.onTable(memberId, slot, slot == slots, table);
@@ -169,13 +147,7 @@ public final class OrderChecker
         return positions;
     }
 
-    /**
-     * The digest of a member's table of sessions at a slot.
-     *
-     * @param memberId whose.
-     * @param slot     up to which it has decided.
-     * @return whether it is the first for the slot.
-     */
+    /** The digest of a member's sessions, when it has decided up to a slot. Returns whether it is the first there. */
     public boolean onDigest(final int memberId, final long slot, final long digest)
     {
         final Long before = digests.putIfAbsent(slot, digest);
@@ -195,11 +167,7 @@ public final class OrderChecker
             slot, sessionId, last));
     }
 
-    /**
-     * A client was told that a command is done.
-     *
-     * @param command its own number, unique in the run.
-     */
+    /** A client was told that a command, given by its number that is unique in the run, is done. */
     public void onAcknowledged(final long command, final long sequence)
     {
         Violation.check(sequence >= 1 && sequence <= commands.size(), "I14", "acknowledged but not in the order",
@@ -208,12 +176,7 @@ public final class OrderChecker
             command, sequence, commands.get((int)sequence - 1));
     }
 
-    /**
-     * A client has read a command.
-     *
-     * @param sessionId whose command it is.
-     * @param buffer    with the command.
-     */
+    /** A client has read a command. */
     public void onRead(
         final long sequence,
         final long timeNs,
@@ -246,22 +209,13 @@ public final class OrderChecker
         return true;
     }
 
-    /**
-     * Whether a session was open once, and is no more.
-     *
-     * @param sessionId slot of its first entry.
-     * @return true if so, by the order.
-     */
+    /** Whether, by the order, a session was open once and no longer is. Its id is the slot of its first entry. */
     public boolean isClosed(final long sessionId)
     {
         return sessionId <= slots && !lastRequestOf.containsKey(sessionId);
     }
 
-    /**
-     * A command of the order.
-     *
-     * @param sequence from 1.
-     */
+    /** The command with a sequence, counted from 1. */
     public long commandAt(final long sequence)
     {
         return commands.get((int)sequence - 1);

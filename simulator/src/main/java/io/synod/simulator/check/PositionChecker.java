@@ -48,12 +48,7 @@ public final class PositionChecker
         return new String(bytes, StandardCharsets.US_ASCII);
     }
 
-    /**
-     * A member's table at a slot.
-     *
-     * @param memberId whose.
-     * @param slot     up to which it has decided.
-     */
+    /** A member's table, when it has decided up to a slot. */
     void onTable(final int memberId, final long slot, final boolean isNewest, final SavedPositions table)
     {
         final Long before = digests.putIfAbsent(slot, table.digest());
@@ -73,11 +68,7 @@ public final class PositionChecker
         }
     }
 
-    /**
-     * Where a subscription goes on, by the order.
-     *
-     * @return 0 if there is no such name.
-     */
+    /** Where a subscription goes on, by the order; 0 if there is no such name. */
     public long positionOf(final String name)
     {
         return positions.getOrDefault(name, 0L);

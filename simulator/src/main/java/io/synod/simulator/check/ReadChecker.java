@@ -30,11 +30,7 @@ public final class ReadChecker
         read = 0;
     }
 
-    /**
-     * Looks at the read under way, or begins one.
-     *
-     * @param replica of the member, after a step.
-     */
+    /** After a step of the member: looks at the read under way, or begins one. */
     public void work(final Replica replica)
     {
         if (read > 0 && (replica.role() != Role.LEADER || replica.leaderBallot() != ballot))

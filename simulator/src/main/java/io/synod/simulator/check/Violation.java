@@ -8,11 +8,7 @@ public final class Violation extends RuntimeException
 
     private final String invariant;
 
-    /**
-     * A violation.
-     *
-     * @param invariant its name, as in {@code docs/PROTOCOL.md} 9.
-     */
+    /** The invariant is named as in {@code docs/PROTOCOL.md} 9. */
     public Violation(final String invariant, final String message)
     {
         super(invariant + ": " + message);
@@ -24,12 +20,7 @@ public final class Violation extends RuntimeException
         return invariant;
     }
 
-    /**
-     * Throws unless something holds.
-     *
-     * @param holds   what must be true.
-     * @param numbers that belong to it.
-     */
+    /** Throws unless something holds. The numbers go into the message. */
     public static void check(final boolean holds, final String invariant, final String what, final long... numbers)
     {
         if (!holds)

@@ -32,9 +32,8 @@ public final class LocalChecker
     private int campaigns;
 
     /**
-     * A checker of a member that has not started yet.
-     *
-     * @param isAgreementOnly checks nothing here, so that a broken disk is seen only by what it does to others.
+     * A checker of a member that has not started yet. With {@code isAgreementOnly} it checks nothing, so that a broken
+     * disk is seen only by what it does to others.
      */
     public LocalChecker(final int memberId, final boolean isAgreementOnly)
     {
@@ -48,11 +47,7 @@ public final class LocalChecker
         return facts;
     }
 
-    /**
-     * Campaigns that the member has begun under the eyes of this checker.
-     *
-     * @return from 0.
-     */
+    /** How many campaigns this checker has seen the member begin. */
     public int campaigns()
     {
         return campaigns;
@@ -181,11 +176,7 @@ public final class LocalChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /**
-     * The member vouches for its chain.
-     *
-     * @param acceptedThrough inclusive.
-     */
+    /** The member vouches for its chain, up to and including {@code acceptedThrough}. */
     public void onSendAccepted(final long ballot, final long acceptedThrough)
     {
         check(mirror.acceptedThroughAt(ballot) >= acceptedThrough, "I6", "accepted left before it was durable", ballot,

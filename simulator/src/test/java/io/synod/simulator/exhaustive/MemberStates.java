@@ -77,11 +77,7 @@ final class MemberStates
         return runs;
     }
 
-    /**
-     * The state that an input leads to.
-     *
-     * @return the same if nothing changes; {@link #BROKEN} if an invariant does not hold.
-     */
+    /** The state that an input leads to: the same if nothing changes, {@link #BROKEN} if an invariant fails. */
     int next(final int id, final int input)
     {
         final MemberState state = states.get(id);

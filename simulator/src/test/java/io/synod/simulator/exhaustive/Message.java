@@ -9,13 +9,9 @@ import io.synod.protocol.PromisePart;
 import io.synod.testkit.Copies;
 
 /**
- * A message that was sent, and may arrive any number of times from then on.
- *
- * @param first     its next number: chainFrom, fromSlot, acceptedThrough, expectedSlot or promisedBallot.
- * @param third     its last: decidedThrough.
- * @param entry     null if it has none.
- * @param part      null if it has none.
- * @param heartbeat null if it has none.
+ * A message that was sent, and may arrive any number of times from then on. {@code first} is its number after the
+ * ballot: chainFrom, fromSlot, acceptedThrough, expectedSlot or promisedBallot; {@code third} is decidedThrough. Entry,
+ * part and heartbeat are null if it has none.
  */
 record Message(
     Kind kind,

@@ -40,12 +40,7 @@ public final class Search
     private Throwable violation;
     private List<String> path = List.of();
 
-    /**
-     * A search that has not begun.
-     *
-     * @param scope      what may happen.
-     * @param stateLimit after so many states it ends.
-     */
+    /** A search that has not begun. It ends after {@code stateLimit} states. */
     public Search(final Scope scope, final long stateLimit)
     {
         this.scope = scope;

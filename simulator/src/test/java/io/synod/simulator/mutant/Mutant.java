@@ -17,11 +17,7 @@ import java.util.stream.Stream;
  */
 record Mutant(String name, String rule, List<Edit> edits)
 {
-    /**
-     * A replacement of text.
-     *
-     * @param source the file, relative to the core's {@code io/synod}.
-     */
+    /** A replacement of text in a file, whose path is relative to the core's {@code io/synod}. */
     record Edit(String source, String original, String replacement)
     {
     }
@@ -45,12 +41,7 @@ record Mutant(String name, String rule, List<Edit> edits)
             name, rule, Stream.concat(edits.stream(), Stream.of(new Edit(source, original, replacement))).toList());
     }
 
-    /**
-     * The files that have the mistake in them.
-     *
-     * @param reader gives the text of a file as it is.
-     * @return by file, the text with all edits made.
-     */
+    /** The text of each file that has the mistake, with all edits made. The reader gives a file's original text. */
     Map<String, String> texts(final UnaryOperator<String> reader)
     {
         final Map<String, String> texts = new TreeMap<>();

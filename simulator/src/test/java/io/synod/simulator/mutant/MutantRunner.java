@@ -60,11 +60,8 @@ public final class MutantRunner
     private final List<Class<?>> places;
 
     /**
-     * A runner.
-     *
-     * @param target class with {@code static run(long seed)}, whose answer has a {@code failure()} and an
-     *               {@code invariant()}.
-     * @param more   one class of each further place that classes come from.
+     * The target has {@code static run(long seed)}, whose result has a {@code failure()} and an {@code invariant()}.
+     * {@code more} has one class of each further place that classes come from.
      */
     public MutantRunner(final Class<?> target, final Class<?>... more)
     {
@@ -72,12 +69,7 @@ public final class MutantRunner
         places = Stream.concat(Stream.concat(PLACES.stream(), Stream.of(target)), Stream.of(more)).toList();
     }
 
-    /**
-     * What became of a mutant.
-     *
-     * @param seedsNeeded seeds run until it was caught; 0 if it was not.
-     * @param invariant   that caught it; null if none did.
-     */
+    /** How many seeds it took to catch a mutant, and the invariant that did; 0 and null if it was not caught. */
     public record Result(int seedsNeeded, String invariant, String failure)
     {
         boolean isKilled()
@@ -87,11 +79,8 @@ public final class MutantRunner
     }
 
     /**
-     * Runs seeds with a mutant until one of them fails that does not fail without it.
-     *
-     * @param mutant    whose mistake is made; null for none.
-     * @param firstSeed the seed of the first run; the others follow.
-     * @param seeds     how many at the most.
+     * Runs up to {@code seeds} consecutive seeds with a mutant, or with none if that is null, until one fails that does
+     * not fail without it.
      */
     Result run(final Mutant mutant, final long firstSeed, final int seeds)
     {

@@ -24,11 +24,7 @@ final class MutantTrial
         this.results = results;
     }
 
-    /**
-     * Runs.
-     *
-     * @param seeds at the most for each.
-     */
+    /** Runs up to {@code seeds} seeds for each mutant. */
     static MutantTrial run(final MutantRunner runner, final List<Mutant> mutants, final int seeds)
         throws InterruptedException
     {

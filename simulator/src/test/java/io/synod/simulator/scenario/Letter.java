@@ -6,12 +6,7 @@ import java.util.function.Consumer;
 
 import io.synod.port.Inbox;
 
-/**
- * A message on its way.
- *
- * @param type     first word of its text.
- * @param delivery what it does at its receiver; may be done more than once.
- */
+/** A message on its way. The type is the first word of its text. It may be delivered more than once. */
 record Letter(int from, int to, String type, String text, Consumer<Inbox> delivery)
 {
     static final String HEARTBEAT = "heartbeat";
@@ -26,11 +21,7 @@ record Letter(int from, int to, String type, String text, Consumer<Inbox> delive
         return from == sender && to == receiver;
     }
 
-    /**
-     * Whether a script means this letter.
-     *
-     * @param words that its text must have, each as a whole word.
-     */
+    /** Whether a script means this letter. Its text must have each of the words, as a whole word. */
     boolean isMeant(final String wantedType, final List<String> words)
     {
         return type.equals(wantedType) && List.of(text.split(" ")).containsAll(words);

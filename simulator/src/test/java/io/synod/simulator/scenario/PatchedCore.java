@@ -29,11 +29,7 @@ final class PatchedCore extends ClassLoader
                 Collectors.toMap(Patch::file, patch -> patch.applyTo(Stories.readSource(patch.file())))));
     }
 
-    /**
-     * Calls a static method of a class of this core.
-     *
-     * @param type whose class of the same name is meant.
-     */
+    /** Calls a static method of this core's class that has the name of {@code type}. */
     String call(final Class<?> type, final String method, final String argument)
     {
         try

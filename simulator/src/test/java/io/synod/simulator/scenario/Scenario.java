@@ -40,12 +40,7 @@ public final class Scenario
     {
     }
 
-    /**
-     * Plays a story.
-     *
-     * @param story the text, with any transcripts.
-     * @return the same text with the transcripts that came of it.
-     */
+    /** Plays a story, which may have transcripts. Returns the same text with the transcripts that came of it. */
     public static String play(final String story)
     {
         final Scenario scenario = new Scenario();

@@ -21,10 +21,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ScenarioMutantTest
 {
     /**
-     * A story told of a core with a mistake.
-     *
-     * @param rule  that is broken, by its name in the specification or its number in the history of docs/TESTING.md.
-     * @param story that notices.
+     * A story that notices a mistake in the core. The broken rule is given by its name in the specification or its
+     * number in the history of docs/TESTING.md.
      */
     record Broken(String rule, String story, String ending, List<Patch> patches)
     {

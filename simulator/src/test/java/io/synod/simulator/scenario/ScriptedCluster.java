@@ -47,10 +47,8 @@ final class ScriptedCluster
     private long nowNs = START_NS;
 
     /**
-     * Members that start with empty journals.
+     * Members that start with empty journals; learners do not vote. The story is told all that happens.
      *
-     * @param learners number of members that do not vote.
-     * @param story    told of all that happens.
      * @throws ConfigException if the quorums do not intersect.
      */
     ScriptedCluster(
@@ -153,13 +151,7 @@ final class ScriptedCluster
 
     // Messages.
 
-    /**
-     * Letters that a script means.
-     *
-     * @param type  of them; {@code all} for any but heartbeats.
-     * @param words that their texts must have.
-     * @return in the order of sending.
-     */
+    /** The letters of a type that have these words, in the order of sending; {@code all} is any but heartbeats. */
     List<Letter> find(final String type, final int from, final int to, final List<String> words)
     {
         return letters.stream()

@@ -78,11 +78,7 @@ final class ScriptedMember
         }
     }
 
-    /**
-     * The member dies.
-     *
-     * @param kept how many of the records that were not forced are left.
-     */
+    /** The member dies, and {@code kept} of the records that were not forced are left. */
     void crash(final int kept)
     {
         final int left = Math.min(durableRecords + kept, journal.records().size());
@@ -112,11 +108,7 @@ final class ScriptedMember
         return isAlive() && durableRecords < journal.records().size();
     }
 
-    /**
-     * Forces records.
-     *
-     * @param count how many at most.
-     */
+    /** Forces up to {@code count} records. */
     void force(final int count)
     {
         final int limit = (int)Math.min((long)durableRecords + count, journal.records().size());
@@ -172,11 +164,7 @@ final class ScriptedMember
             record.kind(), record.originBallot(), record.body(), 0, record.commandCount());
     }
 
-    /**
-     * An input with an answer.
-     *
-     * @return the answer; 0 if the member is dead or stops.
-     */
+    /** Gives an input, and returns its answer; 0 if the member is dead or stops. */
     long ask(final ToLongFunction<Replica> input)
     {
         final long[] answer = new long[1];

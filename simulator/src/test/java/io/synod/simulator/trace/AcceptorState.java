@@ -80,9 +80,8 @@ final class AcceptorState
     }
 
     /**
-     * Takes the next record.
-     *
-     * @return the first of the slots up to the record's one that now are in the chain; one behind it if none is.
+     * Takes the next record. Returns the first of the slots up to the record's that are now in the chain; the slot
+     * after it if none is.
      */
     long apply(final TraceRecord record)
     {

@@ -5,10 +5,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A promise as far as it was sent: what a member holds from a slot on. Immutable.
- *
- * @param from    first slot that it speaks of.
- * @param isWhole whether the member holds nothing at or above the limit.
+ * A promise as far as it was sent: what a member holds from a slot on. It is whole if the member holds nothing at or
+ * above the limit. Immutable.
  */
 record Answer(Span chain, NavigableMap<Long, Held> held, long from, long limit, boolean isWhole)
 {

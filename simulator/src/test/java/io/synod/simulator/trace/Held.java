@@ -3,12 +3,7 @@ package io.synod.simulator.trace;
 
 import io.synod.protocol.Ballot;
 
-/**
- * What a member holds in a slot.
- *
- * @param ballot at which it took it.
- * @param origin ballot that made the value.
- */
+/** What a member holds in a slot: it took the value at {@code ballot}, and the ballot {@code origin} made it. */
 record Held(long ballot, long origin, long value)
 {
     boolean isSameValue(final Held other)

@@ -25,7 +25,7 @@ final class PromiseSearch
     private long differsAt;
 
     /**
-     * A search.
+     * A search for promises that explain what a ballot has recovered.
      *
      * @param from      firstUndecided of the ballot.
      * @param recovered what its owner stored from there on.

@@ -3,12 +3,7 @@ package io.synod.simulator.trace;
 
 import io.synod.protocol.Ballot;
 
-/**
- * A chain, or what is staged to become one: the slots in {@code [from, through]} are of one ballot.
- *
- * @param from    first slot.
- * @param through last slot.
- */
+/** A chain, or what is staged to become one: the slots in {@code [from, through]} are of one ballot. */
 record Span(long ballot, long from, long through)
 {
     /** Before any. */

@@ -42,11 +42,7 @@ public final class TraceChecker implements Consumer<String>
         }
     }
 
-    /**
-     * How many lines were read.
-     *
-     * @return the number of the last one.
-     */
+    /** The number of the last line that was read. */
     public long lineNumber()
     {
         return lineNumber;

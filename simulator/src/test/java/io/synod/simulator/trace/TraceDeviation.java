@@ -27,31 +27,19 @@ public final class TraceDeviation extends RuntimeException
         return new TraceDeviation(number, rule, "line " + number + ": " + rule + ": " + getMessage() + " in " + text);
     }
 
-    /**
-     * Where it was found.
-     *
-     * @return from 1.
-     */
+    /** The line at which it was found, counted from 1. */
     public long lineNumber()
     {
         return lineNumber;
     }
 
-    /**
-     * What is broken.
-     *
-     * @return the name of an action, and what has to hold for it.
-     */
+    /** What is broken: the name of an action, and what has to hold for it. */
     public String rule()
     {
         return rule;
     }
 
-    /**
-     * States a rule.
-     *
-     * @param values names and values in turn: what was found.
-     */
+    /** States a rule. The values say what was found: names and values in turn. */
     static void unless(final boolean holds, final String rule, final Object... values)
     {
         if (holds)

@@ -2,11 +2,8 @@
 package io.synod.simulator.trace;
 
 /**
- * A record of a member's journal, as its line tells of it.
- *
- * @param held  of an accept or fill: what it stores.
- * @param from  of an accept: where the stream starts.
- * @param fence of an accept: last recovered slot.
+ * A record of a member's journal, as its line describes it. An accept or fill stores {@code held}. For an accept, the
+ * stream starts at {@code from}, and {@code fence} is the last recovered slot.
  */
 record TraceRecord(Type type, long ballot, long slot, Held held, long from, long fence)
 {

@@ -40,11 +40,7 @@ final class TracedBallot
     private long fence;
     private long decided;
 
-    /**
-     * A ballot whose owner campaigns.
-     *
-     * @param own what the owner promises itself.
-     */
+    /** A ballot whose owner campaigns, and promises itself {@code own}. */
     TracedBallot(final long ballot, final TraceLine options, final Answer own)
     {
         this.ballot = ballot;

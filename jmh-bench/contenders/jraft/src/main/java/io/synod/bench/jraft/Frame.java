@@ -19,11 +19,7 @@ final class Frame
 
     private final byte[] bytes;
 
-    /**
-     * Bytes that nobody changes.
-     *
-     * @param bytes not copied.
-     */
+    /** The bytes are not copied, and must not be changed. */
     Frame(final byte[] bytes)
     {
         this.bytes = bytes;
