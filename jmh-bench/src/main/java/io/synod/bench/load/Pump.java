@@ -191,11 +191,6 @@ final class Pump implements Client.Acks
         return latencies;
     }
 
-    double rate()
-    {
-        return acksThatCount / (double)load.seconds();
-    }
-
     long acksThatCount()
     {
         return acksThatCount;

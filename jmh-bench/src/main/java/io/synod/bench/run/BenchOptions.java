@@ -9,6 +9,8 @@ import java.util.Set;
 
 import picocli.CommandLine.Option;
 
+import io.synod.bench.load.Load;
+import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.protocol.ConfigException;
 
 /** What the commands that compare systems take. */
@@ -54,6 +56,12 @@ final class BenchOptions extends ClusterOptions
             throw new ConfigException("--without-synod: name others with --against");
         }
         return names;
+    }
+
+    /** A row for a load, with the cluster as these options describe it. */
+    Case caseOf(final Load load)
+    {
+        return new Case(load, isForced(), mtuLength(), FailOver.DEFAULT);
     }
 
     @Override

@@ -52,9 +52,7 @@ final class CatchUpCommand extends SynodCommand
         }
         try (Processes processes = launch.processes())
         {
-            processes.startMembers();
-            final Child client = processes.startClients(1).get(0);
-            client.letRun(Duration.ofSeconds(options.warmUpSeconds()));
+            final Child client = processes.startLoad(options.warmUpSeconds());
             final int leader = processes.awaitLeader();
             final int away = (leader + 1) % setup.members();
             final DecidedRate rate = new DecidedRate(setup, leader);

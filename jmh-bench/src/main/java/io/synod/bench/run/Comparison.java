@@ -27,7 +27,7 @@ final class Comparison
      * A comparison that has not begun. The contenders take turns in the given order. Runs write their files below the
      * directory of the options, and delete them afterwards.
      *
-     * @throws ConfigException if there is no such contender, or it has not been built.
+     * @throws io.synod.protocol.ConfigException if there is no such contender, or it has not been built.
      */
     Comparison(final BenchOptions options, final List<String> contenders, final PrintWriter screen)
     {

@@ -53,9 +53,7 @@ final class EnduranceCommand extends SynodCommand
         final ClusterSetup setup = launch.spec().setup();
         try (Processes processes = launch.processes())
         {
-            processes.startMembers();
-            final Child client = processes.startClients(1).get(0);
-            client.letRun(Duration.ofSeconds(options.warmUpSeconds()));
+            final Child client = processes.startLoad(options.warmUpSeconds());
             final int leader = processes.awaitLeader();
             final StringBuilder report = new StringBuilder(load().describe())
                 .append("\n\n| after s | commands/s | disk of the member that used most, MiB |\n|---|---|---|\n");

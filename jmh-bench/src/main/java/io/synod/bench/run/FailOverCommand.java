@@ -2,7 +2,6 @@
 package io.synod.bench.run;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,8 +29,8 @@ final class FailOverCommand extends LoadCommand
     @Override
     List<Case> cases(final BenchOptions of)
     {
-        return Stream.of(new Load(Load.Kind.FAIL_OVER, 100, Load.MAX_WINDOW, rate, of.warmUpSeconds(), AT_MOST_SECONDS))
-            .flatMap(load -> tuned.stream().map(each -> new Case(load, of.isForced(), of.mtuLength(), each)))
-            .toList();
+        final Load load =
+            new Load(Load.Kind.FAIL_OVER, 100, Load.MAX_WINDOW, rate, of.warmUpSeconds(), AT_MOST_SECONDS);
+        return tuned.stream().map(each -> new Case(load, of.isForced(), of.mtuLength(), each)).toList();
     }
 }

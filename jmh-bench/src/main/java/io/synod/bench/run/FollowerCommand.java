@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
-import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.protocol.ConfigException;
 
 /** What a follower that stands still costs the others. */
@@ -38,8 +37,6 @@ final class FollowerCommand extends LoadCommand
                 "], so that a majority of --members=" + of.members() + " goes on");
         }
         final Load load = new Load(Load.Kind.WINDOW, payload, window, 0, of.warmUpSeconds(), of.seconds());
-        return List.of(
-            new Case(load, of.isForced(), of.mtuLength(), FailOver.DEFAULT),
-            new Case(load.withStopped(stopped), of.isForced(), of.mtuLength(), FailOver.DEFAULT));
+        return List.of(of.caseOf(load), of.caseOf(load.withStopped(stopped)));
     }
 }

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
-import io.synod.bench.system.ClusterSetup.FailOver;
 
 /** One command in flight. */
 @Command(
@@ -23,9 +22,7 @@ final class LatencyCommand extends LoadCommand
     List<Case> cases(final BenchOptions of)
     {
         return payloads.stream()
-            .map(payload -> new Case(
-                Load.closed(payload, of.warmUpSeconds(), of.seconds()),
-                of.isForced(), of.mtuLength(), FailOver.DEFAULT))
+            .map(payload -> of.caseOf(Load.closed(payload, of.warmUpSeconds(), of.seconds())))
             .toList();
     }
 }

@@ -115,7 +115,7 @@ final class ManyNodesCommand implements Callable<Integer>
         cluster.processes().members().get(follower).close();
         final long fromNs = System.nanoTime();
         final Child again = cluster.processes().startAgain(follower);
-        while (!hasLast(cluster.server(follower)))
+        while (!tryReadLast(cluster.server(follower)))
         {
             if (System.nanoTime() - fromNs > START_LIMIT.toNanos())
             {
@@ -141,7 +141,7 @@ final class ManyNodesCommand implements Callable<Integer>
         }
     }
 
-    private boolean hasLast(final InetSocketAddress server)
+    private boolean tryReadLast(final InetSocketAddress server)
     {
         try (ManyNodes client = new ManyNodes(server))
         {

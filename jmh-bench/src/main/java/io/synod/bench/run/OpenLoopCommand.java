@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
-import io.synod.bench.system.ClusterSetup.FailOver;
 
 /** By the clock. */
 @Command(
@@ -27,9 +26,8 @@ final class OpenLoopCommand extends LoadCommand
     List<Case> cases(final BenchOptions of)
     {
         return payloads.stream()
-            .flatMap(payload -> rates.stream().map(rate -> new Case(
-                new Load(Load.Kind.OPEN, payload, Load.MAX_WINDOW, rate, of.warmUpSeconds(), of.seconds()),
-                of.isForced(), of.mtuLength(), FailOver.DEFAULT)))
+            .flatMap(payload -> rates.stream().map(rate -> of.caseOf(
+                new Load(Load.Kind.OPEN, payload, Load.MAX_WINDOW, rate, of.warmUpSeconds(), of.seconds()))))
             .toList();
     }
 }

@@ -75,6 +75,15 @@ final class Processes implements AutoCloseable
         return clients;
     }
 
+    /** Starts the members and one client, and returns that client when its load has run for the warm-up. */
+    Child startLoad(final int warmUpSeconds)
+    {
+        startMembers();
+        final Child client = startClients(1).get(0);
+        client.letRun(Duration.ofSeconds(warmUpSeconds));
+        return client;
+    }
+
     /** One more that uses the cluster. Its arguments come after the file of the run. */
     Child startOther(final Class<?> main, final String name, final String... args)
     {

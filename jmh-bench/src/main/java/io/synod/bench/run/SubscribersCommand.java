@@ -46,9 +46,7 @@ final class SubscribersCommand extends SynodCommand
         final ClusterSetup setup = launch.spec().setup();
         try (Processes processes = launch.processes())
         {
-            processes.startMembers();
-            final Child client = processes.startClients(1).get(0);
-            client.letRun(Duration.ofSeconds(options.warmUpSeconds()));
+            final Child client = processes.startLoad(options.warmUpSeconds());
             final int leader = processes.awaitLeader();
             final DecidedRate rate = new DecidedRate(setup, leader);
             final double before = rate.over(options.seconds(), client);

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
-import io.synod.bench.system.ClusterSetup.FailOver;
 
 /** As many as it takes. */
 @Command(
@@ -27,9 +26,8 @@ final class ThroughputCommand extends LoadCommand
     List<Case> cases(final BenchOptions of)
     {
         return payloads.stream()
-            .flatMap(payload -> windows.stream().map(window -> new Case(
-                new Load(Load.Kind.WINDOW, payload, window, 0, of.warmUpSeconds(), of.seconds()),
-                of.isForced(), of.mtuLength(), FailOver.DEFAULT)))
+            .flatMap(payload -> windows.stream().map(window -> of.caseOf(
+                new Load(Load.Kind.WINDOW, payload, window, 0, of.warmUpSeconds(), of.seconds()))))
             .toList();
     }
 }

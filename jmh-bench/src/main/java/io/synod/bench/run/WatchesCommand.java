@@ -49,9 +49,7 @@ final class WatchesCommand extends SynodCommand
     {
         try (Processes processes = launch.processes())
         {
-            processes.startMembers();
-            final Child client = processes.startClients(1).get(0);
-            client.letRun(Duration.ofSeconds(options.warmUpSeconds()));
+            final Child client = processes.startLoad(options.warmUpSeconds());
             final DecidedRate rate = new DecidedRate(launch.spec().setup(), processes.awaitLeader());
             final double before = rate.over(options.seconds(), client);
 
