@@ -9,10 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 
 /**
  * A cluster of real processes on this machine, for tests: each member is a JVM with your state machine, from the class
@@ -36,12 +41,13 @@ import io.synod.node.SynodClient;
  */
 public final class ProcessCluster implements AutoCloseable
 {
+    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
+
     private final List<MemberProcess> members = new ArrayList<>();
     private final List<SynodClient> clients = new ArrayList<>();
     private final ClusterFiles files;
     private final String addresses;
     private final CutLinks links;
-    private final MemberWaits waits;
     private final Thread atExit = new Thread(this::end, "synod-processes-end");
 
     private ProcessCluster(final ClusterFiles files, final String addresses) throws IOException
@@ -50,7 +56,6 @@ public final class ProcessCluster implements AutoCloseable
         this.addresses = addresses;
         Runtime.getRuntime().addShutdownHook(atExit);
         links = new CutLinks(files.links());
-        waits = new MemberWaits(members, links);
     }
 
     private void startAll(final Builder plan) throws IOException
@@ -216,7 +221,13 @@ public final class ProcessCluster implements AutoCloseable
      */
     public int awaitLeader()
     {
-        return waits.awaitLeader();
+        final int[] found = {MemberSet.NOBODY};
+        await("a member leads", () ->
+        {
+            found[0] = leader();
+            return found[0] != MemberSet.NOBODY;
+        });
+        return found[0];
     }
 
     /**
@@ -226,7 +237,67 @@ public final class ProcessCluster implements AutoCloseable
      */
     public void awaitMembers()
     {
-        waits.awaitMembers();
+        await("each member that runs knows a leader, if it is not cut off from it", () ->
+        {
+            final int[] unaware = IntStream.range(0, members.size())
+                .filter(id -> members.get(id).isRunning() && members.get(id).leaderBallot() == Ballot.NONE).toArray();
+            final int leader = unaware.length == 0 ? MemberSet.NOBODY : leader();
+            return unaware.length == 0 ||
+                leader != MemberSet.NOBODY && IntStream.of(unaware).allMatch(id -> links.isCut(id, leader));
+        });
+    }
+
+    /** A leader that has lost the majority does not know that at once, so it does not count. */
+    private int leader()
+    {
+        long greatest = Ballot.NONE;
+        int leader = MemberSet.NOBODY;
+        for (int memberId = 0; memberId < members.size(); memberId++)
+        {
+            final long ballot = members.get(memberId).leaderBallot();
+            if (ballot > greatest && members.get(memberId).isLeading() &&
+                links.reachesMajority(memberId, members.size()))
+            {
+                greatest = ballot;
+                leader = memberId;
+            }
+        }
+        return leader;
+    }
+
+    /** Fails at once if a member has ended by itself. */
+    private void await(final String what, final BooleanSupplier condition)
+    {
+        final long startNs = System.nanoTime();
+        checkNoneDied();
+        while (!condition.getAsBoolean())
+        {
+            checkNoneDied();
+            if (System.nanoTime() - startNs > DEADLINE_NS)
+            {
+                throw new AssertionError("not within " + TimeUnit.NANOSECONDS.toSeconds(DEADLINE_NS) + " s: " + what +
+                    members.stream().map(MemberProcess::toString).collect(Collectors.joining()));
+            }
+            try
+            {
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
+            catch (final InterruptedException ex)
+            {
+                Thread.currentThread().interrupt();
+                throw new AssertionError("interrupted before this was so: " + what, ex);
+            }
+        }
+    }
+
+    private void checkNoneDied()
+    {
+        final String died = members.stream().filter(MemberProcess::hasDied).map(MemberProcess::toString)
+            .collect(Collectors.joining());
+        if (!died.isEmpty())
+        {
+            throw new AssertionError("a member has ended by itself" + died);
+        }
     }
 
     /**
@@ -256,7 +327,7 @@ public final class ProcessCluster implements AutoCloseable
         try
         {
             clients.forEach(SynodClient::close);
-            waits.checkNoneDied();
+            checkNoneDied();
         }
         finally
         {

@@ -109,7 +109,7 @@ final class Clients
         session.commands++;
         final Name name = new Name(session.client, session.numbers.applyAsInt(session.commands));
         check(inOrder.add(name), "a command is applied twice", name);
-        final ByteBuffer bytes = ByteBuffer.wrap(command.copy());
+        final ByteBuffer bytes = ByteBuffer.wrap(command.bytes().byteArray());
         check(asked.get(name).bytes.equals(bytes) || refusals.contains(bytes),
             "a command is in the log with other bytes than were sent", name);
         order.add(name);

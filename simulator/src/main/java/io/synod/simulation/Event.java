@@ -19,8 +19,7 @@ record Event(
 {
     static Event of(final ReplicatedStateMachine.Command command)
     {
-        final byte[] copy = new byte[command.length()];
-        command.buffer().getBytes(command.offset(), copy);
+        final byte[] copy = Subject.copy(command.buffer(), command.offset(), command.length()).array();
         return new Event(command.sequence(), command.sessionId(), 0, command.timeNs(), new UnsafeBuffer(copy), false,
             new Framed(false));
     }
@@ -56,13 +55,6 @@ record Event(
     void endCall()
     {
         framed.end();
-    }
-
-    byte[] copy()
-    {
-        final byte[] copy = new byte[bytes.capacity()];
-        bytes.getBytes(0, copy);
-        return copy;
     }
 
     @Override

@@ -90,8 +90,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
-        final byte[] bytes = new byte[query.length()];
-        query.buffer().getBytes(query.offset(), bytes);
+        final ByteBuffer bytes = Subject.copy(query.buffer(), query.offset(), query.length());
         final Reaction reaction;
         try
         {
@@ -100,12 +99,12 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
             {
                 judge.reference().checkUnchanged(index, subject);
             }
-            judge.reference().check(index, query, ByteBuffer.wrap(bytes), reaction);
-            judge.onQuery(ByteBuffer.wrap(bytes), query.sequence(), reaction);
+            judge.reference().check(index, query, bytes, reaction);
+            judge.onQuery(bytes, query.sequence(), reaction);
         }
         catch (final Throwable thrown)
         {
-            throw judge.fail(memberId, "query " + Texts.ofBytes(bytes), thrown);
+            throw judge.fail(memberId, "query " + Texts.ofBytes(bytes, 0), thrown);
         }
         if (reaction.thrown() != null)
         {

@@ -37,7 +37,7 @@ final class Reference<M extends ReplicatedStateMachine>
     private Subject<M> restored;
     private int restoredAt;
     private long snapshotBytes;
-    private long questionedBytes;
+    private long queriedBytes;
     private long queries;
 
     Reference(final Supplier<M> machines)
@@ -81,11 +81,11 @@ final class Reference<M extends ReplicatedStateMachine>
     /** The next command or timer. */
     void add(final Event event)
     {
-        final boolean isLooked = snapshotBytes <= (long)BYTES_LOOKED_AT * (events.size() + 1);
-        final Outcome outcome = first.apply(event, null, isLooked);
+        final boolean withSnapshot = snapshotBytes <= (long)BYTES_LOOKED_AT * (events.size() + 1);
+        final Outcome outcome = first.apply(event, null, withSnapshot);
         snapshotBytes += outcome.snapshot() == null ? 0 : outcome.snapshot().limit();
         final String difference =
-            outcome.differenceFrom(second.apply(event, null, isLooked), "one", "another");
+            outcome.differenceFrom(second.apply(event, null, withSnapshot), "one", "another");
         if (difference != null)
         {
             throw new Failure("the state machine is not deterministic: instances got the same commands", difference,
@@ -129,9 +129,9 @@ final class Reference<M extends ReplicatedStateMachine>
     {
         final Outcome before = state(index);
         queries++;
-        final boolean isLooked = before.snapshot() != null && questionedBytes <= (long)BYTES_LOOKED_AT * queries;
-        questionedBytes += isLooked ? before.snapshot().limit() : 0;
-        final String difference = before.stateDifferenceFrom(subject.state(isLooked), "before", "after");
+        final boolean withSnapshot = before.snapshot() != null && queriedBytes <= (long)BYTES_LOOKED_AT * queries;
+        queriedBytes += withSnapshot ? before.snapshot().limit() : 0;
+        final String difference = before.stateDifferenceFrom(subject.state(withSnapshot), "before", "after");
         if (difference != null)
         {
             throw new Failure("a query has changed the state", difference, null);

@@ -30,11 +30,8 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         machine.onStart(this);
     }
 
-    /**
-     * Applies a command or timer. The reply gets the answer too, unless it is null. The outcome includes a snapshot if
-     * {@code isLooked}.
-     */
-    Outcome apply(final Event event, final ReplicatedStateMachine.Reply reply, final boolean isLooked)
+    /** Applies a command or timer. The reply gets the answer too, unless it is null. */
+    Outcome apply(final Event event, final ReplicatedStateMachine.Reply reply, final boolean withSnapshot)
     {
         changedTimers = new TreeMap<>();
         answer = null;
@@ -63,7 +60,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         {
             machine.onTimer(event.timerId(), event.timeNs());
         }
-        return new Outcome(answer, changedTimers, machine.digest(), isLooked ? snapshot() : null);
+        return new Outcome(answer, changedTimers, machine.digest(), withSnapshot ? snapshot() : null);
     }
 
     /** Members ask this, and the instances that they are compared with do not: it shows if that changes anything. */
@@ -79,10 +76,10 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         }
     }
 
-    /** What can be seen of the state now, including a snapshot if {@code isLooked}. */
-    Outcome state(final boolean isLooked)
+    /** What can be seen of the state now. */
+    Outcome state(final boolean withSnapshot)
     {
-        return new Outcome(null, Map.of(), machine.digest(), isLooked ? snapshot() : null);
+        return new Outcome(null, Map.of(), machine.digest(), withSnapshot ? snapshot() : null);
     }
 
     /** Asks a query. Without an answer of the machine it is empty, unless the machine wants to answer later. */

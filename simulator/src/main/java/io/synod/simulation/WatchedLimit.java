@@ -23,9 +23,7 @@ record WatchedLimit(StateLimit limit, Consumer<ByteBuffer> refusals) implements 
         final DirectBuffer refusal = limit.refusalOf(buffer, offset, length);
         if (refusal != null)
         {
-            final byte[] bytes = new byte[refusal.capacity()];
-            refusal.getBytes(0, bytes);
-            refusals.accept(ByteBuffer.wrap(bytes));
+            refusals.accept(Subject.copy(refusal, 0, refusal.capacity()));
         }
         return refusal;
     }

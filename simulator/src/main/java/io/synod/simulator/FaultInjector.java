@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.Comparator;
-
 import io.synod.protocol.BatchDescriptor;
 
 /** Makes planned faults happen. */
@@ -25,7 +23,8 @@ record FaultInjector(SimCluster cluster)
             case FULL_DISK -> member.disk.fill(fault.amount());
             case HAND_OVER -> handOver(fault.other());
             case CAMPAIGN -> order(member, () -> member.replica().campaign());
-            case CUT_LEADER -> cutLeader();
+            case CUT_LEADER ->
+                cluster.leader().ifPresent(leader -> cluster.network.shape(Shapes.ISOLATE, leader.memberId));
             case CHANGE_MEMBERS -> cluster.operator.change(fault.other());
             case EXPIRE -> expire(fault.other());
             case RESTORE -> cluster.restores.begin(fault.amount());
@@ -68,14 +67,6 @@ record FaultInjector(SimCluster cluster)
             case FLAP -> flap(a, b, fault.amount(), 8);
             default -> network.healAll();
         }
-    }
-
-    private void cutLeader()
-    {
-        cluster.members.stream()
-            .filter(SimMember::leads)
-            .max(Comparator.comparingLong(member -> member.replica().leaderBallot()))
-            .ifPresent(leader -> cluster.network.shape(Shapes.ISOLATE, leader.memberId));
     }
 
     private void flap(final int a, final int b, final long intervalNs, final int times)

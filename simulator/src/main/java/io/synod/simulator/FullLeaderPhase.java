@@ -46,9 +46,7 @@ final class FullLeaderPhase
 
     private SimMember leader()
     {
-        return cluster.members.stream()
-            .filter(member -> cluster.isIn(core, member) && member.leads() && member.isLeaderAlive())
-            .findFirst()
+        return cluster.membersOf(core).filter(member -> member.leads() && member.isLeaderAlive()).findFirst()
             .orElse(null);
     }
 
@@ -56,10 +54,7 @@ final class FullLeaderPhase
     private boolean isDispensable(final SimMember leader)
     {
         final Membership membership = cluster.chosen.membership();
-        final long left = cluster.members.stream()
-            .filter(member -> cluster.isIn(core, member) && member.isAlive() && member != leader)
-            .mapToLong(member -> MemberSet.of(member.memberId))
-            .reduce(MemberSet.EMPTY, (a, b) -> a | b);
+        final long left = cluster.setOf(member -> cluster.isIn(core, member) && member.isAlive() && member != leader);
         return membership.countVoters(left & ~full) >= membership.quorum().both();
     }
 

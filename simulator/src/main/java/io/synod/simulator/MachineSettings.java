@@ -8,10 +8,4 @@ package io.synod.simulator;
 public record MachineSettings(
     int members, boolean hasFaults, boolean hasSteadyClocks, boolean hasAnyConsistency, boolean hasRestores)
 {
-    /** Without restores. */
-    public MachineSettings(
-        final int members, final boolean hasFaults, final boolean hasSteadyClocks, final boolean hasAnyConsistency)
-    {
-        this(members, hasFaults, hasSteadyClocks, hasAnyConsistency, false);
-    }
 }

@@ -104,9 +104,6 @@ final class PausePhases
 
     private long bits(final Predicate<SimMember> predicate)
     {
-        return cluster.members.stream()
-            .filter(member -> cluster.isIn(core, member) && predicate.test(member))
-            .mapToLong(member -> MemberSet.of(member.memberId))
-            .reduce(0, (a, b) -> a | b);
+        return cluster.setOf(member -> cluster.isIn(core, member) && predicate.test(member));
     }
 }

@@ -2,11 +2,16 @@
 package io.synod.simulator;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.replica.ReplicaView;
 import io.synod.simulator.check.ChosenLog;
@@ -114,17 +119,35 @@ final class SimCluster
     /** Whether a member must have what the core has: not if it was removed, whether it knows that or not. */
     boolean isIn(final long core, final SimMember member)
     {
-        return (core >>> member.memberId & 1) != 0 && !member.isDeadForGood() &&
+        return MemberSet.contains(core, member.memberId) && !member.isDeadForGood() &&
             chosen.names(member.memberId, member.birth.digest());
+    }
+
+    /** The members that are {@linkplain #isIn in} a core. */
+    Stream<SimMember> membersOf(final long core)
+    {
+        return members.stream().filter(member -> isIn(core, member));
+    }
+
+    /** The members that pass a test, as a {@link MemberSet}. */
+    long setOf(final Predicate<SimMember> test)
+    {
+        return members.stream().filter(test).mapToLong(member -> MemberSet.of(member.memberId))
+            .reduce(MemberSet.EMPTY, (a, b) -> a | b);
+    }
+
+    /** Of the members that think they lead, the one with the highest ballot. */
+    Optional<SimMember> leader()
+    {
+        return members.stream().filter(SimMember::leads)
+            .max(Comparator.comparingLong(member -> member.replica().leaderBallot()));
     }
 
     /** The members of a core, for the report of a failure. */
     String describe(final long core)
     {
         final StringBuilder text = new StringBuilder("not converged").append(clients.describe());
-        members.stream().filter(member -> isIn(core, member)).forEach(member -> text
-            .append("; ")
-            .append(MemberText.of(member)));
+        membersOf(core).forEach(member -> text.append("; ").append(member.describe()));
         return text.toString();
     }
 }

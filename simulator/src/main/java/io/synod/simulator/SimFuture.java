@@ -4,6 +4,7 @@ package io.synod.simulator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -37,9 +38,9 @@ final class SimFuture<T> extends CompletableFuture<T>
             "simulation runs in this thread. Attach what is to happen then, with thenCompose or whenComplete");
     }
 
-    private void checkDone()
+    static void checkDone(final Future<?> future)
     {
-        if (!isDone())
+        if (!future.isDone())
         {
             throw cannotWait();
         }
@@ -60,7 +61,7 @@ final class SimFuture<T> extends CompletableFuture<T>
     @Override
     public T get() throws InterruptedException, ExecutionException
     {
-        checkDone();
+        checkDone(this);
         return super.get();
     }
 
@@ -68,14 +69,14 @@ final class SimFuture<T> extends CompletableFuture<T>
     public T get(final long timeout, final TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        checkDone();
+        checkDone(this);
         return super.get(timeout, unit);
     }
 
     @Override
     public T join()
     {
-        checkDone();
+        checkDone(this);
         return super.join();
     }
 

@@ -191,7 +191,7 @@ final class SimJournal implements Journal
         if (isReplaying && read(slot, found))
         {
             memory.read(slot, expected);
-            Violation.check(SameEntry.hasSameBody(found, expected), "S2", "a body is not what was appended",
+            Violation.check(hasSameBody(found, expected), "S2", "a body is not what was appended",
                 memberId, slot);
         }
     }
@@ -377,12 +377,32 @@ final class SimJournal implements Journal
     private void compare(final long slot, final boolean isRead, final Entry read, final boolean isExpected)
     {
         Violation.check(isRead == isExpected, "S2", "a slot is there in one journal only", memberId, slot);
-        Violation.check(!isRead || SameEntry.hasSameHead(read, expected), "S2",
+        Violation.check(!isRead || hasSameHead(read, expected), "S2",
             "another entry is read than was appended", memberId, slot);
     }
 
     private static boolean isAccept(final MemoryRecord record)
     {
         return record.type() == MemoryRecord.Type.ACCEPT || record.type() == MemoryRecord.Type.RE_ACCEPT;
+    }
+
+    private static boolean hasSameHead(final Entry a, final Entry b)
+    {
+        return a.slot() == b.slot() && a.ballot() == b.ballot() && a.originBallot() == b.originBallot() &&
+            a.checksum() == b.checksum() && a.kind() == b.kind() && a.epoch() == b.epoch() &&
+            a.firstSequence() == b.firstSequence() && a.timeNs() == b.timeNs() &&
+            a.commandCount() == b.commandCount() && a.length() == b.length();
+    }
+
+    private static boolean hasSameBody(final Entry a, final Entry b)
+    {
+        for (int i = 0; i < b.length(); i++)
+        {
+            if (a.buffer().getByte(a.offset() + i) != b.buffer().getByte(b.offset() + i))
+            {
+                return false;
+            }
+        }
+        return true;
     }
 }

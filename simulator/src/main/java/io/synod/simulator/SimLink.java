@@ -77,7 +77,7 @@ final class SimLink extends SimPart
     boolean sendRequest(
         final DirectBuffer head, final int headLength, final DirectBuffer body, final int bodyOffset, final int length)
     {
-        if (!isUp() || requests.isFull() || isBackPressured())
+        if (!isUp() || requests.isFull() || drawBackPressure())
         {
             return false;
         }
@@ -214,7 +214,7 @@ final class SimLink extends SimPart
         final int bodyOffset,
         final int length)
     {
-        if (!isConnected || stream.isFull() || isBackPressured())
+        if (!isConnected || stream.isFull() || drawBackPressure())
         {
             return false;
         }
@@ -331,7 +331,7 @@ final class SimLink extends SimPart
         isUp = true;
     }
 
-    private boolean isBackPressured()
+    private boolean drawBackPressure()
     {
         return !isCalm && random.chance(options.backPressure());
     }

@@ -8,11 +8,13 @@ import org.agrona.DirectBuffer;
 
 import io.synod.journal.StorageFault;
 import io.synod.port.Outbox;
+import io.synod.protocol.Ballot;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
+import io.synod.replica.ReplicaView;
 import io.synod.session.LogState;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
@@ -234,7 +236,10 @@ final class SimMember extends SimPart
             // What clients are told now must be known to be right, even if the machine dies while it tells them.
             checker.onStep(replica, disk.memory());
         }
-        checker.read(replica, options.hasReads());
+        if (options.hasReads())
+        {
+            checker.read(replica);
+        }
         clientSide.work(clock.localNs());
         snapshots.work(clock.localNs());
         leaderWatch.check(replica, clock.localNs());
@@ -424,5 +429,22 @@ final class SimMember extends SimPart
     long steps()
     {
         return steps;
+    }
+
+    /** This member in words, for the report of a failure. */
+    String describe()
+    {
+        if (replica == null)
+        {
+            return memberId + " never started";
+        }
+        final ReplicaView view = replica.view();
+        return memberId + (isAlive ? " " : " dead ") + replica.role() +
+            " promised " + Ballot.toString(view.promisedBallot()) +
+            " follows " + Ballot.toString(replica.leaderBallot()) + (view.isLeaderAlive() ? " alive" : "") +
+            " chain " + Ballot.toString(view.chainBallot()) + " [" + view.chainFrom() + ", " +
+            view.acceptedThrough() + "] decided " + replica.decidedThrough() +
+            " kept " + snapshots.firstSlotKept() +
+            (disk.isAllDurable() ? "" : " not durable") + " " + view.describeElection();
     }
 }

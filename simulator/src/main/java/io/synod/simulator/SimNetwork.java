@@ -4,6 +4,7 @@ package io.synod.simulator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
@@ -79,7 +80,7 @@ public final class SimNetwork extends SimPart
 
     private boolean isCalm(final int from, final int to)
     {
-        return isCalm && (calmBits >>> from & 1) != 0 && (calmBits >>> to & 1) != 0;
+        return isCalm && MemberSet.contains(calmBits, from) && MemberSet.contains(calmBits, to);
     }
 
     /** Seals all frames. To be called before the first one is sent. */
@@ -145,7 +146,7 @@ public final class SimNetwork extends SimPart
         {
             for (int j = 0; j < isUp.length; j++)
             {
-                if ((members >>> i & 1) != 0 && (members >>> j & 1) != 0)
+                if (isCalm(i, j))
                 {
                     set(i, j, true);
                 }

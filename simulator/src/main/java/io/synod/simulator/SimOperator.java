@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.Comparator;
 import java.util.Optional;
 
 import io.synod.protocol.MemberSet;
@@ -55,7 +54,7 @@ final class SimOperator
     private void change(final int choice, final int tries)
     {
         final int changesBefore = cluster.chosen.membershipChanges();
-        leader().ifPresent(leader -> change(leader, choice));
+        cluster.leader().ifPresent(leader -> change(leader, choice));
         cluster.events.after(cluster.options.timing().heartbeatIntervalNs(), () ->
         {
             final boolean isOver = cluster.events.nowNs() >= cluster.options.safetyNs();
@@ -138,8 +137,8 @@ final class SimOperator
         {
             admit(id);
         }
-        leader().ifPresent(this::replaceStranded);
-        leader().ifPresent(this::promote);
+        cluster.leader().ifPresent(this::replaceStranded);
+        cluster.leader().ifPresent(this::promote);
     }
 
     /** A member finds nobody if all that it knows were replaced while it was away: then it has to be replaced too. */
@@ -179,7 +178,7 @@ final class SimOperator
             cluster.replace(new SimBirth(memberId, incarnation, group.description(), group.fromSlot(), null));
             return;
         }
-        leader().ifPresent(leader ->
+        cluster.leader().ifPresent(leader ->
         {
             final Membership now = leader.replica().view().membership();
             if (cluster.events.nowNs() % 3 == 0 && now.isVoter(memberId))
@@ -221,12 +220,5 @@ final class SimOperator
         }
         final Membership next = new Membership(group.epoch() + 1, voters, learners, quorum);
         leader.input(() -> leader.replica().changeMembership(Memberships.describe(next, digests)));
-    }
-
-    private Optional<SimMember> leader()
-    {
-        return cluster.members.stream()
-            .filter(SimMember::leads)
-            .max(Comparator.comparingLong(member -> member.replica().leaderBallot()));
     }
 }

@@ -134,11 +134,11 @@ public final class SimRun
         cluster.network.calm(core | full);
         for (final SimMember member : cluster.members)
         {
-            if ((core >>> member.memberId & 1) != 0)
+            if (MemberSet.contains(core, member.memberId))
             {
                 member.mend();
             }
-            else if ((full >>> member.memberId & 1) != 0)
+            else if (MemberSet.contains(full, member.memberId))
             {
                 member.mendAllButRoom();
             }
@@ -158,10 +158,8 @@ public final class SimRun
     /** Members with good links whose disks stay full. One of them may lead when the others are healed. */
     private long fullDisksBeside(final long core)
     {
-        return cluster.members.stream()
-            .filter(member -> member.disk.isFull() && !member.isDeadForGood())
-            .mapToLong(member -> MemberSet.of(member.memberId))
-            .reduce(MemberSet.EMPTY, (a, b) -> a | b) & ~core & ~options.disks().rotten();
+        final long full = cluster.setOf(member -> member.disk.isFull() && !member.isDeadForGood());
+        return full & ~core & ~options.disks().rotten();
     }
 
     /** Members that only lacked room catch up. */
@@ -237,12 +235,11 @@ public final class SimRun
         final long timeoutNs = options.timing().leaderTimeoutNs();
         // A link may still flap, and a member be met that has promised more.
         cluster.runUntil(cluster.events.nowNs() + LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
-        final boolean isLedByCore = cluster.members.stream().anyMatch(
-            member -> member.leads() && cluster.isIn(core, member));
+        final boolean isLedByCore = cluster.membersOf(core).anyMatch(SimMember::leads);
         // One that has decided nothing of its own yet knows no sessions that it could watch.
-        final boolean knowsSessions = cluster.members.stream().anyMatch(
-            member -> member.leads() && cluster.isIn(core, member) && member.replica().view().hasDecidedOwn());
-        final long decidedBefore = cluster.members.stream().filter(member -> cluster.isIn(core, member))
+        final boolean knowsSessions =
+            cluster.membersOf(core).anyMatch(member -> member.leads() && member.replica().view().hasDecidedOwn());
+        final long decidedBefore = cluster.membersOf(core)
             .mapToLong(member -> member.replica().decidedThrough()).max().orElse(0);
         final long before = cluster.trace.elections();
         final long lostBefore = cluster.clients.sessionsLost();
@@ -256,22 +253,18 @@ public final class SimRun
         {
             throw new Violation("V5", "a session ended though its client was there; " + cluster.describe(core));
         }
-        cluster.clients.checkForgotten(cluster.members.stream()
-            .filter(member -> cluster.isIn(core, member))
-            .map(member -> member.clientSide)
-            .toList());
+        cluster.clients.checkForgotten(cluster.membersOf(core).map(member -> member.clientSide).toList());
         if (knowsSessions && elections == 0)
         {
             // One that was admitted late may still read how sessions began that have ended since.
-            cluster.members.stream()
-                .filter(member -> cluster.isIn(core, member) && member.replica().decidedThrough() >= decidedBefore)
+            cluster.membersOf(core).filter(member -> member.replica().decidedThrough() >= decidedBefore)
                 .forEach(member -> cluster.clients.checkSessions(member.replica().sessions().openSessions()));
         }
         for (final SimMember member : cluster.members)
         {
             if (member.leads() && !reachesQuorum(member.memberId))
             {
-                throw new Violation("V6", "leads without a quorum: " + MemberText.of(member));
+                throw new Violation("V6", "leads without a quorum: " + member.describe());
             }
         }
     }
@@ -288,8 +281,7 @@ public final class SimRun
 
     private long progressOf(final long core)
     {
-        return cluster.clients.commandsRead() + cluster.members.stream()
-            .filter(member -> cluster.isIn(core, member) && member.replica() != null)
+        return cluster.clients.commandsRead() + cluster.membersOf(core).filter(member -> member.replica() != null)
             .mapToLong(member -> member.replica().decidedThrough() + member.replica().view().stagedThrough())
             .sum();
     }
@@ -302,8 +294,7 @@ public final class SimRun
 
     private boolean isConverged(final long core)
     {
-        return cluster.clients.isSatisfied() && hasLeader() && cluster.members.stream()
-            .filter(member -> cluster.isIn(core, member))
+        return cluster.clients.isSatisfied() && hasLeader() && cluster.membersOf(core)
             .mapToLong(member -> member.replica() == null ? Slot.NONE : member.replica().decidedThrough())
             .distinct()
             .count() == 1;

@@ -68,7 +68,7 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
     @Override
     public V get() throws InterruptedException, ExecutionException
     {
-        checkDone();
+        SimFuture.checkDone(this);
         return super.get();
     }
 
@@ -76,16 +76,8 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
     public V get(final long timeout, final TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        checkDone();
+        SimFuture.checkDone(this);
         return super.get(timeout, unit);
-    }
-
-    private void checkDone()
-    {
-        if (!isDone())
-        {
-            throw SimFuture.cannotWait();
-        }
     }
 
     @Override

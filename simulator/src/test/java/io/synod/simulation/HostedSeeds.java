@@ -26,7 +26,7 @@ public final class HostedSeeds
             Crowd.draw(List.of(new Crowd(2, Bank::randomQuery)), -seed, EACH),
             List.of(),
             Bank::text);
-        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true), SlowBank::new,
+        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false), SlowBank::new,
             List.of(new Invariant<SlowBank>("money is neither made nor lost", bank -> bank.total() == Bank.TOTAL)),
             workload).run(number -> true, null);
         return failure == null ? new Result(null, null) : new Result(failure.getMessage(), "answers");

@@ -203,24 +203,19 @@ public final class ChosenLog
         {
             chosenBallot.put(slot, ballot);
         }
-        if (before == Ballot.NONE)
-        {
-            chosenOrigin.put(slot, originBallot);
-            chosenThrough = Math.max(chosenThrough, slot);
-            change(slot, proposed.get(key(originBallot, slot)));
-        }
-        else
+        if (before != Ballot.NONE)
         {
             Violation.check(before == originBallot, "I1", "two values chosen for a slot", slot, before, originBallot);
+            return;
         }
-        if (before == Ballot.NONE)
+        chosenOrigin.put(slot, originBallot);
+        chosenThrough = Math.max(chosenThrough, slot);
+        change(slot, proposed.get(key(originBallot, slot)));
+        for (final Accepted other : accepted.get((int)slot))
         {
-            for (final Accepted other : accepted.get((int)slot))
+            if (other.ballot() > ballot)
             {
-                if (other.ballot() > ballot)
-                {
-                    checkAfterChosen(slot, other.ballot(), other.originBallot());
-                }
+                checkAfterChosen(slot, other.ballot(), other.originBallot());
             }
         }
     }

@@ -53,12 +53,7 @@ final class DurableMirror
             case DECIDED_ENTRY ->
             {
                 origins.put(record.slot(), record.originBallot());
-                chainFrom = Math.max(chainFrom, record.slot() + 1);
-                acceptedThrough = Math.max(acceptedThrough, record.slot());
-                if (promisedBallot == chainBallot)
-                {
-                    acceptedAt.put(chainBallot, Math.max(acceptedThrough, acceptedAt.get(chainBallot)));
-                }
+                skipThrough(record.slot());
             }
             case SNAPSHOT -> onSnapshot(record.slot());
             default ->
@@ -73,6 +68,12 @@ final class DurableMirror
         staged.clear();
         stagedBallot = Ballot.NONE;
         stagedThrough = 0;
+        skipThrough(slot);
+    }
+
+    /** A slot that is known to be decided needs no vote: the chain goes on after it. */
+    private void skipThrough(final long slot)
+    {
         chainFrom = Math.max(chainFrom, slot + 1);
         acceptedThrough = Math.max(acceptedThrough, slot);
         if (promisedBallot == chainBallot)
@@ -88,7 +89,10 @@ final class DurableMirror
         if (ballot == chainBallot)
         {
             // One inside the chain replaces an entry that was damaged.
-            chainFrom = slot <= acceptedThrough + 1 ? chainFrom : slot;
+            if (slot > acceptedThrough + 1)
+            {
+                chainFrom = slot;
+            }
             accept(slot, record.originBallot());
             return;
         }

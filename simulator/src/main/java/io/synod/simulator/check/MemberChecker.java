@@ -100,12 +100,9 @@ public final class MemberChecker
     }
 
     /** Reads from the member after a step, if it leads. */
-    public void read(final Replica replica, final boolean isRead)
+    public void read(final Replica replica)
     {
-        if (isRead)
-        {
-            reads.work(replica);
-        }
+        reads.work(replica);
     }
 
     /**
@@ -205,7 +202,7 @@ public final class MemberChecker
             memberId, ballot, mirror.promisedBallot());
         final long life = (run << 8) + memberId + 1;
         final long before = runOfBallot.get(ballot);
-        Violation.check(before == 0 || before == life || isVainOfOther(ballot, before, life), "I4",
+        Violation.check(before == 0 || before == life || wasOnlyPreparedByOther(ballot, before, life), "I4",
             "a ballot is used twice", memberId, ballot, before, life);
         runOfBallot.put(ballot, life);
     }
@@ -214,7 +211,7 @@ public final class MemberChecker
      * Whether another incarnation has only asked for promises at a ballot: nobody holds anything of it, so a new one,
      * which may not have heard of it, does no harm with the same number.
      */
-    private boolean isVainOfOther(final long ballot, final long before, final long life)
+    private boolean wasOnlyPreparedByOther(final long ballot, final long before, final long life)
     {
         return (before >> 8) / MAX_RUNS != (life >> 8) / MAX_RUNS && runOfBallot.get(-ballot) == 0;
     }
