@@ -8,22 +8,9 @@ import java.io.IOException;
 import io.synod.ReplicatedStateMachine;
 
 /** What one machine adds to a snapshot. */
-final class MachinePart
+@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+record MachinePart(long key, int marks, long[] timers, ReplicatedStateMachine.Snapshot snapshot)
 {
-    private final long key;
-    private final int marks;
-    private final long[] timers;
-    private final ReplicatedStateMachine.Snapshot snapshot;
-
-    MachinePart(
-        final long key, final int marks, final long[] timers, final ReplicatedStateMachine.Snapshot snapshot)
-    {
-        this.key = key;
-        this.marks = marks;
-        this.timers = timers;
-        this.snapshot = snapshot;
-    }
-
     void writeTo(final DataOutputStream out) throws IOException
     {
         out.writeLong(key);

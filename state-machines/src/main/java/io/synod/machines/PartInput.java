@@ -39,7 +39,7 @@ final class PartInput extends InputStream
             return 0;
         }
         lastRequest = length;
-        if (!hasMore())
+        if (!tryEnterChunk())
         {
             return -1;
         }
@@ -58,7 +58,8 @@ final class PartInput extends InputStream
         return Math.min(leftInChunk, in.available());
     }
 
-    private boolean hasMore() throws IOException
+    /** Reads the length of the next chunk if this one is used up. Returns false at the end of the part. */
+    private boolean tryEnterChunk() throws IOException
     {
         if (leftInChunk == 0 && !isAtEnd)
         {
@@ -80,7 +81,7 @@ final class PartInput extends InputStream
     {
         final long tolerated = lastRequest < SMALLEST_BUFFER ? 0 : lastRequest - 1;
         long unread = 0;
-        while (hasMore())
+        while (tryEnterChunk())
         {
             unread += leftInChunk;
             in.skipNBytes(leftInChunk);

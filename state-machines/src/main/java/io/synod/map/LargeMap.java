@@ -156,7 +156,7 @@ public final class LargeMap
     {
         final String problem = MapLimits.problemOf(key, null);
         return problem != null ? refused(problem) : query(Message.ofBytes(Message.GET, key), consistency, answer ->
-            isDone(answer) ? Optional.of(Message.readBytes(answer)) : Optional.empty());
+            readIsDone(answer) ? Optional.of(Message.readBytes(answer)) : Optional.empty());
     }
 
     /**
@@ -176,7 +176,7 @@ public final class LargeMap
      */
     public CompletableFuture<MapStatus> status()
     {
-        return query(Message.ofNumbers(Message.STATUS), Consistency.LINEARIZABLE, answer -> isDone(answer) ?
+        return query(Message.ofNumbers(Message.STATUS), Consistency.LINEARIZABLE, answer -> readIsDone(answer) ?
             new MapStatus(answer.getLong(), answer.getLong(), answer.getLong()) : null);
     }
 
@@ -194,7 +194,7 @@ public final class LargeMap
         final String problem = MapLimits.problemOf(limit);
         return problem != null ? refused(problem) : submit(Message.ofNumbers(Message.RESIZE, limit), answer ->
         {
-            isDone(answer);
+            readIsDone(answer);
             return null;
         });
     }
@@ -214,14 +214,14 @@ public final class LargeMap
                 return refused(problem);
             }
         }
-        return submit(Message.of(Message.SET, fields), answer -> isDone(answer) ? answer.getLong() : 0);
+        return submit(Message.of(Message.SET, fields), answer -> readIsDone(answer) ? answer.getLong() : 0);
     }
 
     private CompletableFuture<Boolean> swap(final byte[] key, final byte[] expected, final byte[] value)
     {
         final String problem = MapLimits.problemOf(key, value);
         return problem != null ? refused(problem) :
-            submit(Message.of(Message.SWAP, Arrays.asList(key, expected, value)), LargeMap::isDone);
+            submit(Message.of(Message.SWAP, Arrays.asList(key, expected, value)), LargeMap::readIsDone);
     }
 
     private static <T> CompletableFuture<T> refused(final String problem)
@@ -273,7 +273,7 @@ public final class LargeMap
     }
 
     /** Reads the first byte of an answer. */
-    private static boolean isDone(final ByteBuffer answer)
+    private static boolean readIsDone(final ByteBuffer answer)
     {
         return switch (answer.get())
         {

@@ -45,7 +45,7 @@ final class EtcdAcquirable extends Acquirable
         {
             if (thrown != null)
             {
-                leave(waiter);
+                Outcomes.letRun(waiter.leave());
             }
         });
         if (held.isDone())
@@ -56,18 +56,13 @@ final class EtcdAcquirable extends Acquirable
         {
             if (thrown != null)
             {
-                leave(waiter);
+                Outcomes.letRun(waiter.leave());
                 end(!isPatient, held, isPatient, thrown);
             }
             else if (!held.complete(new HeldLock(waiter)))
             {
-                leave(waiter);
+                Outcomes.letRun(waiter.leave());
             }
         });
-    }
-
-    private static void leave(final EtcdWaiter waiter)
-    {
-        Outcomes.letRun(waiter.leave(() -> CompletableFuture.completedFuture(null)));
     }
 }

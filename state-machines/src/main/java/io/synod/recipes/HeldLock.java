@@ -45,7 +45,7 @@ public final class HeldLock implements AutoCloseable
      */
     public CompletableFuture<Void> release()
     {
-        return release(() -> CompletableFuture.completedFuture(null));
+        return turn.leave();
     }
 
     /** As {@link #release()}, but only after this program has been told that the lock is lost. */

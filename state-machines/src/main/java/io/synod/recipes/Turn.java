@@ -22,4 +22,10 @@ interface Turn
      * lost.
      */
     CompletableFuture<Void> leave(Supplier<? extends CompletableFuture<?>> told);
+
+    /** Passes the lock on, or stops waiting for it, without telling anyone first. */
+    default CompletableFuture<Void> leave()
+    {
+        return leave(() -> CompletableFuture.completedFuture(null));
+    }
 }

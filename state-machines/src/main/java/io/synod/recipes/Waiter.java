@@ -279,12 +279,6 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         left.complete(null);
     }
 
-    /** Passes the lock on, or stops waiting for it. Completes when the cluster knows, or the lease is lost. */
-    CompletableFuture<Void> leave()
-    {
-        return leave(() -> CompletableFuture.completedFuture(null));
-    }
-
     @Override
     public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> told)
     {

@@ -1,16 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
+import java.nio.charset.StandardCharsets;
+
 /** Adds to a number: {@link Op#add}. */
 public final class Add extends Op
 {
+    private static final int MAX_DIGITS = 20;
+
     final byte[] key;
-    final long delta;
+    private final long delta;
 
     Add(final byte[] key, final long delta)
     {
         this.key = key;
         this.delta = delta;
+    }
+
+    /** Adds to a decimal text, where null counts as 0. Returns null if it is not a number, or the sum overflows. */
+    byte[] addTo(final byte[] number)
+    {
+        if (number != null && number.length > MAX_DIGITS)
+        {
+            return null;
+        }
+        try
+        {
+            final long old = number == null ? 0 : Long.parseLong(new String(number, StandardCharsets.US_ASCII));
+            return Long.toString(Math.addExact(old, delta)).getBytes(StandardCharsets.US_ASCII);
+        }
+        catch (final ArithmeticException | NumberFormatException ex)
+        {
+            return null;
+        }
     }
 
     @Override

@@ -61,7 +61,7 @@ final class StoreLimit implements StateLimit
     @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
-        return share.isReached() && GrowingCommands.has(new MessageReader(buffer, offset, length)) ?
+        return share.isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?
             new UnsafeBuffer(Request.noRoom(share.used(), share.limit())) : null;
     }
 

@@ -92,7 +92,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     public boolean isShort(final Command command)
     {
         return !keyspace.hasTooMuchHistory() &&
-            ShortCommands.has(new MessageReader(command.buffer(), command.offset(), command.length()));
+            CommandCost.isShort(new MessageReader(command.buffer(), command.offset(), command.length()));
     }
 
     @Override

@@ -231,7 +231,7 @@ final class TxnRunner
     private void add(final Add add, final MessageWriter answer)
     {
         final Version old = keyspace.get(add.key);
-        final byte[] sum = Decimal.sum(old == null ? null : old.value(), add.delta);
+        final byte[] sum = add.addTo(old == null ? null : old.value());
         if (sum == null)
         {
             writeKey(answer, false, old);

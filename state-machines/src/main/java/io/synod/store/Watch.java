@@ -209,15 +209,21 @@ public final class Watch implements AutoCloseable
         while (true)
         {
             final Call call;
-            final Runnable toRun;
+            Runnable toRun = null;
             synchronized (waiting)
             {
                 call = waiting.poll();
                 isRunning = call != null;
-                telling = isRunning ? call.revision : 0;
-                waitingBytes -= isRunning ? call.bytes : 0;
-                toRun = hasRoom(2) ? onRoom : null;
-                onRoom = toRun == null ? onRoom : null;
+                if (isRunning)
+                {
+                    telling = call.revision;
+                    waitingBytes -= call.bytes;
+                }
+                if (hasRoom(2))
+                {
+                    toRun = onRoom;
+                    onRoom = null;
+                }
             }
             if (toRun != null)
             {

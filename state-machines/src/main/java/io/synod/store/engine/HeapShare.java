@@ -50,7 +50,10 @@ public final class HeapShare
     public void onStart(final int newMemberId, final long heapBytes)
     {
         memberId = newMemberId;
-        mostBytes = isSet ? mostBytes : Math.max(MIN_LIMIT, (long)(heapBytes * SHARE));
+        if (!isSet)
+        {
+            mostBytes = Math.max(MIN_LIMIT, (long)(heapBytes * SHARE));
+        }
     }
 
     // Called by the thread that applies commands.

@@ -49,13 +49,19 @@ public final class KeyTree<T extends KeyTree.Item>
     /** As {@link #get}, for any number of threads that read a frozen tree. */
     public T find(final byte[] key)
     {
+        final TreeNode node = leafOf(key);
+        final int index = node.floor(key);
+        return node.has(index, key) ? itemOf(node, index) : null;
+    }
+
+    private TreeNode leafOf(final byte[] key)
+    {
         TreeNode node = root;
         while (!node.isLeaf)
         {
             node = node.child(node.childOf(key));
         }
-        final int index = node.floor(key);
-        return node.has(index, key) ? itemOf(node, index) : null;
+        return node;
     }
 
     @SuppressWarnings("unchecked")
@@ -67,11 +73,7 @@ public final class KeyTree<T extends KeyTree.Item>
     /** Returns null if there is no such key. */
     public T get(final byte[] key)
     {
-        TreeNode node = root;
-        while (!node.isLeaf)
-        {
-            node = node.child(node.childOf(key));
-        }
+        final TreeNode node = leafOf(key);
         final int index = node.floor(key);
         foundIn = node.has(index, key) ? node : null;
         foundAt = index;
@@ -117,7 +119,10 @@ public final class KeyTree<T extends KeyTree.Item>
                 node.keys[0] = key;
             }
             node.items[index] = put(node.child(index), item);
-            upper = upper == null ? null : node.insert(index + 1, upper.keys[0], upper);
+            if (upper != null)
+            {
+                upper = node.insert(index + 1, upper.keys[0], upper);
+            }
             return node;
         }
         final int index = node.floor(key);

@@ -46,13 +46,13 @@ final class StoreMutants
 
     static final List<Mutant> ROOMS = List.of(
         Mutant.of("A put is refused only when the store takes twice its limit", "STORE.md, limits", LIMIT,
-            "return share.isReached() && GrowingCommands",
-            "return share.used() >= 2 * share.limit() && GrowingCommands"),
+            "return share.isReached() && CommandCost",
+            "return share.used() >= 2 * share.limit() && CommandCost"),
         Mutant.of("Without room, deletes are refused too", "STORE.md, limits", LIMIT,
-            "return share.isReached() && GrowingCommands.has(new MessageReader(buffer, offset, length)) ?",
+            "return share.isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?",
             "return share.isReached() ?"),
         Mutant.of("Of a transaction only the part is looked at that is done if the conditions hold",
-            "STORE.md, limits", "store/GrowingCommands.java",
+            "STORE.md, limits", "store/CommandCost.java",
             "puts(txn.steps(true)) || puts(txn.steps(false))",
             "puts(txn.steps(true))"));
 

@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-/** Commands that take microseconds, whatever the store has: those about a few keys as they are now, and leases. */
-final class ShortCommands
+import java.util.List;
+
+/** What a command will cost in time and heap, judged by its bytes alone. */
+final class CommandCost
 {
     private static final int MAX_STEPS = 8;
 
-    private ShortCommands()
+    private CommandCost()
     {
     }
 
-    static boolean has(final MessageReader in)
+    /** Whether it takes microseconds, whatever the store has: it is about leases, or a few keys as they are now. */
+    static boolean isShort(final MessageReader in)
     {
         final int kind = in.readByte();
         return kind == Request.GRANT || kind == Request.RENEW || kind == Request.NO_ROOM || kind == Request.LIMIT ||
@@ -41,5 +44,31 @@ final class ShortCommands
         return step instanceof Read read && (!read.range.isSingleKey() || read.revision != 0) ||
             step instanceof Delete delete && !delete.range.isSingleKey() ||
             step instanceof Put put && put.keepsValue();
+    }
+
+    /** Whether it puts anything, or grants a lease. False if it cannot be read: it is refused for that. */
+    static boolean mayGrow(final MessageReader in)
+    {
+        try
+        {
+            final int kind = in.readByte();
+            return kind == Request.GRANT || kind == Op.TXN && puts(Txn.read(in, 1));
+        }
+        catch (final MalformedMessageException ex)
+        {
+            return false;
+        }
+    }
+
+    /** Whether either part of a transaction does: which one runs depends on the state by then. */
+    private static boolean puts(final Txn txn)
+    {
+        return puts(txn.steps(true)) || puts(txn.steps(false));
+    }
+
+    private static boolean puts(final List<Op> steps)
+    {
+        return steps.stream().anyMatch(step ->
+            step instanceof Put || step instanceof Add || step instanceof Txn inside && puts(inside));
     }
 }
