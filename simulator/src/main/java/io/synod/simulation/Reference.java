@@ -22,7 +22,7 @@ final class Reference<M extends ReplicatedStateMachine>
     /** Bytes of snapshots for each command, timer or query, so that large ones are looked at less often. */
     private static final int BYTES_LOOKED_AT = 1 << 12;
 
-    /** A query to the state behind so many commands and timers. */
+    /** A query to the state after {@code index} commands and timers. */
     private record QueryKey(int index, ByteBuffer text, Asking.Delay delay)
     {
     }
@@ -37,7 +37,7 @@ final class Reference<M extends ReplicatedStateMachine>
     private Subject<M> restored;
     private int restoredAt;
     private long snapshotBytes;
-    private long questionedBytes;
+    private long queriedBytes;
     private long queries;
 
     Reference(final Supplier<M> machines)
@@ -64,7 +64,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return outcomes.get(index);
     }
 
-    /** The same as it was behind so many commands and timers: those that follow are lost. */
+    /** The reference as it was after {@code index} commands and timers: those that follow are lost. */
     Reference<M> through(final int index)
     {
         final Reference<M> begun = new Reference<>(machines);
@@ -72,7 +72,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return begun;
     }
 
-    /** What can be seen of the state behind so many commands and timers. */
+    /** What can be seen of the state after {@code index} commands and timers. */
     Outcome state(final int index)
     {
         return index == 0 ? start : outcomes.get(index - 1);
@@ -81,11 +81,11 @@ final class Reference<M extends ReplicatedStateMachine>
     /** The next command or timer. */
     void add(final Event event)
     {
-        final boolean isLooked = snapshotBytes <= (long)BYTES_LOOKED_AT * (events.size() + 1);
-        final Outcome outcome = first.apply(event, null, isLooked);
+        final boolean withSnapshot = snapshotBytes <= (long)BYTES_LOOKED_AT * (events.size() + 1);
+        final Outcome outcome = first.apply(event, null, withSnapshot);
         snapshotBytes += outcome.snapshot() == null ? 0 : outcome.snapshot().limit();
         final String difference =
-            outcome.differenceFrom(second.apply(event, null, isLooked), "one", "another");
+            outcome.differenceFrom(second.apply(event, null, withSnapshot), "one", "another");
         if (difference != null)
         {
             throw new Failure("the state machine is not deterministic: instances got the same commands", difference,
@@ -104,10 +104,8 @@ final class Reference<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Compares what a member's machine did when it was asked with what others did in the same state.
-     *
-     * @param index    number of commands and timers that the member's machine has.
-     * @param text a copy.
+     * Compares how a member's machine reacted to a query, after {@code index} commands and timers, with what others did
+     * in the same state. The text is a copy of the query.
      */
     void check(
         final int index, final ReplicatedStateMachine.Query query, final ByteBuffer text, final Reaction reaction)
@@ -131,9 +129,9 @@ final class Reference<M extends ReplicatedStateMachine>
     {
         final Outcome before = state(index);
         queries++;
-        final boolean isLooked = before.snapshot() != null && questionedBytes <= (long)BYTES_LOOKED_AT * queries;
-        questionedBytes += isLooked ? before.snapshot().limit() : 0;
-        final String difference = before.stateDifferenceFrom(subject.state(isLooked), "before", "after");
+        final boolean withSnapshot = before.snapshot() != null && queriedBytes <= (long)BYTES_LOOKED_AT * queries;
+        queriedBytes += withSnapshot ? before.snapshot().limit() : 0;
+        final String difference = before.stateDifferenceFrom(subject.state(withSnapshot), "before", "after");
         if (difference != null)
         {
             throw new Failure("a query has changed the state", difference, null);
@@ -177,7 +175,7 @@ final class Reference<M extends ReplicatedStateMachine>
         }
     }
 
-    /** The last command of the state behind so many commands and timers; 0 if there is none. */
+    /** The sequence of the last command among the first {@code index} commands and timers; 0 if there is none. */
     long sequenceAt(final int index)
     {
         int last = index - 1;

@@ -4,14 +4,13 @@ package io.synod.simulator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
  * A future of a simulated process, and of what the program attaches to it. It is completed in virtual time. There is
- * one thread, so whoever waited for it would wait for ever, and is told so instead.
- *
- * @param <T> what it gives.
+ * one thread, so waiting for it would never end, and throws instead.
  */
 final class SimFuture<T> extends CompletableFuture<T>
 {
@@ -39,9 +38,9 @@ final class SimFuture<T> extends CompletableFuture<T>
             "simulation runs in this thread. Attach what is to happen then, with thenCompose or whenComplete");
     }
 
-    private void checkDone()
+    static void checkDone(final Future<?> future)
     {
-        if (!isDone())
+        if (!future.isDone())
         {
             throw cannotWait();
         }
@@ -62,7 +61,7 @@ final class SimFuture<T> extends CompletableFuture<T>
     @Override
     public T get() throws InterruptedException, ExecutionException
     {
-        checkDone();
+        checkDone(this);
         return super.get();
     }
 
@@ -70,14 +69,14 @@ final class SimFuture<T> extends CompletableFuture<T>
     public T get(final long timeout, final TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        checkDone();
+        checkDone(this);
         return super.get(timeout, unit);
     }
 
     @Override
     public T join()
     {
-        checkDone();
+        checkDone(this);
         return super.join();
     }
 

@@ -32,11 +32,9 @@ final class SimJournal implements Journal
     private boolean isReplaying;
 
     /**
-     * A journal that was opened, and one in memory with the records that are left.
-     *
-     * @param memory      to be replayed with it.
-     * @param firstRecord index of the one with which the journal begins, if older ones were removed.
-     * @param onAppended  told of the answer to each append, which it returns.
+     * A journal that was opened, and one in memory with the records that are left, to be replayed with it. The journal
+     * begins with the record at {@code firstRecord}, if older ones were removed. {@code onAppended} is told the result
+     * of each append, and returns it.
      */
     SimJournal(
         final int memberId,
@@ -193,7 +191,7 @@ final class SimJournal implements Journal
         if (isReplaying && read(slot, found))
         {
             memory.read(slot, expected);
-            Violation.check(SameEntry.hasSameBody(found, expected), "S2", "a body is not what was appended",
+            Violation.check(hasSameBody(found, expected), "S2", "a body is not what was appended",
                 memberId, slot);
         }
     }
@@ -379,12 +377,32 @@ final class SimJournal implements Journal
     private void compare(final long slot, final boolean isRead, final Entry read, final boolean isExpected)
     {
         Violation.check(isRead == isExpected, "S2", "a slot is there in one journal only", memberId, slot);
-        Violation.check(!isRead || SameEntry.hasSameHead(read, expected), "S2",
+        Violation.check(!isRead || hasSameHead(read, expected), "S2",
             "another entry is read than was appended", memberId, slot);
     }
 
     private static boolean isAccept(final MemoryRecord record)
     {
         return record.type() == MemoryRecord.Type.ACCEPT || record.type() == MemoryRecord.Type.RE_ACCEPT;
+    }
+
+    private static boolean hasSameHead(final Entry a, final Entry b)
+    {
+        return a.slot() == b.slot() && a.ballot() == b.ballot() && a.originBallot() == b.originBallot() &&
+            a.checksum() == b.checksum() && a.kind() == b.kind() && a.epoch() == b.epoch() &&
+            a.firstSequence() == b.firstSequence() && a.timeNs() == b.timeNs() &&
+            a.commandCount() == b.commandCount() && a.length() == b.length();
+    }
+
+    private static boolean hasSameBody(final Entry a, final Entry b)
+    {
+        for (int i = 0; i < b.length(); i++)
+        {
+            if (a.buffer().getByte(a.offset() + i) != b.buffer().getByte(b.offset() + i))
+            {
+                return false;
+            }
+        }
+        return true;
     }
 }

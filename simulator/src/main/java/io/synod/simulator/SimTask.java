@@ -9,11 +9,7 @@ import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * A task of a simulated process.
- *
- * @param <V> what it gives.
- */
+/** A task of a simulated process. */
 final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<V>
 {
     private final SimExecutor executor;
@@ -72,7 +68,7 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
     @Override
     public V get() throws InterruptedException, ExecutionException
     {
-        checkDone();
+        SimFuture.checkDone(this);
         return super.get();
     }
 
@@ -80,16 +76,8 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
     public V get(final long timeout, final TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        checkDone();
+        SimFuture.checkDone(this);
         return super.get(timeout, unit);
-    }
-
-    private void checkDone()
-    {
-        if (!isDone())
-        {
-            throw SimFuture.cannotWait();
-        }
     }
 
     @Override

@@ -10,12 +10,7 @@ public final class HostedSeeds
 {
     private static final int EACH = 20;
 
-    /**
-     * What came of a run.
-     *
-     * @param failure   what was found; null if nothing was.
-     * @param invariant a word for it; null if nothing was found.
-     */
+    /** What a run found, and a word for the broken invariant; both null if it found nothing. */
     public record Result(String failure, String invariant)
     {
     }
@@ -24,12 +19,6 @@ public final class HostedSeeds
     {
     }
 
-    /**
-     * Runs a seed.
-     *
-     * @param seed any.
-     * @return what came of it.
-     */
     public static Result run(final long seed)
     {
         final Workload workload = new Workload(
@@ -37,7 +26,7 @@ public final class HostedSeeds
             Crowd.draw(List.of(new Crowd(2, Bank::randomQuery)), -seed, EACH),
             List.of(),
             Bank::text);
-        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true), SlowBank::new,
+        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false), SlowBank::new,
             List.of(new Invariant<SlowBank>("money is neither made nor lost", bank -> bank.total() == Bank.TOTAL)),
             workload).run(number -> true, null);
         return failure == null ? new Result(null, null) : new Result(failure.getMessage(), "answers");

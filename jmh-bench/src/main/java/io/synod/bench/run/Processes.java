@@ -33,12 +33,7 @@ final class Processes implements AutoCloseable
     private final List<Child> others = new ArrayList<>();
     private final Map<Long, String> names = new LinkedHashMap<>();
 
-    /**
-     * None yet.
-     *
-     * @param spec      of the run; its directory is there, and empty.
-     * @param contender the one that the spec names.
-     */
+    /** Starts none yet. The spec names the contender; its directory exists, and is empty. */
     Processes(
         final RunSpec spec, final Contender contender, final List<String> jvmOptions, final String classPath)
     {
@@ -78,6 +73,15 @@ final class Processes implements AutoCloseable
         clients.forEach(client -> client.await("READY", START_LIMIT));
         clients.forEach(client -> client.tell("GO"));
         return clients;
+    }
+
+    /** Starts the members and one client, and returns that client when its load has run for the warm-up. */
+    Child startLoad(final int warmUpSeconds)
+    {
+        startMembers();
+        final Child client = startClients(1).get(0);
+        client.letRun(Duration.ofSeconds(warmUpSeconds));
+        return client;
     }
 
     /** One more that uses the cluster. Its arguments come after the file of the run. */

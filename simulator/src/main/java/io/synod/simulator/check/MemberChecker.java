@@ -21,7 +21,7 @@ public final class MemberChecker
         void onLead(int memberId, ReplicaView view);
     }
 
-    /** More often no member starts. */
+    /** No member starts more often than this. */
     private static final long MAX_RUNS = 1 << 20;
 
     private final LeadListener leads;
@@ -40,10 +40,8 @@ public final class MemberChecker
     private long ledBefore;
 
     /**
-     * A checker of a member that has not started yet.
-     *
-     * @param runOfBallot shared by all members: in which life of its owner a ballot was used.
-     * @param leads       told when the member begins to lead.
+     * A checker of a member that has not started yet. All members share {@code runOfBallot}: in which life of its owner
+     * a ballot was used.
      */
     public MemberChecker(
         final int memberId,
@@ -55,13 +53,7 @@ public final class MemberChecker
         this(memberId, 0, 0, chosen, order, runOfBallot, leads);
     }
 
-    /**
-     * A checker of a member that may have taken the place of one with the same id.
-     *
-     * @param incarnation how many had this id before.
-     * @param runOfBallot shared by all members: in which life of its owner a ballot was used.
-     * @param leads       told when the member begins to lead.
-     */
+    /** The same for a member that may have taken the place of others: {@code incarnation} had this id before. */
     public MemberChecker(
         final int memberId,
         final int incarnation,
@@ -107,23 +99,15 @@ public final class MemberChecker
         mirror.onDurable(record);
     }
 
-    /**
-     * Reads from the member, if it leads.
-     *
-     * @param replica after a step.
-     */
-    public void read(final Replica replica, final boolean isRead)
+    /** Reads from the member after a step, if it leads. */
+    public void read(final Replica replica)
     {
-        if (isRead)
-        {
-            reads.work(replica);
-        }
+        reads.work(replica);
     }
 
     /**
      * The member has started again from what its disk holds, all of which was given to {@link #onDurable}.
-     *
-     * @param installed the snapshot that it has installed at once, because its last life had not got so far; or null.
+     * {@code installed} is the snapshot that it installed at once, because its last life had not got that far; or null.
      */
     public void onStart(final Replica replica, final MemoryRecord installed)
     {
@@ -218,7 +202,7 @@ public final class MemberChecker
             memberId, ballot, mirror.promisedBallot());
         final long life = (run << 8) + memberId + 1;
         final long before = runOfBallot.get(ballot);
-        Violation.check(before == 0 || before == life || isVainOfOther(ballot, before, life), "I4",
+        Violation.check(before == 0 || before == life || wasOnlyPreparedByOther(ballot, before, life), "I4",
             "a ballot is used twice", memberId, ballot, before, life);
         runOfBallot.put(ballot, life);
     }
@@ -227,7 +211,7 @@ public final class MemberChecker
      * Whether another incarnation has only asked for promises at a ballot: nobody holds anything of it, so a new one,
      * which may not have heard of it, does no harm with the same number.
      */
-    private boolean isVainOfOther(final long ballot, final long before, final long life)
+    private boolean wasOnlyPreparedByOther(final long ballot, final long before, final long life)
     {
         return (before >> 8) / MAX_RUNS != (life >> 8) / MAX_RUNS && runOfBallot.get(-ballot) == 0;
     }
@@ -243,11 +227,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /**
-     * The member vouches for its chain.
-     *
-     * @param acceptedThrough inclusive.
-     */
+    /** The member vouches for its chain, up to and including {@code acceptedThrough}. */
     public void onSendAccepted(final long ballot, final long acceptedThrough)
     {
         Violation.check(mirror.acceptedThroughAt(ballot) >= acceptedThrough, "I6",
@@ -255,11 +235,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /**
-     * The member vouches for its chain: what it vouches for can be read.
-     *
-     * @param acceptedThrough inclusive.
-     */
+    /** The member vouches for its chain, up to and including {@code acceptedThrough}: all of that can be read. */
     public void onVouched(final long ballot, final long acceptedThrough, final Journal journal)
     {
         if (ballot != mirror.chainBallot())

@@ -7,8 +7,6 @@ import java.util.function.Predicate;
 /**
  * One item for each key, in the order of the keys: a B+ tree. {@link #freeze} costs nothing: each node belongs to an
  * edition, only those of the present edition are changed in place, and others are copied first.
- *
- * @param <T> of the items; the store has the newest version of each key.
  */
 public final class KeyTree<T extends KeyTree.Item>
 {
@@ -51,13 +49,19 @@ public final class KeyTree<T extends KeyTree.Item>
     /** As {@link #get}, for any number of threads that read a frozen tree. */
     public T find(final byte[] key)
     {
+        final TreeNode node = leafOf(key);
+        final int index = node.floor(key);
+        return node.has(index, key) ? itemOf(node, index) : null;
+    }
+
+    private TreeNode leafOf(final byte[] key)
+    {
         TreeNode node = root;
         while (!node.isLeaf)
         {
             node = node.child(node.childOf(key));
         }
-        final int index = node.floor(key);
-        return node.has(index, key) ? itemOf(node, index) : null;
+        return node;
     }
 
     @SuppressWarnings("unchecked")
@@ -69,11 +73,7 @@ public final class KeyTree<T extends KeyTree.Item>
     /** Returns null if there is no such key. */
     public T get(final byte[] key)
     {
-        TreeNode node = root;
-        while (!node.isLeaf)
-        {
-            node = node.child(node.childOf(key));
-        }
+        final TreeNode node = leafOf(key);
         final int index = node.floor(key);
         foundIn = node.has(index, key) ? node : null;
         foundAt = index;
@@ -119,7 +119,10 @@ public final class KeyTree<T extends KeyTree.Item>
                 node.keys[0] = key;
             }
             node.items[index] = put(node.child(index), item);
-            upper = upper == null ? null : node.insert(index + 1, upper.keys[0], upper);
+            if (upper != null)
+            {
+                upper = node.insert(index + 1, upper.keys[0], upper);
+            }
             return node;
         }
         final int index = node.floor(key);
@@ -184,13 +187,7 @@ public final class KeyTree<T extends KeyTree.Item>
         node.remove(index + 1);
     }
 
-    /**
-     * Reads keys in their order.
-     *
-     * @param from  the first key, or the next one behind it.
-     * @param limit not included; null if there is none.
-     * @return false if the visitor has said so.
-     */
+    /** Visits the keys in {@code [from, limit)} in order; a null limit is none. False if the visitor stopped it. */
     public boolean scan(final byte[] from, final byte[] limit, final Predicate<T> visitor)
     {
         return scan(root, from, limit, visitor);
