@@ -28,12 +28,8 @@ public final class Diagnosis
     }
 
     /**
-     * Compares the answers at two times.
-     *
-     * @param before first answers of all members that were asked, in the order of their ids.
-     * @param now    later answers of the same members, in the same order.
-     * @param probes of those that gave no later answer.
-     * @return what is wrong, the most serious first; empty if nothing is.
+     * Compares earlier and later answers of the same members, both in the order of their ids. The probes are of those
+     * that gave no later answer. Returns what is wrong, the most serious first.
      */
     public static List<Symptom> of(
         final List<? extends MemberAnswer> before, final List<? extends MemberAnswer> now, final Probes probes)

@@ -58,7 +58,7 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
         }
     }
 
-    /** Then that member has said which one, and that is a finding of its own. */
+    /** Whether the member has reported in which direction its link is cut. That is a finding of its own. */
     private static boolean knowsDirection(final MemberAnswer answer)
     {
         return answer.status().alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.LINK_ONE_WAY);

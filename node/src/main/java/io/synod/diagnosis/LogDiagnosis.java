@@ -9,7 +9,7 @@ import io.synod.transport.client.LogStatus;
 /** Finds out whether the log of a member will fill its disk. */
 final class LogDiagnosis
 {
-    /** Leaves a night. */
+    /** Early enough that it can wait overnight. */
     static final long SOON_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
     /** One may fail, and the next one may be late because the log grows fast. */
@@ -19,11 +19,7 @@ final class LogDiagnosis
     {
     }
 
-    /**
-     * Adds what is wrong.
-     *
-     * @param log what it says of its log; null if it says nothing.
-     */
+    /** Adds what is wrong. The log is null if the member says nothing about it. */
     static void look(final String who, final LogStatus log, final List<Symptom> symptoms)
     {
         if (log == null)

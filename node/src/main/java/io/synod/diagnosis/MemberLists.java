@@ -62,22 +62,13 @@ final class MemberLists
         }
     }
 
-    /**
-     * Compares the addresses that the members have for one of them.
-     *
-     * @param memberId of that member.
-     * @return each address with the members that have it; null if there is only one.
-     */
+    /** Lists each address that the members have for one of them, with those that have it; null if they all agree. */
     String differencesAbout(final int memberId)
     {
         return differences(memberId, new LinkedHashMap<>());
     }
 
-    /**
-     * As {@link #differencesAbout}, but also compares the address that this command has.
-     *
-     * @return each address with the members that have it; null if there is only one.
-     */
+    /** As {@link #differencesAbout}, but also compares the address that this command has. */
     String differencesFrom(final MemberAddress address)
     {
         final Map<String, StringJoiner> whoHas = new LinkedHashMap<>();

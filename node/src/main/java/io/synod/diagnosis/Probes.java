@@ -29,7 +29,7 @@ public final class Probes
     /**
      * Takes what was found out.
      *
-     * @param clusterName                that this command was given.
+     * @param clusterName                the one that this command was given.
      * @param silentOnMachinesThatAnswer members from which nothing came, though their machines are there.
      */
     Probes(
@@ -109,11 +109,8 @@ public final class Probes
     }
 
     /**
-     * Says for sure why a member gives no status.
-     *
-     * @param who   the member, with its address.
-     * @param start how to start it again.
-     * @return null if the datagram has not found out.
+     * Says for sure why a member gives no status; null if the probe has not found out. {@code who} names the member
+     * with its address, and {@code start} says how to start it again.
      */
     Symptom of(final MemberAnswer answer, final String who, final String start)
     {

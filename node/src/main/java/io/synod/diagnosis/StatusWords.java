@@ -26,7 +26,7 @@ public final class StatusWords
     {
     }
 
-    /** Says so if everybody on the network can do what this command does, or if nobody answers it. */
+    /** Prints a warning if the cluster is open to the whole network, and a hint about keys if no member answers. */
     public static void tellOfKeys(final String keys, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
         if (answers.stream().allMatch(answer -> answer.status() == null && !answer.isThere()))
@@ -47,7 +47,7 @@ public final class StatusWords
         }
     }
 
-    /** What keys may have to do with it that no member answers. They do not say so to strangers. */
+    /** How keys may explain that no member answers. Members do not tell that to strangers. */
     public static String perhaps(final String keys)
     {
         return keys.isEmpty() ?

@@ -17,12 +17,7 @@ public final class BatchCursor
     private long nextSequence;
     private int at;
 
-    /**
-     * Starts before the first command of a batch.
-     *
-     * @param batch         holds the batch, which must be well formed.
-     * @param firstSequence of its first command.
-     */
+    /** Starts before the first command of a batch, which must be well formed. */
     public BatchCursor wrap(final DirectBuffer batch, final int offset, final int length, final long firstSequence)
     {
         buffer = batch;
@@ -45,11 +40,7 @@ public final class BatchCursor
         return true;
     }
 
-    /**
-     * Skips the commands before a sequence.
-     *
-     * @param sequence of the command that {@link #next} moves to.
-     */
+    /** Skips the commands before a sequence, so that {@link #next} moves to the command that has it. */
     public BatchCursor skipTo(final long sequence)
     {
         while (nextSequence < sequence && next())

@@ -9,28 +9,20 @@ import io.synod.protocol.Slot;
 public interface EntryReader
 {
     /**
-     * Reads an entry.
-     *
-     * @param into filled; its body is valid until the next call.
-     * @return false if it cannot be read: it is damaged, or below {@link #firstSlotKept}.
+     * Reads an entry, whose body is valid until the next call. Returns false if it is damaged, or below
+     * {@link #firstSlotKept}.
      */
     boolean read(long slot, Entry into);
 
-    /**
-     * The first slot that was not truncated. Any thread may call this.
-     *
-     * @return never less than before.
-     */
+    /** The first slot that was not truncated. It never decreases. Any thread may call this. */
     default long firstSlotKept()
     {
         return Slot.FIRST;
     }
 
     /**
-     * A sequence below which no command can be read. It is needed when nothing behind the truncated slots is decided
-     * yet: else the first entry that is left says where the commands begin.
-     *
-     * @return at least 1.
+     * A sequence, at least 1, below which no command can be read. It is needed when nothing behind the truncated slots
+     * is decided yet: else the first entry that is left says where the commands begin.
      */
     default long firstSequenceKept()
     {

@@ -33,14 +33,7 @@ final class Feed
         partOffset = 0;
     }
 
-    /**
-     * Sends the next parts, up to a limit.
-     *
-     * @param decidedThrough last slot that is known to be decided.
-     * @param partLimit      the most parts to send.
-     * @param nowNs          monotonic time in nanoseconds.
-     * @param heartbeatNs    time without commands after which the client gets a sign of life.
-     */
+    /** Sends up to {@code partLimit} parts. After {@code heartbeatNs} without commands it sends a sign of life. */
     int work(final long decidedThrough, final int partLimit, final long nowNs, final long heartbeatNs)
     {
         int sent = 0;

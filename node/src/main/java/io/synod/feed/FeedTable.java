@@ -47,10 +47,8 @@ public final class FeedTable
     }
 
     /**
-     * Starts without subscriptions.
-     *
-     * @param maxPartLength most bytes of an entry that are sent at once.
-     * @param heartbeatNs   time without commands after which a client gets a sign of life.
+     * Sends up to {@code maxPartLength} bytes of an entry at once, and a sign of life to a client that has had no
+     * commands for {@code heartbeatNs}.
      */
     public FeedTable(final EntryReader reader, final int maxPartLength, final long heartbeatNs)
     {
@@ -61,8 +59,7 @@ public final class FeedTable
 
     /**
      * Opens a subscription, or moves an open one to another command. Refuses it if the client has too many.
-     *
-     * @param fromSequence first command to send, at least 1.
+     * {@code fromSequence} is at least 1.
      */
     public void subscribe(
         final long connectionId, final CommandsOutbox outbox, final long subscriptionId, final long fromSequence)
@@ -122,22 +119,13 @@ public final class FeedTable
         return feedCount;
     }
 
-    /**
-     * Number of refused subscriptions.
-     *
-     * @return since the start.
-     */
+    /** Number of subscriptions refused since the start. */
     public long refused()
     {
         return refused;
     }
 
-    /**
-     * Sends the next parts of each subscription, up to a limit.
-     *
-     * @param decidedThrough last slot that is known to be decided.
-     * @param nowNs          monotonic time in nanoseconds.
-     */
+    /** Sends the next parts of each subscription, up to a limit. */
     public int work(final long decidedThrough, final long nowNs)
     {
         int sent = 0;

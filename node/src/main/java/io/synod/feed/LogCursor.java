@@ -23,33 +23,22 @@ public final class LogCursor
         this.reader = reader;
     }
 
-    /**
-     * Moves before a command, which need not exist yet.
-     *
-     * @param sequence of the command, at least 1.
-     */
+    /** Moves before a command, which need not exist yet. Its sequence is at least 1. */
     public void seek(final long sequence)
     {
         nextSequence = sequence;
         nextSlot = Slot.NONE;
     }
 
-    /**
-     * Sequence of the next command.
-     *
-     * @return at least 1.
-     */
+    /** Sequence of the next command; at least 1. */
     public long nextSequence()
     {
         return nextSequence;
     }
 
     /**
-     * Reads the entry with the next sequence. The cursor does not move.
-     *
-     * @param decidedThrough last slot that is known to be decided; never less than before.
-     * @param into           filled with a batch that holds {@link #nextSequence()}, and perhaps commands before it.
-     * @return false if there is none yet, or {@link #isTruncated}.
+     * Reads the batch that holds {@link #nextSequence()}, and perhaps commands before it, without moving the cursor.
+     * {@code decidedThrough} must never decrease. Returns false if there is none yet, or it {@link #isTruncated}.
      */
     public boolean read(final long decidedThrough, final Entry into)
     {
@@ -89,29 +78,19 @@ public final class LogCursor
 
     /**
      * Whether the last {@link #read} found that the next command is truncated. It stays so until the cursor is moved.
-     *
-     * @return false if the command can be read, or does not exist yet.
      */
     public boolean isTruncated()
     {
         return firstSequence > nextSequence;
     }
 
-    /**
-     * Sequence of the first command that can be read, if {@link #isTruncated}.
-     *
-     * @return as found by the last {@link #read}.
-     */
+    /** Sequence of the first command that can be read, if the last {@link #read} found that it {@link #isTruncated}. */
     public long firstSequence()
     {
         return firstSequence;
     }
 
-    /**
-     * Moves before another command.
-     *
-     * @param sequence of that command, which is in the entry read last or directly behind it.
-     */
+    /** Moves before another command, which is in the entry read last or directly behind it. */
     public void moveTo(final long sequence)
     {
         nextSequence = sequence;

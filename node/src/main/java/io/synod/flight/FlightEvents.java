@@ -17,7 +17,7 @@ import jdk.jfr.Timespan;
 @SuppressWarnings("UnusedVariable") // Flight Recorder reads them.
 public final class FlightEvents
 {
-    /** A force of the disk that took so long is an event. */
+    /** A force of the disk that takes this long is an event. */
     public static final long SLOW_FORCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final boolean IS_THERE = ModuleLayer.boot().findModule("jdk.jfr").isPresent();

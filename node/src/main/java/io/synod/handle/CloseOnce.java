@@ -10,10 +10,8 @@ public final class CloseOnce
     private boolean isDone;
 
     /**
-     * Runs the action, or waits until another thread has run it.
-     *
-     * @param isHandling whether the caller is a handler. It does not wait: the thread that closes may be waiting for
-     *                   this very handler.
+     * Runs the action, or waits until another thread has run it. A caller that is a handler does not wait, because the
+     * thread that closes may be waiting for this very handler.
      */
     public void close(final boolean isHandling, final Runnable action)
     {

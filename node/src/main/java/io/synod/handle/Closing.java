@@ -12,9 +12,8 @@ public final class Closing
     }
 
     /**
-     * Closes all, in this order, whatever they throw: errors too, unlike CloseHelper. Then throws what came first.
-     *
-     * @param parts may be null.
+     * Closes all that are not null, in this order, whatever they throw: errors too, unlike CloseHelper. Then throws
+     * what came first.
      */
     public static void closeAll(final AutoCloseable... parts)
     {

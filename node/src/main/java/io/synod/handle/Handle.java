@@ -5,9 +5,8 @@ package io.synod.handle;
 public interface Handle extends AutoCloseable
 {
     /**
-     * Whether this is called by a handler of this handle. A handler must not wait for the end of the poll.
-     *
-     * @return true on the polling thread, during a poll.
+     * Whether the caller is a handler of this handle, which means the polling thread during a poll. A handler must not
+     * wait for the end of the poll.
      */
     boolean isHandling();
 

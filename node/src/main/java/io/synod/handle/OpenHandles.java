@@ -35,21 +35,13 @@ public final class OpenHandles
         all.add(handle);
     }
 
-    /**
-     * Removes a handle that has released its resources.
-     *
-     * @param handle that was added.
-     */
+    /** Removes a handle that has released its resources. */
     public void remove(final Handle handle)
     {
         all.remove(handle);
     }
 
-    /**
-     * Whether this is called by a handler of one of them.
-     *
-     * @return see {@link Handle#isHandling}.
-     */
+    /** Whether {@link Handle#isHandling} is true of one of them. */
     public boolean isHandling()
     {
         return all.stream().anyMatch(Handle::isHandling);

@@ -35,11 +35,7 @@ public final class UseLock
     private Thread owner;
     private boolean isClosing;
 
-    /**
-     * Begins a use.
-     *
-     * @return false if it is in use, also by this thread, or closed.
-     */
+    /** Begins a use. Returns false if it is closed, or in use by any thread, this one included. */
     public boolean tryUse()
     {
         if (!STATE.compareAndSet(this, IDLE, USED))
@@ -50,21 +46,13 @@ public final class UseLock
         return true;
     }
 
-    /**
-     * Whether the caller uses it.
-     *
-     * @return true between {@link #tryUse} and {@link #endUse} on the same thread.
-     */
+    /** Whether the calling thread is between {@link #tryUse} and {@link #endUse}. */
     public boolean isMine()
     {
         return owner == Thread.currentThread();
     }
 
-    /**
-     * Whether it was closed during the present use. Call this only on the thread that uses it.
-     *
-     * @return true if the end of this use closes it.
-     */
+    /** Whether it was closed during the present use, whose end then closes it. Only for the thread that uses it. */
     public boolean isClosing()
     {
         return isClosing;
@@ -75,11 +63,7 @@ public final class UseLock
         return (int)STATE.getAcquire(this) == CLOSED;
     }
 
-    /**
-     * Ends a use.
-     *
-     * @return true if it was closed during this use: the caller releases the resources.
-     */
+    /** Ends a use. Returns true if it was closed during this use: then the caller releases the resources. */
     public boolean endUse()
     {
         owner = null;
@@ -88,10 +72,9 @@ public final class UseLock
     }
 
     /**
-     * Prevents further uses, and waits for the present one unless it is the caller's own.
-     *
-     * @return true for exactly one caller, which releases the resources. False if it was closed already, or will be at
-     * the end of the caller's own use.
+     * Prevents further uses, and waits for the present one unless it is the caller's own. Returns true for exactly one
+     * caller, which releases the resources; false if it was closed already, or will be at the end of the caller's own
+     * use.
      */
     public boolean close()
     {

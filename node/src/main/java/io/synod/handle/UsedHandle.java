@@ -6,7 +6,7 @@ public abstract class UsedHandle implements Handle
 {
     protected final UseLock use = new UseLock();
 
-    /** Gives back what it has. Called once, and by nobody beside a use. */
+    /** Releases the resources. Called once, and never during a use. */
     protected abstract void letGo();
 
     protected final void endUse()

@@ -15,9 +15,8 @@ public final class Addresses
     }
 
     /**
-     * Finds an address.
+     * Parses and resolves an address. The example goes into the message if the text has another form.
      *
-     * @param example for whoever has given something else.
      * @throws ConfigException if the text is no address and port, or the name is not known here.
      */
     public static InetSocketAddress parse(final String option, final String text, final String example)

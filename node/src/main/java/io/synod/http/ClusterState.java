@@ -22,11 +22,8 @@ final class ClusterState
     }
 
     /**
-     * Puts together what is known.
-     *
-     * @param look    null if there was none yet.
-     * @param changes of the leader.
-     * @param tables  of the state machine that this member hosts.
+     * Puts together what is known: the last look (null before the first), the changes of the leader, and the tables of
+     * the state machine that this member hosts.
      */
     static String of(
         final int memberId, final ClusterLook look, final List<LeaderChange> changes, final List<StateTable> tables)

@@ -11,11 +11,7 @@ public final class Json
     {
     }
 
-    /**
-     * Text for a value.
-     *
-     * @param value a map with names, a collection, a string, a number, a boolean or null.
-     */
+    /** The text of a map with names, a collection, a string, a number, a boolean or null. */
     public static String of(final Object value)
     {
         final StringBuilder text = new StringBuilder();

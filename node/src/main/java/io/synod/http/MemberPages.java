@@ -45,9 +45,8 @@ public final class MemberPages implements AutoCloseable
     }
 
     /**
-     * Begins to listen.
+     * Begins to listen at an address such as {@code 127.0.0.1:9190}.
      *
-     * @param address as in {@code 127.0.0.1:9190}.
      * @throws ConfigException if it cannot listen there.
      */
     public static MemberPages open(final int memberId, final String address, final LogLevel logLevel)
@@ -73,11 +72,7 @@ public final class MemberPages implements AutoCloseable
         }
     }
 
-    /**
-     * From now on this tells of a member that has started.
-     *
-     * @param newCluster gives the last look at all members, at once.
-     */
+    /** From now on this tells of a member that has started. The supplier gives the last look at all members at once. */
     public void show(final NodeProcess started, final Supplier<ClusterLook> newCluster)
     {
         cluster = newCluster;

@@ -11,7 +11,7 @@ import io.synod.member.Histogram;
 /** Numbers in the text format of Prometheus. */
 public final class MetricsPage
 {
-    /** What Prometheus asks to be told. */
+    /** The content type that Prometheus expects. */
     public static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
@@ -22,11 +22,7 @@ public final class MetricsPage
     private final StringBuilder text = new StringBuilder();
     private String name;
 
-    /**
-     * Begins a metric.
-     *
-     * @param type as Prometheus knows it: {@code gauge} or {@code counter}.
-     */
+    /** Begins a metric of a type that Prometheus knows, such as {@code gauge} or {@code counter}. */
     public MetricsPage begin(final String type, final String newName, final String help)
     {
         name = newName;
@@ -54,11 +50,7 @@ public final class MetricsPage
         return begin("counter", newName, help).add(value);
     }
 
-    /**
-     * Adds times to a metric of the type {@code histogram}.
-     *
-     * @param labels with a comma behind them; empty for none.
-     */
+    /** Adds times to a metric of the type {@code histogram}. The labels end with a comma, or are empty. */
     public MetricsPage add(final String labels, final Histogram times)
     {
         long count = 0;

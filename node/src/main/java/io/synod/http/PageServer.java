@@ -40,8 +40,8 @@ public final class PageServer implements AutoCloseable
     }
 
     /**
-     * Has clients that never end a request, or never read the reply, give back their thread. For programs that have the
-     * JVM for themselves, before the first server is there: it counts for all of the JDK's.
+     * Frees the threads of clients that never end a request, or never read the reply. This applies to all HTTP servers
+     * of the JDK, so only programs that own the JVM call it, before their first server opens.
      */
     public static void limitSlowClients()
     {
@@ -51,10 +51,8 @@ public final class PageServer implements AutoCloseable
     }
 
     /**
-     * Begins to listen.
+     * Begins to listen, on threads of the given name. {@code pages} replies to each GET and HEAD.
      *
-     * @param name  of its threads.
-     * @param pages replies to each GET and HEAD.
      * @throws IOException if it cannot listen there.
      */
     public static PageServer open(final String name, final InetSocketAddress address, final HttpHandler pages)

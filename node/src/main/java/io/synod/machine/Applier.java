@@ -82,12 +82,7 @@ public final class Applier
         machine.onStart(timers);
     }
 
-    /**
-     * Applies decided entries, up to a limit, and none behind the slot of {@link #stopAfter}.
-     *
-     * @param decidedThrough last slot that is known to be decided.
-     * @param entryLimit     the most entries to apply.
-     */
+    /** Applies up to {@code entryLimit} decided entries, and none behind the slot of {@link #stopAfter}. */
     public int work(final long decidedThrough, final int entryLimit)
     {
         Verify.that(isStateWhole, "no snapshot could be restored: another one must be, before commands are applied");
@@ -107,10 +102,8 @@ public final class Applier
     }
 
     /**
-     * Whether {@link #work} would apply the next entry within microseconds.
-     *
-     * @param decidedThrough last slot that is known to be decided.
-     * @return false also if there is no further entry, or the machine does not say so.
+     * Whether {@link #work} would apply the next entry within microseconds. False also if there is no further entry, or
+     * the machine does not say so.
      */
     public boolean isShort(final long decidedThrough)
     {
@@ -285,9 +278,7 @@ public final class Applier
 
     /**
      * Makes {@link #work} stop behind a slot, for {@link #takeSnapshot}. If it is farther already, it stops as soon as
-     * it is between two entries.
-     *
-     * @param slot the last to be applied; {@link Long#MAX_VALUE} to go on without a snapshot.
+     * it is between two entries. {@link Long#MAX_VALUE} lets it go on without a snapshot.
      */
     public void stopAfter(final long slot)
     {
@@ -296,9 +287,8 @@ public final class Applier
     }
 
     /**
-     * Whether all entries up to the slot of {@link #stopAfter} are applied.
-     *
-     * @return false also if it was not called since the last snapshot.
+     * Whether all entries up to the slot of {@link #stopAfter} are applied. False if that was not called since the last
+     * snapshot.
      */
     public boolean isStopped()
     {
@@ -308,8 +298,7 @@ public final class Applier
     /**
      * Takes a snapshot behind the last slot that was applied. Call it when {@link #isStopped} is true; then
      * {@link #work} goes on. What the machine throws does no harm here, and comes out of {@link HostedState#writeTo}.
-     *
-     * @return to be written and closed, by any thread; null if the machine takes no snapshots.
+     * Any thread may write and close the result, which is null if the machine takes no snapshots.
      */
     public HostedState takeSnapshot()
     {
@@ -322,12 +311,12 @@ public final class Applier
     }
 
     /**
-     * Replaces the whole state by that of a snapshot, and goes on behind its slot. Cancels {@link #stopAfter}.
+     * Replaces the whole state by that of a snapshot, and goes on behind its slot. Cancels {@link #stopAfter}. The
+     * stream holds what {@link HostedState#writeTo} has written and nothing more; it is not closed.
      *
-     * @param in what {@link HostedState#writeTo} has written, and nothing behind it; not closed.
-     * @throws IOException       if {@code in} throws it, or does not begin as a snapshot does.
+     * @throws IOException if {@code in} throws it, or does not begin as a snapshot does.
      * @throws StateMachineFault if the machine throws anything, or does not read all. After either exception another
-     *                           snapshot may be restored; see {@link #isStateWhole}.
+     *         snapshot may be restored; see {@link #isStateWhole}.
      */
     public void restore(final InputStream in) throws IOException
     {
@@ -348,10 +337,8 @@ public final class Applier
     }
 
     /**
-     * Whether {@link #work} may be called.
-     *
-     * @return false if {@link #restore} has failed when the machine may have replaced a part of its state: then another
-     * snapshot must be restored.
+     * Whether {@link #work} may be called. False after {@link #restore} has failed when the machine may have replaced a
+     * part of its state: then another snapshot must be restored.
      */
     public boolean isStateWhole()
     {
@@ -390,11 +377,7 @@ public final class Applier
             "what its snapshots write, also those of its earlier releases: mend it, and start the member again", cause);
     }
 
-    /**
-     * The last slot whose entry was applied.
-     *
-     * @return 0 if there is none.
-     */
+    /** The last slot whose entry was applied; 0 if there is none. */
     public long appliedThrough()
     {
         return nextSlot - 1;
@@ -406,11 +389,9 @@ public final class Applier
     }
 
     /**
-     * The deadline of the next timer, if all decided entries are applied. Timers are called only at entries, so at that
-     * time the leader must append one even if no client does.
-     *
-     * @param decidedThrough last slot that is known to be decided.
-     * @return nanoseconds since 1970; {@link Long#MAX_VALUE} if no timer is set, or decided entries are left.
+     * The deadline of the next timer in nanoseconds since 1970; {@link Long#MAX_VALUE} if no timer is set, or decided
+     * entries are left to apply. Timers are called only at entries, so at that time the leader must append one even if
+     * no client does.
      */
     public long awaitedTimeNs(final long decidedThrough)
     {

@@ -25,41 +25,25 @@ public final class DigestHistory
         lastSequence = sequence;
     }
 
-    /**
-     * Sequence of the last command whose changes came with a snapshot.
-     *
-     * @return 0 if all commands were applied here.
-     */
+    /** Sequence of the last command whose changes came with a snapshot; 0 if all commands were applied here. */
     public long restoredThrough()
     {
         return restoredThrough;
     }
 
-    /**
-     * Sequence of the last command that was applied.
-     *
-     * @return 0 if there is none.
-     */
+    /** Sequence of the last command that was applied; 0 if there is none. */
     public long lastSequence()
     {
         return lastSequence;
     }
 
-    /**
-     * Whether the digest after a command is kept here.
-     *
-     * @return false if the command is not applied yet, too old, or came with a snapshot.
-     */
+    /** Whether the digest after a command is here: not if it is yet to be applied, too old, or came with a snapshot. */
     public boolean has(final long sequence)
     {
         return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - CAPACITY;
     }
 
-    /**
-     * The digest after a command.
-     *
-     * @param sequence of a command for which {@link #has} is true.
-     */
+    /** The digest after a command for which {@link #has} is true. */
     public long digest(final long sequence)
     {
         return digests[(int)sequence & CAPACITY - 1];

@@ -49,7 +49,6 @@ public final class DigestJudge
     private long suspectSequence = NONE;
     private int divergedMember = -1;
 
-    /** Starts without digests of peers. */
     public DigestJudge(final DigestHistory own, final int memberCount)
     {
         this.own = own;
@@ -62,12 +61,7 @@ public final class DigestJudge
         memberCount = count;
     }
 
-    /**
-     * Takes digests of a peer.
-     *
-     * @param lastSequence sequence of the last of them.
-     * @param digests      one for each command, in the order of the log; copied.
-     */
+    /** Copies digests of a peer: one for each command up to {@code lastSequence}, in the order of the log. */
     public void onDigests(final int from, final long lastSequence, final long[] digests, final int count)
     {
         if (digestsOfPeer[from] == null)
@@ -81,10 +75,8 @@ public final class DigestJudge
     }
 
     /**
-     * Compares the digests that are known of several members.
-     *
-     * @return sequence of the first command after which this member is known to differ from a majority, or
-     * {@link #NONE}.
+     * Compares the digests that are known of several members. Returns the sequence of the first command after which
+     * this member is known to differ from a majority, or {@link #NONE}.
      */
     public long judge()
     {
@@ -164,21 +156,13 @@ public final class DigestJudge
         return NONE;
     }
 
-    /**
-     * A peer that differs from a majority to which this member belongs.
-     *
-     * @return -1 if there is none.
-     */
+    /** A peer that differs from a majority to which this member belongs; -1 if there is none. */
     public int divergedMember()
     {
         return divergedMember;
     }
 
-    /**
-     * Sequence of the first command after which members are known to differ.
-     *
-     * @return {@link #NONE} if there is none.
-     */
+    /** Sequence of the first command after which members are known to differ, or {@link #NONE}. */
     public long divergedSequence()
     {
         return suspectSequence;

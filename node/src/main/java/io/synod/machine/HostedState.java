@@ -66,41 +66,27 @@ public final class HostedState implements Closeable
         }
     }
 
-    /**
-     * The last slot whose entry shows in this state.
-     *
-     * @return 0 if there is none.
-     */
+    /** The last slot whose entry shows in this state; 0 if there is none. */
     public long appliedThrough()
     {
         return host.appliedThrough();
     }
 
-    /**
-     * Sequence of the last command that shows in this state.
-     *
-     * @return 0 if there is none.
-     */
+    /** Sequence of the last command that shows in this state; 0 if there is none. */
     public long lastSequence()
     {
         return host.lastSequence();
     }
 
-    /**
-     * Replicated time of this state.
-     *
-     * @return nanoseconds since 1970.
-     */
+    /** Replicated time of this state, in nanoseconds since 1970. */
     public long timeNs()
     {
         return host.timeNs();
     }
 
     /**
-     * Whether commands may go on while this is written.
-     *
-     * @return false if neither {@link Applier#work} nor {@link Applier#restore} may be called until {@link #writeTo}
-     * has returned.
+     * Whether commands may go on while this is written. If not, neither {@link Applier#work} nor
+     * {@link Applier#restore} may be called until {@link #writeTo} has returned.
      */
     public boolean isFrozen()
     {
@@ -108,11 +94,11 @@ public final class HostedState implements Closeable
     }
 
     /**
-     * Writes all that {@link Applier#restore} reads. Call it once.
+     * Writes all that {@link Applier#restore} reads, in large pieces. Flushes the stream, and does not close it. Call
+     * this once.
      *
-     * @param out gets large pieces; flushed, not closed.
      * @throws IOException if {@code out} throws it, or if the machine throws anything: then the message says so. What
-     *                     else {@code out} throws comes out as it is.
+     *         else {@code out} throws comes out as it is.
      */
     public void writeTo(final OutputStream out) throws IOException
     {

@@ -71,11 +71,7 @@ public final class KeptReplies
     /** There was no room for an answer that was given again; there may be some by now. */
     private boolean isCut;
 
-    /**
-     * Starts without sessions.
-     *
-     * @param window the most requests of a session that may be without an answer.
-     */
+    /** The window is the greatest number of requests that a session may have without an answer. */
     public KeptReplies(final int window)
     {
         this(window, Math.max(MIN_LIMIT, (long)window * SHORT_LENGTH));
@@ -98,7 +94,7 @@ public final class KeptReplies
         sessions.remove(sessionId);
     }
 
-    /** Keeps the answer to a command. Returns whether the client wants to have it even if it is none. */
+    /** Keeps the answer to a command. Returns whether the client wants to have it even if it is empty. */
     boolean add(
         final long sessionId,
         final long requestId,
@@ -124,11 +120,7 @@ public final class KeptReplies
         return session.isAsked && requestId >= session.againFrom;
     }
 
-    /**
-     * A client has all answers up to a request.
-     *
-     * @param throughRequest the last of them.
-     */
+    /** A client has all answers up to a request, inclusive. */
     public void onTaken(final long sessionId, final long throughRequest)
     {
         final Session session = sessions.get(sessionId);
@@ -159,9 +151,8 @@ public final class KeptReplies
     }
 
     /**
-     * A client wants every answer from a request on. {@link Applier#work} first gives those that it may have lost.
-     *
-     * @param fromRequest the first one whose answer it lacks.
+     * A client wants every answer from a request on, the first whose answer it lacks. {@link Applier#work} first gives
+     * those that it may have lost.
      */
     public void onAsked(final long sessionId, final long fromRequest)
     {

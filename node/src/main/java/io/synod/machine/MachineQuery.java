@@ -19,7 +19,6 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
     private boolean mayWait;
     private boolean isWaiting;
 
-    /** For one machine. */
     public MachineQuery(final ReplicatedStateMachine machine, final Applier applier, final DigestHistory digests)
     {
         this.machine = machine;
@@ -28,11 +27,9 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
     }
 
     /**
-     * Asks, and lets the query wait if the machine wants that.
+     * As {@link #ask}, but lets the query wait if the machine wants that. Returns false if the query is to be asked
+     * again when the state has changed.
      *
-     * @param buffer with the query.
-     * @param reply  takes the answer, if there is one.
-     * @return false if the query is to be asked again when the state has changed.
      * @throws RuntimeException if the machine throws it.
      */
     public boolean askOrWait(
@@ -62,10 +59,8 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
     }
 
     /**
-     * Asks.
+     * Passes a query to the machine, whose reply, if it gives one, goes to {@code reply}.
      *
-     * @param buffer with the query.
-     * @param reply  takes the answer, if there is one.
      * @throws RuntimeException if the machine throws it.
      */
     public void ask(

@@ -10,27 +10,17 @@ public interface ReplySink
     long LOST = 0;
 
     /**
-     * Passes on a reply that has had to wait. Called before each command: without room none is applied.
-     *
-     * @return false if the last reply still waits.
+     * Passes on a reply that has had to wait. Called before each command: without room none is applied. Returns false
+     * if the last reply still waits.
      */
     boolean makeRoom();
 
-    /**
-     * Takes a reply. Called only if there was room.
-     *
-     * @param buffer copied before the call returns.
-     * @param length of the reply; may be 0.
-     */
+    /** Takes a reply, which may be empty, and copies it before returning. Called only if there was room. */
     void onResult(long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Takes a reply that this member or another one may have given before: the client has asked for it. Called only if
-     * there was room.
-     *
-     * @param sequence of the command; or {@link #LOST}.
-     * @param buffer   copied before the call returns.
-     * @param length   of the reply; may be 0.
+     * As {@link #onResult}, for a reply that this member or another one may have given before: the client has asked for
+     * it. The sequence may be {@link #LOST}.
      */
     default void onResultAgain(
         final long sessionId,

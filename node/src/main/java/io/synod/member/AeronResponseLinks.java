@@ -36,7 +36,6 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /**
      * A message to the feeder's thread.
      *
-     * @param kind     what it must do.
      * @param outbox   to the client; null if nothing is to be sent.
      * @param from     first sequence of a subscription; for a backup the slot that must be decided.
      * @param commands the stream that the feeder must give back, with {@link Kind#FORGET}.
@@ -130,13 +129,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
             line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
 
-    /** Whose a session is that is asked for just now. Members of releases without keys do not know owners. */
+    /** The owner of the session that is being opened right now. Members of releases without keys do not know owners. */
     long sessionOwner()
     {
         return ingress.isOpen() ? 0 : RightsCheck.ownerOf(ingress.sender());
     }
 
-    /** The name in the keys of who has sent the request that comes just now; empty for members, and without keys. */
+    /** The name that the keys give to the sender of the current request; empty for members, and without keys. */
     String client()
     {
         return config.keys().isEmpty() ? "" : ingress.sender().name();

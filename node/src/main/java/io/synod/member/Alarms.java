@@ -34,11 +34,7 @@ public final class Alarms
         raised.remove(kind);
     }
 
-    /**
-     * The one that matters most.
-     *
-     * @return null if there is none but errors.
-     */
+    /** The alarm that matters most, not counting logged errors; null if there is none. */
     public Alarm worst()
     {
         return now().stream().filter(alarm -> alarm.kind() != AlarmKind.ERRORS).findFirst().orElse(null);

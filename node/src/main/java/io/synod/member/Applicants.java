@@ -43,13 +43,13 @@ final class Applicants
         }
     }
 
-    /** How long an applicant has asked without being refused a hearing. */
+    /** How long an applicant has been asking, since it began or since {@link #restartWait}. */
     long patienceNs(final int id, final long nowNs)
     {
         return nowNs - sinceNs[id];
     }
 
-    /** Its reason was not good: it has to ask as long again. */
+    /** Makes an applicant wait the full time again. */
     void doubt(final int id, final long nowNs)
     {
         sinceNs[id] = nowNs;

@@ -16,18 +16,14 @@ final class BatchDelay
     static final long GATHER_NS = 100_000L;
     static final int ENOUGH_UNDER_WAY = 4;
 
-    /** With so many entries under way, more commands have probably come. A single one is never delayed. */
+    /** With this many entries under way, more commands have probably arrived. A single one is never delayed. */
     static final int BUSY = 2;
 
     private long polledNs;
 
     /**
-     * Whether clients are due to be polled. If this returns true, poll them: the next wait begins now.
-     *
-     * @param nowNs          monotonic time in nanoseconds.
-     * @param role           of the member; only a leader waits.
-     * @param undecidedSlots number of entries under way on a leader.
-     * @return false while the leader waits for more commands.
+     * Returns false while a leader waits for more commands; other roles never wait. After true, poll the clients: the
+     * next wait begins now.
      */
     boolean tryBegin(final long nowNs, final Role role, final long undecidedSlots)
     {

@@ -40,7 +40,7 @@ final class CaughtUp
         sequence = isMachineHosted ? NOT_KNOWN : 0;
     }
 
-    /** To be called often, with the ballot of a leader that lives, or none. */
+    /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
     void look(final long ballot)
     {
         if (isDone || ballot == Ballot.NONE || !compareWithLeader(ballot))

@@ -34,7 +34,7 @@ final class DiskReport
     /** A journal may have so many files that looking at them takes long: this limits the part of the thread's time. */
     private static final int REST_FACTOR = 100;
 
-    /** An empty file: its time counts. */
+    /** An empty file whose modification time is that of the last backup. */
     private static final String BACKUP = "backup";
 
     /** More are due only if the writing of snapshots fails, or cannot keep pace. */
@@ -43,7 +43,7 @@ final class DiskReport
     private final MemberConfig config;
     private final SnapshotStore store;
     private final Supplier<RetentionConfig> kept;
-    /** Of this thread. */
+    /** Used by this thread only. */
     private final JournalReader reader;
     private final boolean isMachineHosted;
     private final MemberMetrics metrics;

@@ -27,21 +27,13 @@ public final class ElectionCauses
         this.metrics = metrics;
     }
 
-    /**
-     * Why the present leader was elected.
-     *
-     * @return empty if this member does not know.
-     */
+    /** Why the present leader was elected; empty if this member does not know. */
     public String ofElection()
     {
         return ofElection;
     }
 
-    /**
-     * Why this member ceased to lead.
-     *
-     * @return empty if it has not led since its start.
-     */
+    /** Why this member ceased to lead; empty if it has not led since its start. */
     public String ofEnd()
     {
         return ofEnd;

@@ -45,16 +45,11 @@ final class Formation implements Beginning
     private long repliesDue;
     private long helloNs = Long.MIN_VALUE / 2;
     private long nowNs;
-    /** Since when a majority could go on without the others, or a lonely member listens. */
+    /** Since when a majority could have gone on without the others, or a sole member has been listening. */
     private long waitingNs;
     private boolean isWaiting;
 
-    /**
-     * Continues from what the file says.
-     *
-     * @param restored what this member's log was restored from.
-     * @param rules    of the first start.
-     */
+    /** Continues from what the file says. */
     Formation(
         final int memberId,
         final MemberAddresses addresses,
@@ -112,11 +107,6 @@ final class Formation implements Beginning
         return isFormed;
     }
 
-    /**
-     * Members that have not been heard yet.
-     *
-     * @return {@link MemberSet#EMPTY} if all were heard.
-     */
     @Override
     public long missing()
     {
@@ -207,7 +197,7 @@ final class Formation implements Beginning
         }
     }
 
-    /** Whoever comes after the cluster was formed begins with an empty log. */
+    /** A member that joins after the cluster was formed must begin with an empty log. */
     void refuseOldLog(final int from)
     {
         if (restored.origin() != 0)

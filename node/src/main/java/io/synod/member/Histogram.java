@@ -18,7 +18,7 @@ public final class Histogram
 
     private final AtomicLongArray counts = new AtomicLongArray(SUM + 1);
 
-    /** Adds something that took so long, and happened so often. */
+    /** Records a duration that occurred a number of times. */
     public void add(final long ns, final long times)
     {
         int bucket = 0;
@@ -60,11 +60,8 @@ public final class Histogram
     }
 
     /**
-     * The time that a part of all stayed below, as Prometheus works it out: within a bucket, all are evenly spread.
-     *
-     * @param counts   of each bucket.
-     * @param quantile as 0.99.
-     * @return in seconds; -1 if there are none. The limit of the longest bucket for those behind it.
+     * Estimates a quantile, such as 0.99, from the counts of the buckets as Prometheus does: times are taken to be
+     * evenly spread within a bucket. Returns seconds, at most the last finite limit; -1 if all counts are 0.
      */
     public static double quantile(final long[] counts, final double quantile)
     {

@@ -17,7 +17,9 @@ final class IdleForces
 {
     /** A third of the default interval between two heartbeats. */
     static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** The pause after a force that took so long. After one that took n times as long, it is n * n times as long. */
+    /**
+     * The pause after a force that took {@link #SLOW_NS}. If it took n times as long, the pause is n * n times as long.
+     */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long MAX_TIMES = 1000;
@@ -31,12 +33,7 @@ final class IdleForces
     /** Whether the last step left records that were not forced. */
     private boolean isLeft;
 
-    /**
-     * Forces nothing yet.
-     *
-     * @param tryForce   forces the journal; returns false if it did not, because the syncer's thread is at work.
-     * @param wakeSyncer lets the syncer's thread force it.
-     */
+    /** {@code tryForce} forces the journal, or returns false if the syncer's thread is already at work. */
     IdleForces(final BooleanSupplier tryForce, final Runnable wakeSyncer, final NanoClock clock)
     {
         this.tryForce = tryForce;
@@ -45,10 +42,8 @@ final class IdleForces
     }
 
     /**
-     * Forces the journal if nothing else is to be done, or lets the syncer's thread do it. Call this after each step.
-     *
-     * @param isIdle     whether this thread has no other work.
-     * @param needsVotes whether this member leads and needs votes of others.
+     * Forces the journal if this thread is idle, or lets the syncer's thread do it. Call this after each step.
+     * {@code needsVotes} is true for a leader that needs the votes of others.
      */
     boolean work(final boolean isForced, final boolean isIdle, final boolean needsVotes)
     {

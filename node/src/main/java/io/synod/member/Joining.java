@@ -31,11 +31,7 @@ final class Joining implements Beginning, Admissions
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
-    /**
-     * Goes on with what the file says.
-     *
-     * @param memberId id that this member has or wants.
-     */
+    /** Continues from what the file says. {@code memberId} is the id that this member has, or asks for. */
     Joining(
         final int memberId,
         final long peers,

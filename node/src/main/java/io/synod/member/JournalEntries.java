@@ -8,10 +8,8 @@ import io.synod.journal.JournalReader;
 import io.synod.protocol.Entry;
 
 /**
- * Reads the member's journal for subscriptions and the state machine.
- *
- * @param journal       closed by its owner.
- * @param firstSequence a sequence below which no command is kept.
+ * Reads the member's journal for subscriptions and the state machine, and leaves closing it to its owner. No command
+ * below {@code firstSequence} is kept.
  */
 record JournalEntries(JournalReader journal, LongSupplier firstSequence) implements EntryReader
 {

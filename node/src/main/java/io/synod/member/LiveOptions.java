@@ -4,13 +4,7 @@ package io.synod.member;
 import io.synod.retention.RetentionConfig;
 import io.synod.server.ClientLimits;
 
-/**
- * Options that may change while a member runs.
- *
- * @param retention how much of the log is kept.
- * @param clients   how much clients may append.
- * @param logLevel  which events are logged.
- */
+/** Options that may change while a member runs: what it keeps, how much clients may append, and what it logs. */
 public record LiveOptions(RetentionConfig retention, ClientLimits clients, LogLevel logLevel)
 {
     public static final LiveOptions DEFAULT = new LiveOptions(RetentionConfig.all(), ClientLimits.NONE, LogLevel.INFO);

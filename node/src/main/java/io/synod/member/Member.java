@@ -60,7 +60,7 @@ public final class Member implements AutoCloseable
     private final int life;
     private volatile boolean isClosed;
     private volatile LiveOptions options;
-    /** Those that the replica's thread does not use yet; null if it uses the present ones. */
+    /** Options that the replica's thread has not taken yet; null if it is up to date. */
     private final AtomicReference<LiveOptions> changed = new AtomicReference<>();
 
     private Member(
@@ -85,9 +85,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Opens the journal. Its lock keeps a second process away from the directory, so this comes before all else.
-     *
-     * @return the journal after recovery, for {@link #open}.
+     * Opens and recovers the journal, for {@link #open}. Its lock keeps a second process away from the directory, so
+     * this comes before all else.
      */
     public static MappedJournal openJournal(final MemberConfig config)
     {
@@ -98,11 +97,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Binds the member's address.
-     *
-     * @param journal of the member. The caller closes it, after the member and the driver.
-     * @param reports takes errors that do not stop the member.
-     * @return a member that does not take part yet.
+     * Binds the member's address; the member does not take part yet. The caller closes the journal, after the member
+     * and the driver. {@code reports} takes errors that do not stop the member.
      */
     public static Member open(
         final MemberConfig config,
@@ -131,11 +127,7 @@ public final class Member implements AutoCloseable
         }
     }
 
-    /**
-     * The part of the member that the media driver's thread calls.
-     *
-     * @param mailbox of the hosted state machine; null without one.
-     */
+    /** The part of the member that the media driver's thread calls. The mailbox is null without a state machine. */
     public MemberDuty newDuty(final ApplierMailbox mailbox)
     {
         isMachineHosted = mailbox != null;
@@ -180,11 +172,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Forces the journal to disk, and creates its files in advance.
-     *
-     * @param clock    of its thread.
-     * @param onForced called when more of it is on disk.
-     * @return an agent for a thread of its own.
+     * An agent, for a thread of its own, that forces the journal to disk and creates its files in advance. It calls
+     * {@code onForced} whenever more of the journal is on disk.
      */
     public Agent newSyncer(final NanoClock clock, final Runnable onForced)
     {
@@ -192,32 +181,23 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * The syncer's thread, which sleeps while all records are forced.
-     *
-     * @return woken by the replica's thread, if that does not force them itself.
+     * The syncer's thread, which sleeps while all records are forced. The replica's thread wakes it for records that it
+     * does not force itself.
      */
     public Sleeper syncer()
     {
         return syncer;
     }
 
-    /**
-     * The feeder's thread, which sleeps while it has nothing to send.
-     *
-     * @return woken by the replica's thread.
-     */
+    /** The feeder's thread, which sleeps while it has nothing to send. The replica's thread wakes it. */
     public Sleeper feeder()
     {
         return links.feeder;
     }
 
     /**
-     * Sends commands to subscribed clients.
-     *
-     * @param isMachineHosted whether this member hosts a state machine.
-     * @param clock           of its thread.
-     * @param onWork          called when it has done something: there may be something to send.
-     * @return an agent for a thread of its own.
+     * An agent, for a thread of its own, that sends commands to subscribed clients. It calls {@code onWork} after it
+     * has done something, because there may be something to send then.
      */
     public Agent newFeeder(final boolean isMachineHosted, final NanoClock clock, final Runnable onWork)
     {
@@ -241,12 +221,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Applies the log to a state machine.
-     *
-     * @param mailbox     shared with {@link #newDuty}.
-     * @param divergences makes the exception for states that differ.
-     * @param clock       of its thread.
-     * @return an agent for a thread of its own.
+     * An agent, for a thread of its own, that applies the log to a state machine. The mailbox is the one given to
+     * {@link #newDuty}; {@code divergences} makes the exception for states that differ.
      */
     public Agent newApplier(
         final ReplicatedStateMachine machine,
@@ -262,9 +238,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Says that the application of this member needs old commands no longer. Any thread may call this.
+     * Says that this member's application no longer needs the commands up to a sequence, inclusive. For any thread.
      *
-     * @param sequence of the last one.
      * @throws IllegalStateException if something else decides what is kept.
      */
     public void releaseThrough(final long sequence)
@@ -279,10 +254,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Reads the member's own journal.
+     * Reads the member's own journal from a sequence on, which is at least 1. The handler is called during polls.
      *
-     * @param fromSequence first command to read, at least 1.
-     * @return hands over commands when it is polled.
      * @throws IllegalStateException if the member was closed.
      */
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
@@ -304,7 +277,7 @@ public final class Member implements AutoCloseable
         return subscription;
     }
 
-    /** Uses these options from now on. Any thread may call this that may wait for the disk. */
+    /** Uses these options from now on. For any thread that may wait for the disk. */
     public void use(final LiveOptions newOptions)
     {
         options = newOptions.withRetention(snapshots.fitted(newOptions.retention(), journal, isMachineHosted));
@@ -317,16 +290,13 @@ public final class Member implements AutoCloseable
         return changed.get() == null ? null : changed.getAndSet(null);
     }
 
-    /** The present ones. */
     LiveOptions options()
     {
         return options;
     }
 
     /**
-     * Whether this is called by a handler of a subscription to the member's journal.
-     *
-     * @return true if the caller must not wait until the member is closed.
+     * Whether the caller is a handler of a subscription to the journal, and so must not wait for the member to close.
      */
     public boolean isHandling()
     {
@@ -338,11 +308,7 @@ public final class Member implements AutoCloseable
         return metrics;
     }
 
-    /**
-     * Number of times that the journal was opened, this time included.
-     *
-     * @return at least 1.
-     */
+    /** Number of times that the journal was opened, this time included: at least 1. */
     public int life()
     {
         return life;

@@ -15,8 +15,6 @@ import io.synod.transport.client.ClientIdentity;
 /**
  * The configuration of a member of one log. The parts check themselves.
  *
- * @param members     all members with their addresses.
- * @param listen      where this one listens.
  * @param identity    of the log: its cluster and group.
  * @param live        what may change while the member runs.
  * @param start       how the member begins if its directory is empty.

@@ -90,9 +90,8 @@ public final class MemberDuty
     }
 
     /**
-     * Receives messages, does the work of the replica, and sends answers.
-     *
-     * @param timeNs nanoseconds since 1970, for replicated time.
+     * Receives messages, does the work of the replica, and sends answers. {@code timeNs} is the wall clock in
+     * nanoseconds since 1970, for replicated time.
      */
     public int doWork(final long nowNs, final long timeNs)
     {
@@ -115,22 +114,13 @@ public final class MemberDuty
         return workCount;
     }
 
-    /**
-     * Whether entries of this leader are under way. The media driver then continues as long as it has work.
-     *
-     * @return false for a member that does not lead.
-     */
+    /** Whether this member leads and has entries under way. The media driver then continues as long as it has work. */
     public boolean isBusy()
     {
         return state != null && state.role() == Role.LEADER && state.undecidedSlots() >= BatchDelay.BUSY;
     }
 
-    /**
-     * Forces the journal if there is nothing else to do.
-     *
-     * @param isIdle whether this member had no work, and the media driver little.
-     * @return 0 if nothing was forced.
-     */
+    /** Forces the journal if this member had no work and the media driver little. Returns 0 if nothing was forced. */
     public int force(final boolean isIdle)
     {
         final boolean isForced = member.journal.durablePosition() >= member.journal.tailPosition();
@@ -144,9 +134,8 @@ public final class MemberDuty
     }
 
     /**
-     * Whether clients may have sent commands that this member leaves alone for a moment.
-     *
-     * @return true if this thread must not sleep: nobody would wake it for them.
+     * Whether this member leaves its clients' commands waiting for a moment. This thread must not sleep then, because
+     * nothing would wake it for them.
      */
     public boolean isGathering()
     {
@@ -208,7 +197,7 @@ public final class MemberDuty
         }
     }
 
-    /** Whoever is in charge of admissions now. */
+    /** Passes admissions to the part that is in charge of them now. */
     private final class AdmissionsNow implements Admissions
     {
         @Override
@@ -263,7 +252,7 @@ public final class MemberDuty
         return state != null && state.role() == Role.LEADER;
     }
 
-    /** The present one. For any thread. */
+    /** The current log level. For any thread. */
     public LogLevel logLevel()
     {
         return member.options().logLevel();
@@ -279,9 +268,8 @@ public final class MemberDuty
     // Called by other threads.
 
     /**
-     * Asks the member to hand over leadership, if it leads, before it is closed.
-     *
-     * @return open when the member no longer leads, or has given up.
+     * Asks the member to hand over leadership, if it leads, before it is closed. The latch opens when it no longer
+     * leads, or has given up.
      */
     public CountDownLatch startLeaving()
     {
@@ -289,21 +277,13 @@ public final class MemberDuty
         return left;
     }
 
-    /**
-     * A latch to wait until the member takes part.
-     *
-     * @return open when it takes part, or is closed.
-     */
+    /** A latch that opens when the member takes part, or is closed. */
     public CountDownLatch takingPart()
     {
         return takingPart;
     }
 
-    /**
-     * Whether the cluster was not formed yet when this member started.
-     *
-     * @return true if it has to meet all others first.
-     */
+    /** Whether the cluster was not formed yet when this member started, so that it has to meet the others first. */
     public boolean isFirstStart()
     {
         return isFirstStart;
@@ -315,31 +295,19 @@ public final class MemberDuty
         return member.links.audit;
     }
 
-    /**
-     * Members that have not been heard yet.
-     *
-     * @return a set of members; empty when this member takes part.
-     */
+    /** The set of members that have not been heard yet; empty once this member takes part. */
     public long membersNotMet()
     {
         return membersNotMet;
     }
 
-    /**
-     * The last slot in the journal when the member began to take part.
-     *
-     * @return 0 if the journal was empty or is not read yet.
-     */
+    /** The last slot in the journal when the member began to take part; 0 if it was empty or is not read yet. */
     public long slotsAtStart()
     {
         return Math.max(0, slotsAtStart);
     }
 
-    /**
-     * Whether the member takes part. Stays true when it is closed.
-     *
-     * @return true as soon as it has read its journal and knows its peers.
-     */
+    /** Whether the member has read its journal and knows its peers. Stays true after it is closed. */
     public boolean takesPart()
     {
         return slotsAtStart >= 0;

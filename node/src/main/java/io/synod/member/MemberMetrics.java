@@ -25,12 +25,7 @@ public final class MemberMetrics
     private final Histogram commandTimes = new Histogram();
     private final Histogram[] roundTimes = Stream.generate(Histogram::new).limit(Long.SIZE).toArray(Histogram[]::new);
 
-    /**
-     * Registers a counter for each {@link Metric}, in their order.
-     *
-     * @param metadata for the labels; must be zero.
-     * @param values   for the values; must be zero.
-     */
+    /** Registers a counter for each {@link Metric}, in their order. Both buffers must be filled with zeros. */
     public MemberMetrics(final AtomicBuffer metadata, final AtomicBuffer values)
     {
         final CountersManager manager = new CountersManager(metadata, values, StandardCharsets.US_ASCII);
@@ -43,9 +38,8 @@ public final class MemberMetrics
     }
 
     /**
-     * Sets a metric. A thread that reads this value also sees everything that the caller wrote before.
-     *
-     * @param metric written by no other thread meanwhile.
+     * Sets a metric that no other thread writes meanwhile. A thread that reads this value also sees everything that the
+     * caller wrote before.
      */
     public void set(final Metric metric, final long value)
     {
@@ -79,21 +73,13 @@ public final class MemberMetrics
         return members;
     }
 
-    /**
-     * What is wrong with the member.
-     *
-     * @return for any thread; not in shared memory.
-     */
+    /** What is wrong with the member. For any thread; not in shared memory. */
     public Alarms alarms()
     {
         return alarms;
     }
 
-    /**
-     * Why leaders have changed.
-     *
-     * @return for any thread; not in shared memory.
-     */
+    /** Why leaders have changed. For any thread; not in shared memory. */
     public ElectionCauses elections()
     {
         return elections;
@@ -117,11 +103,7 @@ public final class MemberMetrics
         return roundTimes[peer];
     }
 
-    /**
-     * The counter of a metric, for libraries that count by themselves.
-     *
-     * @param metric that the library writes.
-     */
+    /** The counter of a metric, for libraries that count by themselves. */
     public AtomicCounter counter(final Metric metric)
     {
         return counters[metric.ordinal()];

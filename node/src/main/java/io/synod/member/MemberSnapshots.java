@@ -45,12 +45,7 @@ final class MemberSnapshots implements AutoCloseable
     /** Last sequence that the application needs no longer. */
     final AtomicLong released = new AtomicLong();
 
-    /**
-     * Opens the files.
-     *
-     * @param config  of the member, whose journal is locked.
-     * @param reports takes errors that do not stop the member.
-     */
+    /** Opens the files. The member's journal must be locked already. */
     MemberSnapshots(final MemberConfig config, final Consumer<Throwable> reports)
     {
         this.config = config;
@@ -80,7 +75,7 @@ final class MemberSnapshots implements AutoCloseable
             config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
     }
 
-    /** The same for this member and its disk. Looks at the disk, and may wait for it. */
+    /** Fits a retention to this member and its disk. Looks at the disk, and may wait for it. */
     RetentionConfig fitted(
         final RetentionConfig retention, final MappedJournal journal, final boolean isMachineHosted)
     {

@@ -13,7 +13,7 @@ import io.synod.transport.client.ClusterMembers;
 /** Talks to the members of the present membership at their addresses, and looks for those that do not hear this one. */
 final class MemberStreams
 {
-    /** Members that cannot be reached are sought at one of their addresses for so many intervals. */
+    /** For how many intervals an unreachable member is tried at one address before its other one is tried. */
     private static final int INTERVALS_PER_ADDRESS = 8;
 
     private final int memberId;

@@ -21,7 +21,7 @@ final class MemberTable
     private long learners;
     private long nextVoters;
 
-    /** Nobody. */
+    /** An empty table. */
     MemberTable()
     {
         Arrays.fill(addresses, "");

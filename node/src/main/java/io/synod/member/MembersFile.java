@@ -37,11 +37,7 @@ record MembersFile(Path directory)
     private static final String HEAD = "synod-members 1";
     private static final String CRC = "crc ";
 
-    /**
-     * Reads the file.
-     *
-     * @return digests by member id, 0 where there is no member; null if the members have not met yet.
-     */
+    /** The digests by member id, 0 where there is no member; null if the members have not met yet. */
     long[] read()
     {
         final Path path = directory.resolve(NAME);
@@ -76,11 +72,7 @@ record MembersFile(Path directory)
         return digests;
     }
 
-    /**
-     * Writes the file atomically: after a crash it is complete or missing.
-     *
-     * @param digests by member id, 0 where there is no member.
-     */
+    /** Writes digests as {@link #read} returns them, atomically: after a crash the file is complete or missing. */
     void write(final long[] digests)
     {
         final StringBuilder text = new StringBuilder(HEAD).append('\n');

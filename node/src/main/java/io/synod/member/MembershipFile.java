@@ -98,9 +98,7 @@ record MembershipFile(Path directory)
 
     /**
      * For a member that takes part. Its log has the members too, so it goes on with the old file until there is room
-     * for the new one.
-     *
-     * @return why it could not be written; null if it was.
+     * for the new one. Returns why it could not be written, or null if it was.
      */
     IOException tryWrite(final KnownMembers members)
     {

@@ -183,7 +183,7 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
-    /** Whoever took the place of a voter votes as soon as it can, whichever member leads then. */
+    /** A learner that replaces a voter gets its vote as soon as possible, from whichever member leads then. */
     private void promoteNext()
     {
         final MemberTable table = table();
@@ -271,7 +271,7 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
-    /** One that was removed while it was away would look for its leader for ever. */
+    /** A member that was removed while it was away would otherwise look for its leader for ever. */
     private void tellStranger(final int id)
     {
         if (applicants.isThere(id, nowNs) && applicants.patienceNs(id, nowNs) >= MOVED_NS)
@@ -303,7 +303,7 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
-    /** Not any more if it was added again since: then its log goes on. */
+    /** Whether a peer has said that this member was removed. False once it was added again: then its log goes on. */
     private boolean isToldGone()
     {
         return goneEpoch > group.epoch();
@@ -397,7 +397,7 @@ final class MembershipManager implements Admissions, Greetings
         return MemberTable.of(group.description());
     }
 
-    /** Proposes a membership. The address of one of its members is new, or that of nobody. */
+    /** Proposes a membership. {@code atNewAddress} is the member whose address is new, or {@link MemberSet#NOBODY}. */
     private long propose(final MemberTable table, final int atNewAddress)
     {
         if (table.voters() == MemberSet.EMPTY)

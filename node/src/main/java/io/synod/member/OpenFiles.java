@@ -24,11 +24,7 @@ final class OpenFiles
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
 
-    /**
-     * What this process has and may have.
-     *
-     * @param limit greatest number of them; unknown systems have none.
-     */
+    /** How many descriptors this process has, and may have. Systems that do not tell count as having no limit. */
     record Usage(int count, int limit)
     {
         boolean isCritical()

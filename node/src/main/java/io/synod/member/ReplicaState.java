@@ -72,11 +72,7 @@ final class ReplicaState
     private long campaigns;
 
     /**
-     * Replays the journal.
-     *
-     * @param begun   members that this one begins with.
-     * @param voices  to members that do not know this one.
-     * @param mailbox of the state machine's thread; null without one.
+     * Replays the journal. {@code begun} has the members to begin with; the mailbox is null without a state machine.
      */
     ReplicaState(
         final Member member, final KnownMembers begun, final StrangerMessages voices, final ApplierMailbox mailbox)

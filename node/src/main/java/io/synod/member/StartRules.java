@@ -5,16 +5,16 @@ package io.synod.member;
  * How a member with an empty directory begins.
  *
  * @param isJoining        whether it asks a cluster that exists to admit it.
- * @param autoReplace       whether it takes its old place without an operator's word if its directory was lost.
+ * @param autoReplace      whether it takes its old place, without an operator, if its directory was lost.
  * @param startsByMajority whether a majority of the members may form the cluster, without the others.
- * @param listenNs         so long a member that is alone in its list listens for others, before it forms a cluster.
+ * @param listenNs         how long a member that is alone in its list listens for others before it forms a cluster.
  */
 public record StartRules(boolean isJoining, boolean autoReplace, boolean startsByMajority, long listenNs)
 {
-    /** Members that run speak many times in this time, also if Aeron has to connect them first. */
+    /** Running members send many messages in this time, even if Aeron has to connect them first. */
     private static final long LISTEN_NS = 500_000_000L;
 
-    /** All members form the cluster together, and nobody comes back without an operator's word. */
+    /** All members form the cluster together, and only an operator can replace one. */
     public static final StartRules DEFAULT = new StartRules(false, false, false, LISTEN_NS);
 
     public StartRules withJoining(final boolean joins)

@@ -15,7 +15,7 @@ final class SyncerAgent implements Agent
     private final int memberId;
     private final Alarms alarms;
     private final Runnable onForced;
-    /** What was told; null while the journal has room. */
+    /** The alarm that was raised last; null while the journal has room. */
     private AlarmKind told;
 
     SyncerAgent(

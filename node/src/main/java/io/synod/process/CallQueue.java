@@ -20,12 +20,7 @@ final class CallQueue
     private final ErrorHandler errors;
     private final ThreadPoolExecutor executor;
 
-    /**
-     * Starts no thread yet.
-     *
-     * @param threadName name of the thread.
-     * @param errors     gets the exceptions of calls; the next calls still run.
-     */
+    /** Exceptions of calls go to {@code errors}, and the next calls still run. */
     CallQueue(final String threadName, final ErrorHandler errors)
     {
         this.errors = errors;

@@ -41,12 +41,7 @@ final class FaultRegister implements AutoCloseable
     private volatile boolean isLogged;
     private volatile boolean isClosed;
 
-    /**
-     * Starts without a fault.
-     *
-     * @param errorLog   of the node; may throw.
-     * @param threadName name of the threads that run actions.
-     */
+    /** The error log may throw. Actions run on threads named {@code threadName}. */
     FaultRegister(final ErrorHandler errorLog, final AtomicCounter errorCounter, final String threadName)
     {
         this.errorLog = errorLog;
@@ -61,11 +56,7 @@ final class FaultRegister implements AutoCloseable
         thread.start();
     }
 
-    /**
-     * Takes the errors of all threads. Never throws.
-     *
-     * @param error that has stopped one of them.
-     */
+    /** Takes an error that has stopped any of the threads. Never throws. */
     void onError(final Throwable error)
     {
         final Throwable fault = error instanceof OutOfMemoryError ? heapFault :
@@ -161,7 +152,7 @@ final class FaultRegister implements AutoCloseable
         action.run();
     }
 
-    /** No fault is told any more. */
+    /** No action runs for later faults. */
     @Override
     public void close()
     {

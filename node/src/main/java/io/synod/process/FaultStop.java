@@ -19,7 +19,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class FaultStop implements Agent
 {
-    /** An expected one is told to nobody. */
+    /** Marked as expected, so that the runner does not report it. */
     private final AgentTerminationException stop =
         new AgentTerminationException("this thread has ended by a fault, or another one of the node has", true);
 
@@ -29,11 +29,7 @@ public final class FaultStop implements Agent
     private final BooleanSupplier isFaulted;
     private boolean hasFailed;
 
-    /**
-     * For a thread that does not depend on others.
-     *
-     * @param idleStrategy called after each step.
-     */
+    /** For a thread that does not depend on others. The idle strategy is called after each step. */
     public FaultStop(final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler faults)
     {
         this(agent, idleStrategy, faults, () -> false);

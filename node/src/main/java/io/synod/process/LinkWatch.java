@@ -16,8 +16,8 @@ import io.synod.transport.keys.Keys;
 
 /**
  * Finds out in which direction a link is cut. Aeron sends nothing to a member that does not acknowledge, so neither of
- * the two hears the other. But each sends probes to peers that it does not hear: who gets those of a peer, and no reply
- * to its own, knows that what it sends is lost.
+ * the two hears the other. But each sends probes to peers that it does not hear: a member that gets a peer's probes,
+ * and no reply to its own, knows that what it sends is lost.
  */
 final class LinkWatch
 {
@@ -36,13 +36,7 @@ final class LinkWatch
     /** What was lost at the last attempt: a member that has just started is late to reply. */
     private String lostBefore = "";
 
-    /**
-     * Sends nothing yet.
-     *
-     * @param members all, with their addresses.
-     * @param keys    of the cluster as they are now; null if it has none.
-     * @param probes  knows who has asked this member.
-     */
+    /** {@code keys} supplies the cluster's current keys, or null if it has none. */
     LinkWatch(
         final int memberId,
         final MemberAddresses members,

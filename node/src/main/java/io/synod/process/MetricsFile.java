@@ -55,11 +55,7 @@ public final class MetricsFile implements AutoCloseable
         this.writer = writer;
     }
 
-    /**
-     * Makes the file of a node that starts.
-     *
-     * @return all zero but for the header; to be closed when the node has ended.
-     */
+    /** Makes the file of a node that starts, all zero but for the header. Close it when the node has ended. */
     public static MetricsFile create(final Path directory, final int memberId)
     {
         final Path path = directory.resolve(NAME);
@@ -82,9 +78,8 @@ public final class MetricsFile implements AutoCloseable
     }
 
     /**
-     * Opens the file of a node, which may be running.
+     * Maps the file of a node read-only. The node may be running.
      *
-     * @return the file, mapped read-only.
      * @throws IOException if there is no such file, or it is not a node's.
      */
     public static MetricsFile open(final Path directory) throws IOException
@@ -107,9 +102,8 @@ public final class MetricsFile implements AutoCloseable
     }
 
     /**
-     * Whether the process that made the file lives. Does not depend on the wall clock, which may have been set.
-     *
-     * @return false also if that is not known: without /proc, and for files of the first release.
+     * Whether the process that made the file lives. Does not depend on the wall clock, which may have been set. False
+     * also if that is not known: without /proc, and for files of the first release.
      */
     public boolean isSurelyRunning()
     {

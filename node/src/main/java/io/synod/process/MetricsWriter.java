@@ -46,9 +46,9 @@ final class MetricsWriter implements AutoCloseable
     }
 
     /**
-     * Makes a file with all of the memory, and from then on writes what changes.
+     * Makes a file with all of the memory, and from then on writes what changes. The memory must be whole blocks of 4
+     * KiB.
      *
-     * @param memory whole blocks of 4 KiB.
      * @throws IOException if there is such a file, or no room for it.
      */
     static MetricsWriter start(final Path path, final ByteBuffer memory, final String threadName) throws IOException

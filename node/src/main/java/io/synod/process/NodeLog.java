@@ -31,7 +31,7 @@ final class NodeLog
     /** Time without a leader, or without all members, before that is logged. A normal start or fail-over is quicker. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** After so long something is wrong, and not only late. */
+    /** After this long something is wrong, not merely late. */
     private static final long ADVICE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int MAX_CHANGES = 10;
@@ -71,9 +71,9 @@ final class NodeLog
     /**
      * Writes nothing yet.
      *
-     * @param reasonToWait for others before it takes part; null if it does not have to.
+     * @param reasonToWait why the member waits for others before it takes part; null if it does not have to.
      * @param advice       for people whose members do not meet.
-     * @param refusedFrom  has sent the last datagram that was refused.
+     * @param refusedFrom  the sender of the last datagram that was refused.
      * @param calls        calls the logger, which may block.
      */
     NodeLog(
@@ -262,11 +262,7 @@ final class NodeLog
         return ballot != Ballot.NONE && Ballot.memberId(ballot) == memberId;
     }
 
-    /**
-     * Writes how the node has ended, and gives the logger some time for it.
-     *
-     * @param fault the fault that has stopped the node; null if there was none.
-     */
+    /** Writes how the node has ended, and gives the logger some time for it. The fault is null if there was none. */
     void onEnd(final Throwable fault)
     {
         if (fault == null)

@@ -36,13 +36,7 @@ final class NodeObserver implements AutoCloseable
     private final List<Runnable> looks = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
 
-    /**
-     * Does not start the thread yet.
-     *
-     * @param fault  the fault that has stopped the node; null if there is none.
-     * @param stalls notices a disk that does not answer.
-     * @param links  finds out in which direction a link is cut.
-     */
+    /** Does not start the thread yet. {@code fault} supplies the fault that has stopped the node, or null. */
     NodeObserver(
         final int memberId,
         final MemberMetrics metrics,
@@ -67,11 +61,7 @@ final class NodeObserver implements AutoCloseable
         thread.start();
     }
 
-    /**
-     * Tells a listener who leads, whenever that changes.
-     *
-     * @param listener gets the ballot of the leader, or {@link Ballot#NONE}; called on a thread of its own.
-     */
+    /** Gives a listener the leader's ballot or {@link Ballot#NONE} whenever that changes, on a thread of its own. */
     void onLeaderChange(final LongConsumer listener)
     {
         leaderWatches.add(new LeaderWatch(listener, new CallQueue(listenerThreadName, errors)));
@@ -83,7 +73,7 @@ final class NodeObserver implements AutoCloseable
         return stalls.stalledNs();
     }
 
-    /** Has this thread call something fifty times a second, which must not wait, until the node ends. */
+    /** Has this thread run an action fifty times a second until the node ends. The action must not block. */
     void onLook(final Runnable look)
     {
         looks.add(look);

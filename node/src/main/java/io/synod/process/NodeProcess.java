@@ -199,9 +199,8 @@ public final class NodeProcess implements AutoCloseable
     }
 
     /**
-     * Opens all resources of a node and starts its threads. If anything fails, all that is open is closed again.
-     *
-     * @param machine gets the commands; null for none.
+     * Opens all resources of a node and starts its threads. If anything fails, all that is open is closed again. The
+     * machine may be null.
      */
     public static NodeProcess start(final ProcessConfig config, final ReplicatedStateMachine machine)
     {
@@ -273,60 +272,44 @@ public final class NodeProcess implements AutoCloseable
     }
 
     /**
-     * Whether this is called by one of the node's threads, or by a handler of a subscription to the journal. These
-     * cannot wait until the node has stopped.
-     *
-     * @return true if the caller must not close the node.
+     * Whether the caller is one of the node's threads, or a handler of a subscription to the journal. These must not
+     * close the node, because they cannot wait until it has stopped.
      */
     public boolean isInside()
     {
         return threads.contains(Thread.currentThread()) || member.isHandling();
     }
 
-    /**
-     * The fault that has stopped the node.
-     *
-     * @return null while the node runs, and after {@link #close}.
-     */
+    /** The fault that has stopped the node; null while it runs, and after {@link #close}. */
     public Throwable fault()
     {
         return faults.fault();
     }
 
-    /**
-     * Adds an action that runs when a fault stops the node.
-     *
-     * @param action run once, on a thread of its own.
-     */
+    /** Adds an action that runs once, on a thread of its own, when a fault stops the node. */
     public void onFault(final Runnable action)
     {
         faults.onFault(action);
     }
 
     /**
-     * Adds a listener for changes of the leader.
-     *
-     * @param listener gets the ballot of the leader, or {@code Ballot.NONE}; called on a thread of its own.
+     * Adds a listener for changes of the leader. It gets the leader's ballot or {@code Ballot.NONE}, on a thread of its
+     * own.
      */
     public void onLeaderChange(final LongConsumer listener)
     {
         observer.onLeaderChange(listener);
     }
 
-    /**
-     * Has a daemon thread call something fifty times a second.
-     *
-     * @param look must not wait.
-     */
+    /** Has a daemon thread run an action fifty times a second. The action must not block. */
     public void onLook(final Runnable look)
     {
         observer.onLook(look);
     }
 
     /**
-     * Waits until the member takes part.
+     * Waits until the member takes part. Returns false after the timeout, or if a fault has stopped the node.
      *
-     * @return false if it does not take part after that time, or a fault has stopped the node.
      * @throws InterruptedException if this thread is interrupted.
      */
     public boolean awaitTakingPart(final long timeout, final TimeUnit unit) throws InterruptedException
@@ -334,11 +317,7 @@ public final class NodeProcess implements AutoCloseable
         return duty.takingPart().await(timeout, unit) && fault() == null;
     }
 
-    /**
-     * Members that this one has not met yet.
-     *
-     * @return a set of members; empty if this one takes part.
-     */
+    /** The set of members that this one has not met yet; empty once it takes part. */
     public long membersNotMet()
     {
         return duty.membersNotMet();
@@ -368,11 +347,7 @@ public final class NodeProcess implements AutoCloseable
         return observer.stalledNs();
     }
 
-    /**
-     * The last slot in the journal when the member began to take part.
-     *
-     * @return 0 if the journal was empty or is not read yet.
-     */
+    /** The last slot in the journal when the member began to take part; 0 if it was empty or is not read yet. */
     public long slotsAtStart()
     {
         return duty.slotsAtStart();

@@ -11,7 +11,7 @@ import io.synod.member.MemberConfig;
 /**
  * The configuration of a node's process.
  *
- * @param idleStrategies one for each thread.
+ * @param idleStrategies makes one for each thread.
  * @param divergences    makes the exception for members whose states differ.
  */
 public record ProcessConfig(

@@ -15,10 +15,10 @@ import io.synod.transport.aeron.Sleeper;
  */
 final class WokenIdleStrategy implements IdleStrategy
 {
-    /** A thread that never sleeps by itself. Longer than queries take that are asked one at a time. */
+    /** How long a thread stays awake after its last work: longer than the gap between queries sent one at a time. */
     private static final long AWAKE_NS = 2_000_000L;
 
-    /** There are some things that nobody wakes it for. */
+    /** Bounds the sleep, because some kinds of work do not wake the thread. */
     static final long MAX_SLEEP_NS = 8_000_000L;
 
     private final IdleStrategy awake;
@@ -34,10 +34,8 @@ final class WokenIdleStrategy implements IdleStrategy
     }
 
     /**
-     * Makes a strategy for one thread.
-     *
-     * @param configured idles at first, unless it sleeps by itself.
-     * @param sleeper    that others wake.
+     * A strategy for one thread, which others wake through the sleeper. It first idles as configured, unless the
+     * configured strategy would sleep anyway.
      */
     static IdleStrategy of(final IdleStrategy configured, final Sleeper sleeper)
     {

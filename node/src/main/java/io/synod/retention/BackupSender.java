@@ -25,7 +25,7 @@ public final class BackupSender implements AutoCloseable
     private static final int PARTS_PER_TURN = 8;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** A client that could not take its part for a while may catch up for so long. */
+    /** How much lost time a client may make up for after it could not take a part. */
     private static final long BURST_NS = SECOND_NS / 100;
 
     /** What a client has asked for. */
@@ -59,7 +59,7 @@ public final class BackupSender implements AutoCloseable
      * Creates a sender without work.
      *
      * @param isMachineHosted whether this member hosts a state machine, so that a snapshot without one is of no use.
-     * @param wallClockMs     time of the day in milliseconds since 1970.
+     * @param wallClockMs     milliseconds since 1970.
      * @param maxPartLength   most bytes that are sent at once.
      */
     public BackupSender(
@@ -77,9 +77,8 @@ public final class BackupSender implements AutoCloseable
     }
 
     /**
-     * Begins a backup, unless this one is under way. Refuses it if another client gets one.
-     *
-     * @param leastSlot must be decided before it begins.
+     * Begins a backup once {@code leastSlot} is decided, unless this one is under way. Refuses it if another client is
+     * getting one.
      */
     public void start(
         final long connectionId,
@@ -114,12 +113,7 @@ public final class BackupSender implements AutoCloseable
         }
     }
 
-    /**
-     * Sends the next parts, as far as the rate and the client allow.
-     *
-     * @param decidedThrough last slot that is known to be decided.
-     * @param nowNs          monotonic time in nanoseconds.
-     */
+    /** Sends the next parts, as far as the rate and the client allow. */
     public int work(final long decidedThrough, final long nowNs)
     {
         if (request == null || source == null && refusal == Refusals.NONE && decidedThrough < request.leastSlot)

@@ -19,13 +19,8 @@ final class BackupSnapshot
     }
 
     /**
-     * Opens the oldest sound snapshot that fits a log.
-     *
-     * @param firstSlot       first slot of the log.
-     * @param lastSlot        last slot of the log.
-     * @param isMachineNeeded whether one without a machine's state is of no use.
-     * @param reports         takes each damage that is found.
-     * @return null if there is none.
+     * Opens the oldest sound snapshot that fits a log with these first and last slots; null if there is none. If a
+     * machine is needed, snapshots without its state are passed over. Any damage found is reported.
      */
     static SnapshotReader open(
         final SnapshotStore store,

@@ -23,12 +23,7 @@ public final class DiskGrowth
     private final long[] used = new long[WINDOW];
     private long count;
 
-    /**
-     * Adds a measurement.
-     *
-     * @param appendedBytes since the log began.
-     * @param usedBytes     of what is kept of it, and of the snapshots.
-     */
+    /** Adds a measurement: the bytes appended since the log began, and those that it and the snapshots take now. */
     public void add(final long nowNs, final long appendedBytes, final long usedBytes)
     {
         final int i = (int)(count % WINDOW);
@@ -56,11 +51,9 @@ public final class DiskGrowth
     }
 
     /**
-     * How fast the disk fills up. A log may grow, and yet be truncated before there is no room.
-     *
-     * @param retention what is kept of the log; null if it is never truncated.
-     * @param logLength bytes that are kept now.
-     * @return bytes a second; 0 if truncation keeps pace; {@link #UNKNOWN} at the start.
+     * How fast the disk fills up, in bytes a second; {@link #UNKNOWN} at the start. It is 0 if truncation keeps pace: a
+     * log may grow, and yet be truncated before there is no room. The retention is null if the log is never truncated;
+     * {@code logLength} is the bytes that are kept now.
      */
     public long filledPerSecond(final RetentionConfig retention, final long logLength, final long freeBytes)
     {
@@ -73,12 +66,7 @@ public final class DiskGrowth
         return logLength <= greatestLength && greatestLength - logLength < freeBytes ? 0 : usedPerSecond;
     }
 
-    /**
-     * How long the log gets before it is truncated.
-     *
-     * @param retention what is kept of the log; null if it is never truncated.
-     * @return in bytes; 0 if it is never truncated.
-     */
+    /** How many bytes long the log gets before it is truncated; 0 if it never is, which a null retention stands for. */
     public long greatestLength(final RetentionConfig retention)
     {
         return retention == null ? 0 : retention.greatestLength(count == 0 ? 0 : appendedPerSecond());

@@ -7,67 +7,37 @@ public interface KeptLog
     /** Result of {@link #sequenceBehind} if the entry cannot be read. */
     long UNKNOWN = 0;
 
-    /**
-     * End of the journal.
-     *
-     * @return position in bytes.
-     */
+    /** End of the journal, as a position in bytes. */
     long tailPosition();
 
-    /**
-     * The first slot that is not truncated.
-     *
-     * @return at least 1.
-     */
+    /** The first slot that is not truncated; at least 1. */
     long firstSlotKept();
 
     /**
-     * The position from which on the journal has all records since a replicated time.
-     *
-     * @param timeNs nanoseconds since 1970.
-     * @return 0 if that is not known.
+     * The position from which on the journal has all records since a replicated time, which is in nanoseconds since
+     * 1970; 0 if that is not known.
      */
     long positionFrom(long timeNs);
 
-    /**
-     * The sequence of the first command behind a slot.
-     *
-     * @return at least 1, or {@link #UNKNOWN}.
-     */
+    /** The sequence of the first command behind a slot: at least 1, or {@link #UNKNOWN}. */
     long sequenceBehind(long slot);
 
-    /**
-     * Removes old slots, as far as whole files can be removed.
-     *
-     * @param neededPosition records from this position on are kept.
-     */
+    /** Removes old slots, as far as whole files can be removed. Keeps the records from {@code neededPosition} on. */
     boolean truncate(long throughSlot, long neededPosition);
 
-    /**
-     * Whether {@link #truncate} would remove anything.
-     *
-     * @return false if no whole file is old enough.
-     */
+    /** Whether {@link #truncate} would remove anything: that takes a whole file that is old enough. */
     default boolean isTruncatable(final long throughSlot, final long neededPosition)
     {
         return false;
     }
 
-    /**
-     * Whether the disk has no room for the next file of the log.
-     *
-     * @return true if it has none; commands may still fit into the last file.
-     */
+    /** Whether the disk has no room for the next file of the log. Commands may still fit into the last one. */
     default boolean isOutOfRoom()
     {
         return false;
     }
 
-    /**
-     * Leaves room on the disk when new files are made.
-     *
-     * @param bytes that stay free.
-     */
+    /** Leaves this many bytes free on the disk when new files are made. */
     default void leave(final long bytes)
     {
         // A log that never takes more than its share.

@@ -37,11 +37,6 @@ public enum LogHold
         return reason;
     }
 
-    /**
-     * The value with a code.
-     *
-     * @return never null.
-     */
     public static LogHold of(final long code)
     {
         return ALL[(int)code];

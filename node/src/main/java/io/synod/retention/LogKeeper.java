@@ -35,7 +35,7 @@ public final class LogKeeper extends KeeperPart
     private long lookedPosition;
     private List<SnapshotInfo> lookedSnapshots = List.of();
 
-    /** What a keeper works with. */
+    /** What a keeper works with. The machine is null if the member hosts none. */
     public record Parts(
         Replica replica,
         KeptLog log,
@@ -48,12 +48,7 @@ public final class LogKeeper extends KeeperPart
     {
     }
 
-    /**
-     * Creates a keeper.
-     *
-     * @param parts      of the member; its machine is null if it hosts none.
-     * @param patienceNs time without progress after which another peer is asked for a snapshot.
-     */
+    /** After {@code patienceNs} without progress, another peer is asked for a snapshot. */
     public LogKeeper(final RetentionConfig config, final Parts parts, final long patienceNs)
     {
         super(parts);
@@ -112,10 +107,8 @@ public final class LogKeeper extends KeeperPart
     }
 
     /**
-     * The application of this member needs old commands no longer. This counts if there is no state machine, and no
-     * limit of what is kept.
-     *
-     * @param throughSequence of the last one; 0 if it has not said so yet.
+     * Says that this member's application no longer needs the commands up to a sequence, inclusive; 0 if it has
+     * released none. This counts only if there is neither a state machine nor a limit of what is kept.
      */
     public void release(final long throughSequence)
     {
@@ -123,21 +116,15 @@ public final class LogKeeper extends KeeperPart
     }
 
     /**
-     * Takes a snapshot for a client, which asks again until it is written.
-     *
-     * @param nonce of its order.
-     * @return how far the snapshot is, or why there is none.
+     * Takes a snapshot for a client, which asks again with the same nonce until it is written. Returns how far the
+     * snapshot is, or why there is none.
      */
     public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
         return order.take(connectionId, nonce);
     }
 
-    /**
-     * Why nothing of the log is removed.
-     *
-     * @return {@link LogHold#NOTHING} if all is well.
-     */
+    /** Why nothing of the log is removed; {@link LogHold#NOTHING} if all is well. */
     public LogHold hold()
     {
         return hold;
@@ -169,11 +156,7 @@ public final class LogKeeper extends KeeperPart
         return config.isLimited() || machine != null || released.throughSequence() > 0;
     }
 
-    /**
-     * Number of snapshots that were due since the last one succeeded.
-     *
-     * @return 0 if all is well, or if nobody wants snapshots.
-     */
+    /** Number of snapshots that were due since the last one succeeded; 0 if none are wanted. */
     public long missedSnapshots()
     {
         final boolean isWanted = config.isLimited() || released.throughSequence() > 0 ||

@@ -11,7 +11,7 @@ public final class LowWater
     private static final int DISK_PART = 20;
     private static final long MAX_OF_DISK = 1L << 30;
 
-    /** The alarm ends when so much more is free, or it would come and go. */
+    /** The alarm ends only when this part more is free, so that it does not come and go. */
     private static final int SLACK_PART = 8;
 
     private final int fileLength;
@@ -19,7 +19,6 @@ public final class LowWater
     private long mark;
     private boolean isLow;
 
-    /** Begins with a disk that has room. */
     public LowWater(final int fileLength, final long diskBytes)
     {
         this.fileLength = fileLength;
@@ -27,10 +26,8 @@ public final class LowWater
     }
 
     /**
-     * Looks at the disk.
-     *
-     * @param logLength     bytes of the log that are kept now.
-     * @param mostLogLength bytes of the log before it is truncated; 0 if it never is.
+     * Takes a measurement, and returns whether the disk is nearly full. {@code logLength} is the bytes that are kept
+     * now, {@code mostLogLength} the bytes that the log reaches before it is truncated, or 0 if it never is.
      */
     public boolean measure(
         final long freeBytes, final long logLength, final long mostLogLength, final long snapshotBytes)

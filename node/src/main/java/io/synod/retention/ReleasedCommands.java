@@ -8,8 +8,8 @@ import io.synod.quorum.Group;
 import io.synod.transport.SnapshotEncoder;
 
 /**
- * Up to where the applications of all members need no command any more. Each member tells the others again and again.
- * Nobody writes it down: after a start nothing is removed until the applications of all have said it to this life.
+ * The sequence up to which the applications of all members have released their commands. Each member keeps repeating
+ * its own to the others. It is not stored: after a start, nothing is removed until all have said it again.
  */
 final class ReleasedCommands
 {
@@ -26,7 +26,6 @@ final class ReleasedCommands
     private long releasedByAll;
     private long saidNs = Long.MIN_VALUE / 2;
 
-    /** Starts with nothing released. */
     ReleasedCommands(final int memberId, final Group group, final KeptLog log, final SnapshotEncoder wire)
     {
         this.memberId = memberId;

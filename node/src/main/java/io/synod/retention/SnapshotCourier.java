@@ -26,7 +26,7 @@ public final class SnapshotCourier implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 16 << 10;
 
-    /** A peer that does not ask again for so long has what it needs, or is gone. */
+    /** A peer that has not asked for this long has what it needs, or is gone. */
     private static final long SENDING_TIMEOUT_NS = 60_000_000_000L;
 
     /** A snapshot that a peer gets. */
@@ -55,11 +55,8 @@ public final class SnapshotCourier implements AutoCloseable
     private long nowNs;
 
     /**
-     * Creates a courier without work.
-     *
-     * @param mailbox         shared with the replica's thread.
-     * @param isMachineWanted whether this member hosts a state machine, so that a snapshot without one is of no use.
-     * @param reports         takes errors that do not stop the member.
+     * The mailbox is shared with the replica's thread. If the member hosts a state machine, {@code isMachineWanted}
+     * refuses snapshots without its state. {@code reports} takes errors that do not stop the member.
      */
     public SnapshotCourier(
         final SnapshotStore store,
@@ -73,11 +70,7 @@ public final class SnapshotCourier implements AutoCloseable
         this.reports = reports;
     }
 
-    /**
-     * Does what there is to do.
-     *
-     * @param now monotonic time in nanoseconds.
-     */
+    /** Does what is due at this monotonic time in nanoseconds. */
     public int work(final long now)
     {
         nowNs = now;

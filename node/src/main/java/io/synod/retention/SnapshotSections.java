@@ -91,11 +91,7 @@ public final class SnapshotSections
         }
     }
 
-    /**
-     * The state of the log in the newest snapshot that can be read.
-     *
-     * @return {@link LogState#EMPTY} if there is none.
-     */
+    /** The state of the log in the newest snapshot that can be read; {@link LogState#EMPTY} if there is none. */
     public static LogState newestLog(final SnapshotStore store)
     {
         for (final SnapshotInfo info : store.list())

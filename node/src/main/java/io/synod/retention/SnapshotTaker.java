@@ -161,9 +161,8 @@ final class SnapshotTaker extends KeeperPart
     }
 
     /**
-     * As {@link #start}, for a disk that may have no room for another snapshot beside those that are there.
-     *
-     * @param newSoundSlot of a snapshot that is whole: older ones are deleted first.
+     * As {@link #start}, for a disk that may have no room for another snapshot beside those that are there. Snapshots
+     * older than the sound one at {@code newSoundSlot} are deleted first.
      */
     boolean startInPlaceOfOlder(final long newSoundSlot)
     {

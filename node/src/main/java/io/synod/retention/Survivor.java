@@ -49,11 +49,10 @@ public final class Survivor implements AutoCloseable
     }
 
     /**
-     * Reads what a member has.
+     * Reads what a member has. The caller closes the result.
      *
-     * @return to be closed.
      * @throws ConfigException if a process uses the directory, or no member was ever started with it.
-     * @throws IOException     if it cannot be read.
+     * @throws IOException if it cannot be read.
      */
     public static Survivor open(final Path dataDirectory) throws IOException
     {
@@ -137,51 +136,37 @@ public final class Survivor implements AutoCloseable
         return files.memberId();
     }
 
-    /**
-     * The last command that is left.
-     *
-     * @return its sequence; 0 if there is none.
-     */
+    /** Sequence of the last command that is left; 0 if there is none. */
     public long lastSequence()
     {
         return lastSequence;
     }
 
-    /**
-     * The last command that this member knew to be decided, so that clients may have seen it.
-     *
-     * @return its sequence; 0 if there is none.
-     */
+    /** Sequence of the last command that this member knew to be decided, so that clients may have seen it; or 0. */
     public long certainSequence()
     {
         return certainSequence;
     }
 
     /**
-     * The ballot of the leader that this member followed last. Of several members that are left, the one with the
-     * greatest ballot has the most, and among equal ones that with the greatest {@link #acceptedThrough()}.
-     *
-     * @return {@link io.synod.protocol.Ballot#NONE} if it never followed one.
+     * The ballot of the leader that this member followed last; {@link io.synod.protocol.Ballot#NONE} if it never
+     * followed one. Of several members that are left, the one with the greatest ballot has the most, and among equal
+     * ones that with the greatest {@link #acceptedThrough()}.
      */
     public long chainBallot()
     {
         return acceptor.chainBallot();
     }
 
-    /**
-     * The last slot that this member has accepted.
-     *
-     * @return inclusive.
-     */
+    /** The last slot that this member has accepted. */
     public long acceptedThrough()
     {
         return acceptor.acceptedThrough();
     }
 
     /**
-     * Writes all of it.
+     * Writes all of it to an open writer, which the caller finishes.
      *
-     * @param into an open writer, to be finished by the caller.
      * @throws IOException if the file cannot be written, or if a snapshot is needed and there is none.
      */
     public void copy(final BackupWriter into) throws IOException

@@ -29,11 +29,7 @@ final class ElsewhereCommand implements Callable<Integer>
         this.where = where;
     }
 
-    /**
-     * Makes one.
-     *
-     * @param where it is, with {@code %s} for the arguments.
-     */
+    /** {@code where} says where the command is, with {@code %s} for the arguments. */
     static CommandLine of(final String description, final String where)
     {
         final CommandLine command = new CommandLine(new ElsewhereCommand(where));

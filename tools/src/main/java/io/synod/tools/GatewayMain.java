@@ -18,10 +18,8 @@ public final class GatewayMain
     }
 
     /**
-     * Ends the process with the exit code of the command.
-     *
-     * @param name of the gateway's command, which may stand before its options.
-     * @param args options; after {@code node} those of that command.
+     * Ends the process with the exit code of the command. The arguments are the gateway's options, with or without its
+     * name before them; or {@code node} and the options of that command.
      */
     public static void run(final String name, final Supplier<GatewayCommand> command, final String... args)
     {

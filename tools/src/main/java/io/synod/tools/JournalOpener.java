@@ -31,10 +31,8 @@ final class JournalOpener
     }
 
     /**
-     * Opens the journal, runs an action and closes the journal.
-     *
-     * @param work gets the journal and the output; returns the exit code.
-     * @return the exit code of the action, or that for a wrong directory or a damaged journal.
+     * Opens the journal, runs an action and closes the journal. Returns the action's exit code, or that for a wrong
+     * directory or a damaged journal.
      */
     int run(final ToIntBiFunction<JournalInspection, PrintWriter> work)
     {

@@ -51,10 +51,8 @@ public final class SynodCommand extends CommandGroup
     }
 
     /**
-     * Makes the command line.
-     *
-     * @param args the arguments that it will get. If they begin with a subcommand, only that one is added: to load the
-     *             classes of all takes longer than most of them run.
+     * Makes the command line for these arguments. If they begin with a subcommand, only that one is added: loading the
+     * classes of all takes longer than most of them run.
      */
     static CommandLine commandLine(final String... args)
     {

@@ -50,11 +50,7 @@ public final class ConnectionThreads implements AutoCloseable
         return HAS_EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /**
-     * One of them, for what is to be done there too.
-     *
-     * @return always the same.
-     */
+    /** One of them, always the same, for other work that is to be done there. */
     public EventLoop loop()
     {
         return loop;

@@ -19,7 +19,7 @@ import io.synod.protocol.ConfigException;
 /** Encrypts each new connection with the files as they are then: a renewed certificate needs no restart. */
 public final class CurrentTls implements Supplier<SslContext>
 {
-    /** Whoever renews a certificate and its key writes one after the other. */
+    /** A renewed certificate and its key are written one after the other. */
     private static final long WRITING_SECONDS = 1;
 
     private static final FileTime NEVER = FileTime.fromMillis(0);

@@ -37,18 +37,14 @@ import io.synod.store.StoreException;
  */
 final class Access implements ServerInterceptor
 {
-    /**
-     * Who a client says it is.
-     *
-     * @param address from which it says so; the same for all that speak JSON.
-     */
+    /** Who a client says it is, and the address that it calls from, which is the same for all that speak JSON. */
     record Caller(String token, SSLSession session, String address)
     {
     }
 
     /**
-     * For so long a gateway does not ask again when it knows that users do not count. Whoever lets them count waits as
-     * long before it says so.
+     * How long a gateway that knows that users do not count goes without asking again. A call that enables them waits
+     * as long before it is answered.
      */
     private static final long TRUST_MS = 1_000;
     private static final long TRUST_NS = TimeUnit.MILLISECONDS.toNanos(TRUST_MS);
@@ -77,11 +73,7 @@ final class Access implements ServerInterceptor
     /** For calls that have come since that was asked; null if there are none. */
     private CompletableFuture<Known> waiting;
 
-    /**
-     * Looks after the calls of a gateway.
-     *
-     * @param usesCertificates whether the common name in a client's certificate is that of a user.
-     */
+    /** If {@code usesCertificates} is set, the common name in a client's certificate is that of a user. */
     Access(
         final Store store, final ClusterView cluster, final LeaderWatch leader, final boolean usesCertificates)
     {
@@ -260,10 +252,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Changes the users, if the client of this call may.
-     *
-     * @param caller of whom that was asked.
-     * @param change gets the present users, and again others if somebody else was faster.
+     * Changes the users, if the caller may. The change gets the present users, and is applied again to newer ones if
+     * another change came first.
      */
     CompletableFuture<Users> change(final Caller caller, final UnaryOperator<Users> change)
     {
@@ -297,7 +287,7 @@ final class Access implements ServerInterceptor
             });
     }
 
-    /** Keys end with their lease, so whoever ends it or adds to it must be allowed to write all of them. */
+    /** Keys end with their lease, so a client that ends it or adds to it must be allowed to write all of them. */
     CompletableFuture<Void> checkLeases(final Rights rights, final Collection<Long> leases)
     {
         return rights.isRoot ? CompletableFuture.completedFuture(null) :

@@ -20,11 +20,7 @@ final class Answers
     {
     }
 
-    /**
-     * Answers a call when the work is done.
-     *
-     * @param work may throw what the client is to be told.
-     */
+    /** Answers a call when the work is done. The work may throw what the client is to be told. */
     static <T> void send(final StreamObserver<T> observer, final Supplier<CompletableFuture<T>> work)
     {
         send(observer, work, TIMEOUTS, () ->
@@ -34,9 +30,8 @@ final class Answers
     }
 
     /**
-     * As above, for calls that may wait for others, for as long as the client likes.
-     *
-     * @param onEnd is called when the call was answered, or the gateway has ended it.
+     * As above, for calls that may wait for others, for as long as the client likes. {@code onEnd} runs when the call
+     * was answered, or the gateway has ended it.
      */
     static <T> void sendWithoutTimeout(
         final StreamObserver<T> observer,
@@ -49,8 +44,8 @@ final class Answers
     }
 
     /**
-     * Makes errors without a code of them. Behind locks and elections etcd has a client of its own, whose errors it
-     * hands on so.
+     * Strips errors of their codes, as etcd does for locks and elections: it serves them through a client of its own,
+     * whose errors it passes on that way.
      */
     static <T> CompletableFuture<T> withoutCodes(final CompletableFuture<T> work)
     {

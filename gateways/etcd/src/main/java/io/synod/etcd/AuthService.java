@@ -88,7 +88,9 @@ final class AuthService extends AuthGrpc.AuthImplBase
             () -> access.change(caller, change).thenApply(users -> answer.apply(headers.now())));
     }
 
-    /** The password is hashed here: nobody else gets it. Only for who may change users, because it takes long. */
+    /**
+     * The password is hashed here and goes no further. The caller's rights are checked first, because hashing is slow.
+     */
     private <T> void changeWithPassword(
         final StreamObserver<T> observer,
         final String password,

@@ -40,9 +40,8 @@ final class CallTimeouts
     }
 
     /**
-     * A call begins. If it takes too long, its answer fails with a {@link TimeoutException}.
-     *
-     * @return for {@link #end}.
+     * A call begins. If it takes too long, its answer fails with a {@link TimeoutException}. Pass the result to
+     * {@link #end}.
      */
     synchronized Call begin(final CompletableFuture<?> answer)
     {

@@ -24,7 +24,7 @@ import io.synod.transport.client.MemberStatus;
  */
 public final class ClusterView
 {
-    /** Answers of members are used again for so long: some clients ask with every call. */
+    /** How long answers of members are reused: some clients ask with every call. */
     private static final long FRESH_NS = 2_000_000_000L;
     private static final Duration MAX_TRANSFER = Duration.ofSeconds(5);
     private static final Duration MAX_ANSWER = Duration.ofSeconds(2);

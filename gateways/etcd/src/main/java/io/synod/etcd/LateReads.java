@@ -94,12 +94,8 @@ final class LateReads
     }
 
     /**
-     * Does the reads, and puts what they find in its place.
-     *
-     * @param request with these reads.
-     * @param answer  to the request {@link #without} them.
-     * @param before  revision of the store before the transaction.
-     * @param read    does one of them.
+     * Does the reads of a request, each by calling {@code read}, and puts what they find in its place. The answer is
+     * that to the request {@link #without} them; {@code before} is the store's revision before the transaction.
      */
     static CompletableFuture<TxnResponse> add(
         final TxnRequest request,

@@ -19,7 +19,7 @@ import io.synod.store.StoreStatus;
 final class LeaderWatch
 {
     static final long LOOK_NS = 200_000_000L;
-    /** The leader is asked for so long, if there seems to be one. */
+    /** How long to wait for the leader, if there seems to be one. */
     private static final long PATIENCE_MS = 2_000;
 
     private final Store store;

@@ -49,7 +49,7 @@ final class LockQueue
     {
     }
 
-    /** So many answers are remembered. Without that, a key is changed once more than needed. */
+    /** How many answers are remembered. If one is forgotten, its key is changed once more than needed. */
     private static final int MAX_ANSWERED = 1_000;
 
     private final Store store;
@@ -183,10 +183,8 @@ final class LockQueue
     }
 
     /**
-     * Waits until all who were there before are gone.
-     *
-     * @param givenUp done when nobody wants to know any more.
-     * @return the revision at which that was seen.
+     * Waits until all earlier waiters are gone, and gives the revision at which that was seen. {@code givenUp}
+     * completes when the caller no longer wants to know.
      */
     CompletableFuture<Long> await(final Waiter waiter, final CompletableFuture<Void> givenUp)
     {

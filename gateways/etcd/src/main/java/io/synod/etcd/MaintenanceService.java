@@ -47,11 +47,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     private final Access access;
     private final Headers headers;
 
-    /**
-     * Makes the service.
-     *
-     * @param log on which the store is. Snapshots read it by themselves, so that no watch of others waits for them.
-     */
+    /** The log is the one that the store is on. Snapshots read it by themselves, so that no watch waits for them. */
     MaintenanceService(
         final OrderedLog log,
         final Store store,
@@ -146,7 +142,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
             .thenApply(done -> MoveLeaderResponse.newBuilder().setHeader(headers.now()).build()));
     }
 
-    /** The only one is for a store without heap. It ends by itself, so whoever disarms it is told of it once more. */
+    /**
+     * The only alarm is for a store without heap. It ends by itself, so a call that disarms it just reports it again.
+     */
     @Override
     public void alarm(final AlarmRequest request, final StreamObserver<AlarmResponse> observer)
     {

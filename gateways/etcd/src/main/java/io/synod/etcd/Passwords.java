@@ -77,11 +77,7 @@ final class Passwords
         });
     }
 
-    /**
-     * Checks a password.
-     *
-     * @param from the address of who has said it.
-     */
+    /** Checks a password that came from an address. */
     static CompletableFuture<Boolean> isRight(final String from, final String password, final ByteString hashed)
     {
         final boolean isTooMany = WAITING.merge(from, 1, Integer::sum) > MAX_OF_ONE;

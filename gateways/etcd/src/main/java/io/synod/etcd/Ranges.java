@@ -73,11 +73,8 @@ final class Ranges
     }
 
     /**
-     * Makes the answer of what was read, without a header.
-     *
-     * @param found   all keys of the range, or the first ones if the request {@link #isCut}.
-     * @param hasMore whether these are not all.
-     * @param count   of all keys.
+     * Makes the answer of what was read, without a header. {@code found} has all keys of the range, or the first ones
+     * if the request {@link #isCut}; {@code hasMore} says that they are not all, and {@code count} counts all.
      */
     static RangeResponse.Builder answer(
         final RangeRequest request, final List<KeyValue> found, final boolean hasMore, final long count)

@@ -28,11 +28,7 @@ final class Rights
     final boolean isRoot;
     private final List<Permission> permissions;
 
-    /**
-     * Looks up a user.
-     *
-     * @param name empty if the client has not said who it is.
-     */
+    /** Looks up a user. The name is empty if the client has not said who it is. */
     Rights(final Users users, final String name)
     {
         this.users = users;
@@ -42,7 +38,7 @@ final class Rights
         permissions = user == null ? List.of() : users.permissionsOf(user);
     }
 
-    /** For what is no secret of anybody. */
+    /** Requires only that the client has said who it is. */
     void checkKnown()
     {
         if (!isRoot && name.isEmpty())

@@ -44,12 +44,7 @@ record StoreCopy(Store store)
     private static final int MAX_TRIES = 8;
     private static final int LEASES_AT_ONCE = 32;
 
-    /**
-     * Makes the copy; waits until it is there.
-     *
-     * @param index that it has of the members' log.
-     * @return must be closed.
-     */
+    /** Makes the copy, with this index of the members' log, and waits until it is there. The caller closes it. */
     SnapshotFile make(final long index) throws IOException, InterruptedException
     {
         for (int tries = 1;; tries++)
@@ -73,7 +68,6 @@ record StoreCopy(Store store)
             }
         }
     }
-
 
     private void copy(final SnapshotFile file, final long oldest, final long index)
         throws IOException, InterruptedException

@@ -22,7 +22,9 @@ final class Clients implements TreeLine.Listener
 {
     /** How often the members are told who was heard. */
     static final long TOUCH_MS = 1_000;
-    /** Without a word from the members for so long, clients are better off elsewhere: their sessions may end soon. */
+    /**
+     * After this long without a word from the members, clients are better off elsewhere: their sessions may end soon.
+     */
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
 
     private final TreeLine line;

@@ -35,15 +35,15 @@ import io.synod.tree.TreeView;
 final class Connection implements ReadRequests.Reader
 {
     private static final int PASSWORD_LENGTH = 16;
-    /** No request is begun while so many of the client are under way, or so many bytes of them. */
+    /** No request is begun while the client has this many under way, or this many bytes of them. */
     private static final int MAX_REQUESTS = 1_000;
     private static final int MAX_REQUEST_BYTES = 4 << 20;
-    /** Nor while so many reads wait behind changes: their answers may be long, and are made all at once. */
+    /** Nor while this many reads wait behind changes: their answers may be long, and are made all at once. */
     static final int MAX_WAITING_READS = 32;
-    /** No more is read from the socket while the inbox takes so much of the heap. */
+    /** Nothing more is read from the socket while the inbox takes this much of the heap. */
     private static final int MAX_INBOX_BYTES = 64 << 10;
     private static final int FRAME_OVERHEAD = 32;
-    /** Events cannot be held back: the connection of a client that leaves so much unread is ended. */
+    /** Events cannot be held back: a client that leaves this much unread loses its connection. */
     static final int MAX_UNSENT_BYTES = 64 << 20;
     /** All go with each change, so they must fit into a command beside the longest request. */
     private static final int MAX_IDENTITY_LETTERS = 64 << 10;

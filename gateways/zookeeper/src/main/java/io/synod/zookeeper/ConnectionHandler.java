@@ -40,7 +40,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
         clients.add(connection);
     }
 
-    /** A client that has shown a certificate is whom that names. */
+    /** A client that has shown a certificate gets the identity that it names. */
     @Override
     public void userEventTriggered(final ChannelHandlerContext context, final Object event)
     {

@@ -18,11 +18,7 @@ final class ConnectionStats
     private long lastAnswerMs;
     private long lastLatencyMs;
 
-    /**
-     * Begins to count.
-     *
-     * @param all of the gateway.
-     */
+    /** Begins to count, both for this connection and in {@code all}, the counts of the whole gateway. */
     ConnectionStats(final SocketAddress address, final ServerCounts all)
     {
         this.address = String.valueOf(address);

@@ -55,9 +55,8 @@ final class ServerFacts
 
     /**
      * The members, one a line, as they stand in {@code /zookeeper/config}. There is no second port for elections. Where
-     * clients connect is not known: each member knows only its own gateway.
-     *
-     * @return empty if the member is alone, as from a ZooKeeper, or none is here.
+     * clients connect is not known: each member knows only its own gateway. Empty if there is no member here, or, as
+     * with a ZooKeeper, if it is alone.
      */
     String memberList()
     {
@@ -82,11 +81,7 @@ final class ServerFacts
         return facts;
     }
 
-    /**
-     * How the server is configured.
-     *
-     * @param port where clients connect.
-     */
+    /** How the server is configured. The port is where clients connect. */
     Map<String, Object> configuration(final int port)
     {
         final Map<String, Object> facts = new LinkedHashMap<>();

@@ -108,11 +108,7 @@ final class TreeLine implements TreeFollower
         });
     }
 
-    /**
-     * Sends a command that makes no step.
-     *
-     * @param done called when the members have it, or it was lost.
-     */
+    /** Sends a command that makes no step. Runs {@code done} when the members have it, or it was lost. */
     void report(final Function<Origin, byte[]> command, final Runnable done)
     {
         submit(command.apply(new Origin(sender, ++number)), isKnown -> done.run());

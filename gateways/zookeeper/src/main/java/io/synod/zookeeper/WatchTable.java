@@ -83,11 +83,7 @@ final class WatchTable
         }
     }
 
-    /**
-     * Tells those who watch a path.
-     *
-     * @param told is not told, and gets those who are.
-     */
+    /** Tells the watchers of a path that are not in {@code told} yet, and adds them to it. */
     void tell(final int type, final String path, final long zxid, final List<Acl> acl, final Set<Watcher> told)
     {
         final Set<Watcher> next = new HashSet<>();

@@ -8,12 +8,7 @@ import io.synod.tree.Acl;
 /** Is told when a node changes that it watches. */
 interface Watcher
 {
-    /**
-     * Something has changed.
-     *
-     * @param type of the event, as the protocol numbers them.
-     * @param acl  who may know of it.
-     */
+    /** Something has changed. The type is the event's number in the protocol; the ACL says who may know of it. */
     void onEvent(int type, String path, long zxid, List<Acl> acl);
 
     /** Whose it is. */

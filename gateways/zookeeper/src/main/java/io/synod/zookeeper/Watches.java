@@ -89,7 +89,7 @@ final class Watches
         }
     }
 
-    /** Refuses whoever has no watch of a kind. */
+    /** Refuses a watcher that has no watch of a kind. */
     void check(final String path, final int kind, final Watcher watcher)
     {
         final int ways = waysOf(kind);

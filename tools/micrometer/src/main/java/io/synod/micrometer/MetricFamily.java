@@ -9,10 +9,8 @@ import java.util.regex.Pattern;
 import io.micrometer.core.instrument.Tags;
 
 /**
- * A metric of a node, with all that it tells now.
- *
- * @param name as Prometheus knows it.
- * @param type {@code gauge}, {@code counter} or {@code histogram}.
+ * A metric of a node with its present samples, under its Prometheus name. The type is {@code gauge}, {@code counter} or
+ * {@code histogram}.
  */
 record MetricFamily(String name, String type, String help, List<Sample> samples)
 {

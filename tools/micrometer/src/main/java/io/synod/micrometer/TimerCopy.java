@@ -20,10 +20,8 @@ final class TimerCopy
     private double sumNs;
 
     /**
-     * Begins to follow.
-     *
-     * @param limitsNs of the buckets, ascending; the last bucket, behind them, has none.
-     * @param counts   up to each limit, and all.
+     * The limits of the buckets ascend, and a last bucket behind them has none. The counts are cumulative: up to each
+     * limit, and then all.
      */
     TimerCopy(final long[] limitsNs, final long[] counts, final double sumSeconds)
     {

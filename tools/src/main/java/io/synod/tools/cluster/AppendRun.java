@@ -57,7 +57,6 @@ final class AppendRun implements AckHandler
      * Makes a run.
      *
      * @param appender  used only by this run.
-     * @param pacer     says when the next line is due.
      * @param printer   prints the outcomes, and is closed at the end; null for none.
      * @param isStopped whether the user has stopped the command.
      */

@@ -17,10 +17,8 @@ import java.util.stream.Stream;
 import io.synod.backup.BackupWriter;
 
 /**
- * A directory with the newest backups of a cluster. Their names have its name and the time, as in
- * {@code synod-2026-01-31T09-30-00Z.synod}. Other files in it are left alone.
- *
- * @param kept how many there are at most.
+ * A directory with the newest backups of a cluster, at most {@code kept} of them. Their names have its name and the
+ * time, as in {@code synod-2026-01-31T09-30-00Z.synod}. Other files in it are left alone.
  */
 record BackupFolder(Path directory, String clusterName, int kept)
 {
@@ -40,16 +38,15 @@ record BackupFolder(Path directory, String clusterName, int kept)
         return directory.resolve(prefix() + TIME.format(time) + SUFFIX);
     }
 
-    /** What a killed process has left has the same name as that of the next one, which overwrites it. */
+    /** The temporary file always has the same name, so that the next backup overwrites what a killed process left. */
     BackupWriter create(final Path file) throws IOException
     {
         return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);
     }
 
     /**
-     * Deletes the oldest backups of this cluster.
-     *
-     * @param newest stays, even if the clock was set back and it seems to be the oldest.
+     * Deletes the oldest backups of this cluster. The newest stays, even if the clock was set back and it seems the
+     * oldest.
      */
     void removeOld(final Path newest) throws IOException
     {

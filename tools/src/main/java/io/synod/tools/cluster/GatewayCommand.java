@@ -83,11 +83,7 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
     /** Connects to members that run elsewhere. */
     protected abstract OrderedLog connect(ClientConfig config);
 
-    /**
-     * Begins to serve.
-     *
-     * @return the port.
-     */
+    /** Begins to serve, and returns the port. */
     protected abstract int serve(InetSocketAddress address, OrderedLog openedLog) throws IOException;
 
     /** A command to try with an endpoint; null if there is none. */

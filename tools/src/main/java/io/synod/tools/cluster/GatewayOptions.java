@@ -57,9 +57,8 @@ public final class GatewayOptions
     }
 
     /**
-     * Whether there is to be encryption.
+     * Whether there is to be encryption: false if none of its options was given.
      *
-     * @return false if none of its options was given.
      * @throws ConfigException if one is missing.
      */
     public boolean isEncrypted()

@@ -13,11 +13,7 @@ public final class Hangup
     {
     }
 
-    /**
-     * Lets the process go on after a SIGHUP.
-     *
-     * @param listener called at each, on a thread of its own.
-     */
+    /** Lets the process go on after a SIGHUP, and calls the listener at each, on a thread of its own. */
     public static void ignore(final Runnable listener)
     {
         try

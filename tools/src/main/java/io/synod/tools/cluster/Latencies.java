@@ -14,11 +14,7 @@ public final class Latencies
 
     private final Histogram histogram = new Histogram(LONGEST_NS, DIGITS);
 
-    /**
-     * Adds a latency.
-     *
-     * @param nanos nanoseconds; more than an hour counts as an hour.
-     */
+    /** Adds a latency. More than an hour counts as an hour. */
     public void add(final long nanos)
     {
         histogram.recordValue(Math.max(0, Math.min(nanos, LONGEST_NS)));
@@ -35,11 +31,7 @@ public final class Latencies
         return histogram.getTotalCount();
     }
 
-    /**
-     * A short summary, for a line printed each second.
-     *
-     * @return the 50th and 99th percentile.
-     */
+    /** The 50th and 99th percentile, for a line printed each second. */
     public String brief()
     {
         return count() == 0 ? "p50 -  p99 -" : "p50 " + at(50) + "  p99 " + at(99);
@@ -57,12 +49,7 @@ public final class Latencies
         return text(histogram.getValueAtPercentile(percentile));
     }
 
-    /**
-     * Formats a duration for people.
-     *
-     * @param nanos nanoseconds.
-     * @return the duration in us, ms or s.
-     */
+    /** Formats a duration for people, in us, ms or s. */
     public static String text(final long nanos)
     {
         if (nanos < 1_000_000)

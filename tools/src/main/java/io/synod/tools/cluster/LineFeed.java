@@ -36,12 +36,7 @@ public final class LineFeed
     {
     }
 
-    /**
-     * Begins to read.
-     *
-     * @param in read to its end, but not closed.
-     * @return the lines, for {@link #poll}.
-     */
+    /** Begins to read lines for {@link #poll}. The stream is read to its end, but not closed. */
     public static LineFeed of(final InputStream in)
     {
         final LineFeed feed = new LineFeed();
@@ -138,11 +133,7 @@ public final class LineFeed
         return isCrLf ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
     }
 
-    /**
-     * The next line.
-     *
-     * @return null if there is none yet, or the input has ended.
-     */
+    /** The next line; null if there is none yet, or the input has ended. */
     public synchronized byte[] poll()
     {
         final byte[] line = lines.poll();
@@ -154,41 +145,25 @@ public final class LineFeed
         return line;
     }
 
-    /**
-     * Whether the whole input was read. Lines may still wait to be polled.
-     *
-     * @return true if no line will be added.
-     */
+    /** Whether the whole input was read, so that no line will be added. Lines may still wait to be polled. */
     public boolean isRead()
     {
         return isRead;
     }
 
-    /**
-     * Whether {@link #poll} will never return a line again.
-     *
-     * @return true if the whole input was read and polled.
-     */
+    /** Whether the whole input was read and polled, so that {@link #poll} will never return a line again. */
     public boolean isEnded()
     {
         return isRead && waiting() == 0;
     }
 
-    /**
-     * Number of lines that can be polled now.
-     *
-     * @return 0 if there is none.
-     */
+    /** Number of lines that can be polled now. */
     public synchronized int waiting()
     {
         return lines.size();
     }
 
-    /**
-     * The error that has ended the input.
-     *
-     * @return null if there was none.
-     */
+    /** The error that has ended the input; null if there was none. */
     public IOException problem()
     {
         return problem;

@@ -21,10 +21,8 @@ final class LinePrinter implements AutoCloseable
         1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemon("synod-output"));
 
     /**
-     * Prints nothing yet.
-     *
-     * @param out        buffered, and used only by this printer until it is closed.
-     * @param isStopping whether {@link #close} must no longer wait for the reader.
+     * The writer is buffered, and only this printer uses it until it is closed. {@code isStopping} says when
+     * {@link #close} must no longer wait for the reader.
      */
     LinePrinter(final PrintWriter out, final BooleanSupplier isStopping)
     {

@@ -28,23 +28,21 @@ public interface MemberGateway extends AutoCloseable
     }
 
     /**
-     * Takes the address, before the member starts.
+     * Takes the address as given on the command line, before the member starts. Returns the state machine that the
+     * member has to host.
      *
-     * @param address as it was given on the command line.
-     * @return the state machine that the member has to host.
      * @throws ConfigException if it is no address.
      */
     ReplicatedStateMachine prepare(String address);
 
     /**
-     * Takes where clients reach the gateways of the members, before the member starts.
-     *
-     * @param urls by member id; those of members that are missing are not told to clients.
+     * Takes where clients reach the gateways, by member id, before the member starts. Clients are not told of members
+     * that are missing.
      */
     void useClientUrls(Map<Integer, String> urls);
 
     /**
-     * Takes who may use it, behind the address and before the member starts.
+     * Takes who may use it, after the address and before the member starts.
      *
      * @throws ConfigException if there is to be encryption that this gateway does not know.
      */
@@ -57,9 +55,9 @@ public interface MemberGateway extends AutoCloseable
     }
 
     /**
-     * Takes where the gateway shows operators how it is, over HTTP, behind the address and before the member starts.
+     * Takes the address, as given on the command line, where the gateway shows operators its state over HTTP. Called
+     * after {@link #prepare} and before the member starts.
      *
-     * @param address as it was given on the command line.
      * @throws ConfigException if it is no address, or this gateway has nothing to show.
      */
     default void useAdmin(final String address)
@@ -68,7 +66,7 @@ public interface MemberGateway extends AutoCloseable
     }
 
     /**
-     * Takes the greatest timeout that sessions of clients get, behind the address and before the member starts.
+     * Takes the greatest timeout that sessions of clients get, after the address and before the member starts.
      *
      * @throws ConfigException if it cannot work, or this gateway has no sessions.
      */
@@ -78,9 +76,8 @@ public interface MemberGateway extends AutoCloseable
     }
 
     /**
-     * Begins to serve.
+     * Begins to serve, beside the node that hosts the state machine.
      *
-     * @param node that hosts the state machine.
      * @throws IOException if it cannot listen there.
      */
     String start(SynodNode node) throws IOException;

@@ -91,10 +91,8 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     }
 
     /**
-     * The exit code for an exception. With the option {@code --service}, it tells mistakes from what may pass.
-     *
-     * @param commandLine of the command that it has ended.
-     * @return one of {@link Exit}.
+     * The code of {@link Exit} for an exception that has ended a command. With the option {@code --service}, it tells
+     * passing problems from mistakes.
      */
     public static int exitCodeOf(final Throwable problem, final CommandLine commandLine)
     {
@@ -113,9 +111,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
 
     /**
      * Stops a member when its process was asked to end. Its journal cannot be forced if the directory was deleted, or
-     * the disk has failed: that is said in one line.
-     *
-     * @param stop closes the member, and gives the exit code.
+     * the disk has failed: that is said in one line. {@code stop} closes the member and gives the exit code.
      */
     public static int stop(final IntSupplier stop, final CommandLine commandLine)
     {
@@ -133,21 +129,13 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         }
     }
 
-    /**
-     * The message for an exception.
-     *
-     * @return its message, or its class if it has none.
-     */
+    /** The message of an exception, or its class if it has none. */
     static String messageOf(final Throwable problem)
     {
         return problem.getMessage() == null || !isPlain(problem) ? problem.toString() : problem.getMessage();
     }
 
-    /**
-     * Why a file or an address cannot be used.
-     *
-     * @return its message, and that of its cause, which may be the one that says something.
-     */
+    /** Why a file or an address cannot be used: the message, and that of the cause, which may be the telling one. */
     public static String reasonOf(final IOException problem)
     {
         final Throwable cause = problem.getCause();

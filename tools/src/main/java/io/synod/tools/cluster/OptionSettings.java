@@ -39,10 +39,8 @@ class OptionSettings
     private Map<String, String> settings = new LinkedHashMap<>();
 
     /**
-     * Reads the options of a member.
-     *
-     * @param commandLine options with a name of their own on the command line; null values were not given.
-     * @return all options that were given.
+     * Returns all options that were given for a member. The map has those with a name of their own on the command line;
+     * a null value means not given.
      */
     Properties ofMember(final Map<String, String> commandLine)
     {
@@ -50,11 +48,8 @@ class OptionSettings
     }
 
     /**
-     * Reads the options of a client. If the file is that of a member, only the options that both have in common are
-     * used.
-     *
-     * @param commandLine options with a name of their own on the command line; null values were not given.
-     * @return all options that were given.
+     * As {@link #ofMember}, for a client. If the file is that of a member, only the options that both have in common
+     * are used.
      */
     Properties ofClient(final Map<String, String> commandLine)
     {

@@ -14,8 +14,6 @@ public final class Output
     /**
      * Puts a buffer before a writer. {@code checkError} of the result also finds errors of that writer, as after the
      * reader has closed the pipe. A plain {@link PrintWriter} around another one would not see them.
-     *
-     * @param below the writer that prints.
      */
     public static PrintWriter buffered(final PrintWriter below)
     {

@@ -5,7 +5,7 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Says when the next command is due at a constant rate. Due times do not depend on how long earlier commands take, so a
- * latency counted from the due time includes the wait for room. One thread.
+ * latency counted from the due time includes the wait for room. Times are monotonic nanoseconds. One thread.
  */
 public final class Pacer
 {
@@ -15,21 +15,13 @@ public final class Pacer
     private long startNs;
     private long taken;
 
-    /**
-     * Makes a pacer.
-     *
-     * @param perSecond commands a second; 0 for no limit.
-     */
+    /** Paces this many commands a second; 0 means no limit. */
     public Pacer(final double perSecond)
     {
         this.perSecond = perSecond;
     }
 
-    /**
-     * Reads a rate.
-     *
-     * @param text as in 1000, 1000/s or 2k/s.
-     */
+    /** Reads a rate, as in 1000, 1000/s or 2k/s. */
     public static double rateOf(final String text)
     {
         final String number = text.strip().replaceFirst("/s$", "");
@@ -56,33 +48,20 @@ public final class Pacer
         return new ConfigException("--rate " + text + " must be a number a second above 0, as in 1000/s");
     }
 
-    /**
-     * Starts: the first command is due now.
-     *
-     * @param nowNs monotonic time in nanoseconds.
-     */
+    /** Starts: the first command is due now. */
     public void start(final long nowNs)
     {
         startNs = nowNs;
         taken = 0;
     }
 
-    /**
-     * The time at which the next command is due.
-     *
-     * @param nowNs monotonic time in nanoseconds.
-     * @return {@code nowNs} if there is no limit.
-     */
+    /** The time at which the next command is due; now if there is no limit. */
     public long dueNs(final long nowNs)
     {
         return perSecond == 0 ? nowNs : startNs + (long)(taken * (SECOND_NS / perSecond));
     }
 
-    /**
-     * Makes the next command due now, and moves the later ones by the same time.
-     *
-     * @param nowNs monotonic time in nanoseconds.
-     */
+    /** Makes the next command due now, and moves the later ones by the same time. */
     public void hurry(final long nowNs)
     {
         startNs -= Math.max(0, dueNs(nowNs) - nowNs);

@@ -52,10 +52,8 @@ final class PipedBackup implements BackupOutput
     private long changedNs = System.nanoTime();
 
     /**
-     * Creates an output.
-     *
-     * @param patienceNs how long nothing may be read before this gives up: the member removes nothing of its log while
-     *                   a backup waits.
+     * Gives up when nothing was read for {@code patienceNs}, because the member removes nothing of its log while a
+     * backup waits.
      */
     PipedBackup(final OutputStream stream, final Sync sync, final long patienceNs)
     {

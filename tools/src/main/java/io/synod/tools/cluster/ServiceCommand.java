@@ -4,10 +4,6 @@ package io.synod.tools.cluster;
 /** A command that a service manager may run. */
 public interface ServiceCommand
 {
-    /**
-     * Whether the exit code is to tell what may pass from mistakes.
-     *
-     * @return true with the option {@code --service}.
-     */
+    /** Whether {@code --service} was given: then the exit code tells passing problems from mistakes. */
     boolean isService();
 }

@@ -31,10 +31,9 @@ public final class StandardOutput extends FilterOutputStream
 
     /**
      * Runs a command with the output of this process. It is UTF-8 whatever the locale of this machine is, because most
-     * clients append UTF-8.
-     *
-     * @param commandLine makes the command line: picocli takes the standard output that it finds then.
-     * @return the exit code of the command; {@link Exit#FINDING} if it has succeeded and its output was not written.
+     * clients append UTF-8. The command line is made only here, because picocli takes the standard output that it finds
+     * at that time. Returns the exit code of the command, or {@link Exit#FINDING} if it has succeeded and its output
+     * was not written.
      */
     public static int execute(final Supplier<CommandLine> commandLine, final String... args)
     {
@@ -58,7 +57,7 @@ public final class StandardOutput extends FilterOutputStream
         return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
     }
 
-    /** Whoever reads from a pipe may stop, as head does. The message of the error depends on the locale. */
+    /** The reader of a pipe may stop early, as head does. The error's message is no guide: it depends on the locale. */
     private static boolean isPipe()
     {
         try

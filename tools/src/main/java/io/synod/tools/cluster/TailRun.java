@@ -34,11 +34,8 @@ record TailRun(
     private static final long LONGEST_STEP_NS = 200_000_000L;
 
     /**
-     * Prints commands.
-     *
-     * @param fromSequence of the first one, or {@link #FIRST_KEPT}.
-     * @param limit        the most commands to print.
-     * @param endSequence  the last command that is decided. Not used when following.
+     * Prints at most {@code limit} commands from a sequence on, which may be {@link #FIRST_KEPT}. Unless it follows, it
+     * ends at {@code endSequence}, the last command that is decided.
      */
     int run(final long fromSequence, final long limit, final long endSequence)
     {

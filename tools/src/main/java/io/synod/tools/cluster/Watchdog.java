@@ -8,7 +8,7 @@ import io.synod.transport.aeron.Daemon;
 
 /**
  * Halts the process if its member has ended by a fault and the process still lives some time later: closing may hang,
- * or find no memory. Whoever supervises the process starts it again only when it has ended.
+ * or find no memory. A supervisor restarts the process only once it has ended.
  */
 public final class Watchdog
 {
@@ -21,11 +21,7 @@ public final class Watchdog
     {
     }
 
-    /**
-     * Watches a member on a daemon thread.
-     *
-     * @param fault of the member; null as long as it runs.
-     */
+    /** Watches a member on a daemon thread. The supplier gives the member's fault, or null as long as it runs. */
     public static void watch(final Supplier<Throwable> fault)
     {
         watch(fault, PATIENCE_NS, () -> Runtime.getRuntime().halt(Exit.FAULT));

@@ -33,9 +33,8 @@ final class DemoCluster implements AutoCloseable
     private boolean isKept;
 
     /**
-     * Chooses ports and makes directories. Starts no process yet.
-     *
-     * @param given directory of the journals; null for one that is removed at the end.
+     * Chooses ports and makes directories. Starts no process yet. The journals go into the given directory, or, if that
+     * is null, into one that is removed at the end.
      */
     DemoCluster(final int count, final Path given)
     {

@@ -28,10 +28,8 @@ final class DemoPlan
     private PipedCommands piped;
 
     /**
-     * Makes a plan.
-     *
-     * @param wantedRate    commands a second; 0 if the user gave no rate.
-     * @param otherwiseRate commands a second if the demo makes them itself and the user gave no rate.
+     * Rates are commands a second. The wanted one is 0 if the user gave none; then the other one applies to the
+     * commands that the demo makes itself.
      */
     DemoPlan(final int seconds, final double wantedRate, final double otherwiseRate, final boolean isKillWanted)
     {
@@ -82,10 +80,8 @@ final class DemoPlan
     }
 
     /**
-     * Says at the end whether piped lines were not appended.
-     *
-     * @param isCutShort whether the last line taken from the input was not appended.
-     * @return null if all were appended.
+     * Says at the end that piped lines were not appended; null if all were. {@code isCutShort} is true if the last line
+     * taken from the input was not.
      */
     String leftOut(final boolean isCutShort)
     {

@@ -48,11 +48,7 @@ final class OrderCheck implements CommandHandler
         nextSequence = first > ledger.offered() ? 1 : ledger.sequence(first);
     }
 
-    /**
-     * Reads and checks commands up to a sequence.
-     *
-     * @param endSequence inclusive.
-     */
+    /** Reads and checks commands up to a sequence, inclusive. */
     OrderCheck read(final String onlyMember, final long endSequence)
     {
         final IdleStrategy idle = new BackoffIdleStrategy();

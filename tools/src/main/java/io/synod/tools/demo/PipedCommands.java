@@ -10,11 +10,7 @@ final class PipedCommands implements CommandSource
     /** Null after the first line. */
     private CommandSource untilFirst;
 
-    /**
-     * Takes nothing yet.
-     *
-     * @param untilFirst gives commands until the first line comes; null for none.
-     */
+    /** {@code untilFirst} gives commands until the first line comes, and may be null. */
     PipedCommands(final LineFeed lines, final CommandSource untilFirst)
     {
         this.lines = lines;

@@ -19,11 +19,7 @@ final class LogStatusReader
         return decoder.nonce();
     }
 
-    /**
-     * Reads a message and checks it.
-     *
-     * @return {@link FrameError#NONE} if {@link #status()} is valid.
-     */
+    /** Reads a message and checks it. Returns {@link FrameError#NONE} if {@link #status()} is valid. */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)
     {
         decoder.wrap(buffer, block, layout.blockLength(), layout.version());

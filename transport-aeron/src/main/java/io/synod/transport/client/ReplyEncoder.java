@@ -63,23 +63,14 @@ public final class ReplyEncoder implements ReplyOutbox
     private final MutableDirectBuffer buffer;
     private final int maxWholeReply;
 
-    /**
-     * Creates an encoder for one member and one client.
-     *
-     * @param connectionId of the client; not 0.
-     */
+    /** Creates an encoder for one member and one client. The connection id is not 0. */
     public ReplyEncoder(
         final ClientIdentity identity, final int memberId, final long connectionId, final LinkSink sink)
     {
         this(identity, memberId, connectionId, sink, MachineReplies.MAX_PART_LENGTH);
     }
 
-    /**
-     * As above, with parts of another length.
-     *
-     * @param connectionId   of the client; not 0.
-     * @param maxWholeReply the longest answer of a state machine that is sent whole.
-     */
+    /** As above, but sends replies of a state machine whole only up to {@code maxWholeReply} bytes. */
     public ReplyEncoder(
         final ClientIdentity identity,
         final int memberId,

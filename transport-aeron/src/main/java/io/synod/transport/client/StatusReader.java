@@ -27,10 +27,8 @@ final class StatusReader
     }
 
     /**
-     * Reads a status and checks it.
-     *
-     * @param layout of the frame: already checked, with the count of the group.
-     * @return {@link FrameError#NONE} if {@link #status()} is valid.
+     * Reads a status and checks it. The layout of the frame is checked already, with the count of the group. Returns
+     * {@link FrameError#NONE} if {@link #status()} is valid.
      */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)
     {

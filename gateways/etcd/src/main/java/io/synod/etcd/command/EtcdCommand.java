@@ -73,21 +73,15 @@ public final class EtcdCommand extends GatewayCommand
     private EtcdGateway gateway;
 
     /**
-     * Ends the process with the exit code of the command.
-     *
-     * @param args options; the name of the command may stand before them. After {@code node} come those of that
-     *             command, which may have {@code --etcd} here.
+     * Ends the process with the exit code of the command. The arguments are options, with or without the name of the
+     * command before them; or {@code node} and the options of that command, which may have {@code --etcd} here.
      */
     public static void main(final String[] args)
     {
         GatewayMain.run("etcd", EtcdCommand::new, args);
     }
 
-    /**
-     * Runs the command in this process.
-     *
-     * @param args as for {@link #main}.
-     */
+    /** Runs the command in this process, with arguments as for {@link #main}. */
     public static int execute(final String... args)
     {
         return GatewayMain.execute("etcd", new EtcdCommand(), args);

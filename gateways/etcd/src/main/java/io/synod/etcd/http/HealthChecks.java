@@ -31,7 +31,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
  */
 final class HealthChecks
 {
-    /** Whoever asks for the health of a member that is cut off is not to wait, but to go on elsewhere. */
+    /** A caller that checks a member that is cut off should go on elsewhere rather than wait. */
     private static final long SECONDS = 2;
     private static final String NO_USER = "etcdserver: user name is empty";
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);

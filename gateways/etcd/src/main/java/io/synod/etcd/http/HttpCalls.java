@@ -222,7 +222,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    /** Nobody must get a lock who does not wait for it any more. */
+    /** A client that has gone must not get the lock that it was waiting for. */
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {

@@ -71,7 +71,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         health = new HealthChecks(channel);
     }
 
-    /** With what a gRPC server listens so. */
+    /** The credentials that make a gRPC server listen this way. */
     public ServerCredentials credentials()
     {
         return InternalNettyServerCredentials.create(this);

@@ -31,11 +31,7 @@ final class BoltWriter
     private static final long HASH_START = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
-    /**
-     * Where things are in a file.
-     *
-     * @param root page with the buckets.
-     */
+    /** Where things are in a file: the root page, which has the buckets, and the number of pages. */
     record Layout(long root, long pages)
     {
         long length()

@@ -41,9 +41,8 @@ public final class SnapshotFile implements AutoCloseable
     private BoltWriter.Layout layout;
 
     /**
-     * Begins a file.
+     * Begins a file whose first readable revision is {@code oldest}: 1 if nothing was ever forgotten.
      *
-     * @param oldest the first revision that can be read from it; 1 if nothing was ever forgotten.
      * @throws IOException if the system has no room for temporary files.
      */
     public SnapshotFile(final long oldest) throws IOException
@@ -59,9 +58,9 @@ public final class SnapshotFile implements AutoCloseable
 
     /**
      * Adds a change behind the oldest revision, with the lease that the key had before in {@code prev_kv}; or a key as
-     * it was at the oldest revision, which may come twice. Any thread may call this.
+     * it was at the oldest revision, which may come twice. Any thread may call this. Changes of one revision must come
+     * in their order.
      *
-     * @param event changes of one revision come in their order.
      * @throws IOException if it cannot be written.
      */
     public void add(final Event event) throws IOException
@@ -76,11 +75,10 @@ public final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Ends with what is not a key. Changes that were added beyond the newest revision are left out.
+     * Ends the file at a revision, leaving out changes that were added beyond it. Leases are given by number, with
+     * their times to live in seconds; one that is missing but has keys gets a second. The index is the number of
+     * commands in the log of the members.
      *
-     * @param newestRevision that the file has.
-     * @param newLeases      numbers and times to live in seconds. One that is missing, but has keys, gets a second.
-     * @param newIndex       number of commands in the log of the members.
      * @throws IOException if what was added cannot be read.
      */
     public void end(final long newestRevision, final Map<Long, Long> newLeases, final long newIndex)
@@ -96,20 +94,15 @@ public final class SnapshotFile implements AutoCloseable
         layout = write(new BoltWriter(OutputStream.nullOutputStream()));
     }
 
-    /**
-     * The length of the file, without the hash at its end.
-     *
-     * @return bytes.
-     */
+    /** The length of the file in bytes, without the hash at its end. */
     public long length()
     {
         return layout.length();
     }
 
     /**
-     * Writes the file, and its hash behind it.
+     * Writes the file, and its hash behind it. Does not close the stream.
      *
-     * @param out is not closed.
      * @throws IOException if it cannot be written.
      */
     public void writeTo(final OutputStream out) throws IOException

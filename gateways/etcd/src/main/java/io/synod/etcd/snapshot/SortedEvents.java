@@ -106,9 +106,8 @@ final class SortedEvents implements AutoCloseable
     private long unwrittenLength;
 
     /**
-     * Makes an empty file in the directory of {@code java.io.tmpdir}.
-     *
-     * @param runLength so many bytes are sorted in memory.
+     * Makes an empty file in the directory of {@code java.io.tmpdir}. Runs of {@code runLength} bytes are sorted in
+     * memory.
      */
     SortedEvents(final int runLength) throws IOException
     {

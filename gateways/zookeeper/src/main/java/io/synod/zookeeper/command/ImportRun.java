@@ -58,12 +58,7 @@ final class ImportRun
     private long toldNs = System.nanoTime();
     private int done;
 
-    /**
-     * Prepares to send.
-     *
-     * @param tree of the members.
-     * @param news gets a line now and then.
-     */
+    /** Prepares to send to the members' tree. {@code news} gets a line now and then. */
     ImportRun(
         final OrderedLog tree,
         final ZooKeeperData data,

@@ -84,10 +84,8 @@ public final class ZooKeeperCommand extends GatewayCommand
     private ZooKeeperGateway gateway;
 
     /**
-     * Ends the process with the exit code of the command.
-     *
-     * @param args options; the name of the command may stand before them. After {@code node} come those of that
-     *             command, which may have {@code --zookeeper} here.
+     * Ends the process with the exit code of the command. The arguments are options, with or without the name of the
+     * command before them; or {@code node} and the options of that command, which may have {@code --zookeeper} here.
      */
     public static void main(final String[] args)
     {

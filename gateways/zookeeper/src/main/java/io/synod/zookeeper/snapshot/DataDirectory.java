@@ -30,11 +30,8 @@ final class DataDirectory
     private final Consumer<String> notes;
 
     /**
-     * Finds the files.
-     *
-     * @param directory    the {@code dataDir} of the server, or the directory {@code version-2} in it.
-     * @param logDirectory the same for its {@code dataLogDir}.
-     * @param notes        gets what is wrong and does no harm.
+     * Takes the server's {@code dataDir} and {@code dataLogDir}, or the directory {@code version-2} in each. Problems
+     * that do no harm go to {@code notes}.
      */
     DataDirectory(final Path directory, final Path logDirectory, final Consumer<String> notes)
     {

@@ -4,11 +4,8 @@ package io.synod.zookeeper.snapshot;
 import java.util.List;
 
 /**
- * What a ZooKeeper had that stays behind.
- *
- * @param sessions  how many there were.
- * @param ephemeral paths of the nodes that ended with them.
- * @param quotas    paths of the nodes that had one.
+ * What a ZooKeeper had that stays behind: the number of its sessions, the paths of the nodes that ended with them, and
+ * the paths of the nodes that had a quota.
  */
 public record LeftOut(int sessions, List<String> ephemeral, List<String> quotas)
 {

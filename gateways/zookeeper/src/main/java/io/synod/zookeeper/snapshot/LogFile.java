@@ -54,9 +54,9 @@ final class LogFile implements AutoCloseable
     }
 
     /**
-     * The next transaction.
+     * The next transaction; null at the end. One that the server was writing when it died counts as the end too: no
+     * client was told of it.
      *
-     * @return null at the end, also if the server died while it wrote one, of which nobody was told then.
      * @throws IOException if it is damaged.
      */
     Transaction next() throws IOException

@@ -57,9 +57,9 @@ final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Reads the nodes as they were while the snapshot was written.
+     * Reads the nodes as they were while the snapshot was written. Returns the last transaction that may be in it, or 0
+     * if the file does not say.
      *
-     * @return with the last transaction that may be in it, or 0 where the file does not say it.
      * @throws IOException if the file is damaged, or no snapshot.
      */
     static long read(final Path path, final SourceTree tree) throws IOException

@@ -83,10 +83,8 @@ final class SourceTree
     }
 
     /**
-     * Puts a node into its place, with nothing below it: what is there already is of later.
-     *
-     * @param path empty for the root.
-     * @return the parent; null if there is none, and then nothing was done.
+     * Puts a node into its place, with nothing below it: anything that is already there stems from a later time. The
+     * root has the empty path. Returns the parent; if there is none, does nothing and returns null.
      */
     Node put(final String path, final Node node)
     {

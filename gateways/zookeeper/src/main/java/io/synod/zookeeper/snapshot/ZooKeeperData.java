@@ -21,11 +21,10 @@ import io.synod.tree.TreeRequest.ForeignNode;
 public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes, LeftOut leftOut)
 {
     /**
-     * Reads the newest snapshot, and all transactions behind it.
+     * Reads the newest snapshot, and all transactions behind it. The directories are the server's {@code dataDir} and
+     * its {@code dataLogDir}, which is the same unless {@code zoo.cfg} has one. Problems that do no harm go to
+     * {@code notes}.
      *
-     * @param directory    the server's {@code dataDir}.
-     * @param logDirectory its {@code dataLogDir}, which is the same unless {@code zoo.cfg} has one.
-     * @param notes        gets what is wrong and does no harm.
      * @throws IOException if something is missing or damaged, or a server uses the files; it says what to do.
      */
     public static ZooKeeperData read(final Path directory, final Path logDirectory, final Consumer<String> notes)
