@@ -9,8 +9,6 @@ import io.synod.replica.Replica;
 import io.synod.retention.LogKeeper;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
-import io.synod.transport.client.LogStatus;
-import io.synod.transport.client.SnapshotOutcome;
 
 /** Tells which part of the log this member keeps, and what its newest snapshot stands for. For the replica's thread. */
 final class LogReport
@@ -66,23 +64,5 @@ final class LogReport
         metrics.set(Metric.SNAPSHOT_SLOT, newest == null ? 0 : newest.head().slot());
         metrics.set(Metric.SNAPSHOT_SEQUENCE, newest == null ? 0 : newest.head().nextSequence() - 1);
         metrics.set(Metric.SNAPSHOT_TIME, newest == null ? 0 : newest.writtenMs());
-    }
-
-    /** The same for clients, with what {@link DiskReport} has found. */
-    LogStatus status()
-    {
-        publish();
-        final long slot = metrics.get(Metric.SNAPSHOT_SLOT);
-        return new LogStatus(
-            Math.max(1, metrics.get(Metric.FIRST_SEQUENCE)),
-            slot,
-            metrics.get(Metric.SNAPSHOT_SEQUENCE),
-            slot == 0 ? 0 : Math.max(0, System.currentTimeMillis() - metrics.get(Metric.SNAPSHOT_TIME)),
-            metrics.get(Metric.JOURNAL_BYTES),
-            metrics.get(Metric.SNAPSHOT_BYTES),
-            metrics.get(Metric.FREE_BYTES),
-            metrics.get(Metric.DISK_GROWTH),
-            (int)Math.min(Integer.MAX_VALUE, metrics.get(Metric.MISSED_SNAPSHOTS)),
-            SnapshotOutcome.of(metrics.get(Metric.SNAPSHOT_OUTCOME)));
     }
 }

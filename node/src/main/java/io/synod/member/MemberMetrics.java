@@ -8,6 +8,10 @@ import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.SnapshotOutcome;
+
 /**
  * The metrics of a member in shared memory. Each has one writing thread at a time, and may be read by any thread and
  * other processes.
@@ -56,6 +60,53 @@ public final class MemberMetrics
     public long get(final Metric metric)
     {
         return counters[metric.ordinal()].get();
+    }
+
+    /** Copies all that a status has in common with the metrics, so that the two cannot differ. */
+    void copyTo(final MemberStatus status)
+    {
+        status.members = members;
+        status.alarms = alarms.now();
+        status.log = logStatus();
+        status.role = (int)get(Metric.ROLE);
+        status.promisedBallot = get(Metric.PROMISED_BALLOT);
+        status.acceptedThrough = get(Metric.ACCEPTED_THROUGH);
+        status.decidedThrough = get(Metric.DECIDED_THROUGH);
+        status.decidedSequence = get(Metric.DECIDED_SEQUENCE);
+        status.tailPosition = get(Metric.TAIL_POSITION);
+        status.durablePosition = get(Metric.DURABLE_POSITION);
+        status.campaigns = get(Metric.CAMPAIGNS);
+        status.commands = get(Metric.COMMANDS);
+        status.refusedFrames = get(Metric.REFUSED_FRAMES);
+        status.sessions = (int)get(Metric.SESSIONS);
+        status.connections = (int)get(Metric.CONNECTIONS);
+        status.subscriptions = (int)get(Metric.SUBSCRIPTIONS);
+        status.isJournalFull = get(Metric.JOURNAL_FULL) != 0;
+        status.backupAgeMs = get(Metric.BACKUP_TIME) == 0 ? -1 : ageMs(Metric.BACKUP_TIME);
+        status.forces = forceTimes.count();
+        forceTimes.copyTo(status.forceTimes);
+        commandTimes.copyTo(status.commandTimes);
+    }
+
+    private LogStatus logStatus()
+    {
+        final long slot = get(Metric.SNAPSHOT_SLOT);
+        return new LogStatus(
+            Math.max(1, get(Metric.FIRST_SEQUENCE)),
+            slot,
+            get(Metric.SNAPSHOT_SEQUENCE),
+            slot == 0 ? 0 : ageMs(Metric.SNAPSHOT_TIME),
+            get(Metric.JOURNAL_BYTES),
+            get(Metric.SNAPSHOT_BYTES),
+            get(Metric.FREE_BYTES),
+            get(Metric.DISK_GROWTH),
+            (int)Math.min(Integer.MAX_VALUE, get(Metric.MISSED_SNAPSHOTS)),
+            SnapshotOutcome.of(get(Metric.SNAPSHOT_OUTCOME)));
+    }
+
+    private long ageMs(final Metric time)
+    {
+        return Math.max(0, System.currentTimeMillis() - get(time));
     }
 
     /** Takes who the members are, as the option {@code members} says it. */

@@ -67,9 +67,9 @@ final class ReplicaState
     private final IntToLongFunction ackedThrough;
     private long durablePosition;
     private boolean hasPassedQueries;
-    private long publishedThrough;
+    /** Inclusive. The applier and the feeder have been woken for what is decided up to here. */
+    private long announcedThrough;
     private Role role = Role.FOLLOWER;
-    private long campaigns;
 
     /**
      * Replays the journal. {@code begun} has the members to begin with; the mailbox is null without a state machine.
@@ -94,11 +94,11 @@ final class ReplicaState
         ackedThrough = view::ackedThroughOf;
         times = new RoundTimes(metrics, SystemNanoClock.INSTANCE, config.replica().limits().windowSlots());
         peerAdapter = new PeerAdapter(identity, replica.inbox());
-        final StatusOfMember answers = new StatusOfMember();
-        membership = new MembershipManager(config, replica, peers, voices, begun, answers::hasOlderMember,
+        final Services services = new Services();
+        membership = new MembershipManager(config, replica, peers, voices, begun, services::hasOlderMember,
             peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
-        service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, answers);
+        service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);
         service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
             service, this::ownerOf, mailbox == null ? RightsCheck.WITHOUT_MACHINE : mailbox::confined));
@@ -184,7 +184,7 @@ final class ReplicaState
         final int done = hosted + replica.doWork(nowNs, timeNs);
         final int passed = host == null ? 0 : host.passQueries(nowNs);
         final int kept = keeper.work(nowNs);
-        final boolean isNews = replica.decidedThrough() != publishedThrough;
+        final boolean isNews = replica.decidedThrough() != announcedThrough;
         publishRole();
         final boolean isLeft = isNews && host != null && !host.applyShort();
         final int workCount = done + passed + kept + service.work(nowNs);
@@ -197,6 +197,7 @@ final class ReplicaState
         if (workCount > 0 || isNews)
         {
             publish();
+            announcedThrough = replica.decidedThrough();
         }
         // The applier is woken one step later, so that the driver first asks the peers whether this member still leads.
         hasPassedQueries = passed > 0;
@@ -251,12 +252,15 @@ final class ReplicaState
             {
                 host.onRole(role);
             }
-            campaigns += role == Role.CANDIDATE ? 1 : 0;
             metrics.set(Metric.ROLE, role.ordinal());
-            metrics.set(Metric.CAMPAIGNS, campaigns);
+            if (role == Role.CANDIDATE)
+            {
+                metrics.increment(Metric.CAMPAIGNS);
+            }
         }
     }
 
+    /** Brings the metrics up to date. The status is copied from them, so this is where its numbers come from too. */
     private void publish()
     {
         publishRole();
@@ -285,52 +289,30 @@ final class ReplicaState
         metrics.set(Metric.REFUSED_DATAGRAMS, links.refusedDatagrams());
         logReport.publish();
         // Publish this last: threads that see the new value may read the journal up to it.
-        publishedThrough = replica.decidedThrough();
-        metrics.set(Metric.DECIDED_THROUGH, publishedThrough);
-    }
-
-    private void fill(final MemberStatus status)
-    {
-        status.release = Release.NAME;
-        status.members = membership.addresses();
-        status.voters = group.voters();
-        status.epoch = group.epoch();
-        status.log = logReport.status();
-        status.alarms = metrics.alarms().now();
-        status.role = replica.role().ordinal();
-        status.durability = config.desk().durability();
-        status.promisedBallot = view.promisedBallot();
-        status.leaderBallot = replica.leaderBallot();
-        status.acceptedThrough = view.acceptedThrough();
-        status.decidedThrough = replica.decidedThrough();
-        status.decidedSequence = replica.decidedSequence();
-        status.tailPosition = journal.tailPosition();
-        status.durablePosition = durablePosition;
-        status.campaigns = campaigns;
-        status.forces = metrics.forceTimes().count();
-        metrics.commandTimes().copyTo(status.commandTimes);
-        metrics.forceTimes().copyTo(status.forceTimes);
-        final long backupMs = metrics.get(Metric.BACKUP_TIME);
-        status.backupAgeMs = backupMs == 0 ? -1 : Math.max(0, System.currentTimeMillis() - backupMs);
-        status.refusedFrames = peerAdapter.refused() + requestAdapter.refused();
-        status.sessions = replica.sessions().openSessions();
-        status.subscriptions = (int)metrics.get(Metric.SUBSCRIPTIONS);
-        status.faultySlots = journal.faultyCount();
-        status.hasHole = view.hasHole();
-        final long members = group.membership().members();
-        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
-        {
-            status.peers.add(peer(id));
-        }
+        metrics.set(Metric.DECIDED_THROUGH, replica.decidedThrough());
     }
 
     /** What the service asks the member. */
-    private final class StatusOfMember implements MemberServices
+    private final class Services implements MemberServices
     {
         @Override
         public void fill(final MemberStatus status)
         {
-            ReplicaState.this.fill(status);
+            publish();
+            metrics.copyTo(status);
+            status.release = Release.NAME;
+            status.voters = group.voters();
+            status.epoch = group.epoch();
+            status.durability = config.desk().durability();
+            // Unlike the metric, this names a leader that has fallen silent too.
+            status.leaderBallot = replica.leaderBallot();
+            status.faultySlots = journal.faultyCount();
+            status.hasHole = view.hasHole();
+            final long members = group.membership().members();
+            for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+            {
+                status.peers.add(peer(id, status));
+            }
         }
 
         @Override
@@ -436,12 +418,12 @@ final class ReplicaState
         }
     }
 
-    private MemberStatus.Peer peer(final int memberId)
+    private MemberStatus.Peer peer(final int memberId, final MemberStatus own)
     {
         if (memberId == config.memberId())
         {
             return new MemberStatus.Peer(
-                memberId, true, heard(), replica.leaderBallot(), view.acceptedThrough(), replica.decidedThrough());
+                memberId, true, metrics.get(Metric.HEARS), own.leaderBallot, own.acceptedThrough, own.decidedThrough);
         }
         return new MemberStatus.Peer(
             memberId,

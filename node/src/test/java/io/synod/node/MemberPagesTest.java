@@ -33,6 +33,7 @@ import io.synod.StateTable;
 import io.synod.journal.Durability;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.PrometheusRules;
+import io.synod.transport.client.MemberStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -142,6 +143,38 @@ final class MemberPagesTest
             {
                 assertEquals("ok\n", get(leader, probe).body());
             }
+        }
+    }
+
+    @Test
+    void statusAndMetricsTellTheSameNumbers() throws Exception
+    {
+        final String members = TestCluster.membersOn(TestCluster.freePorts(1));
+        try (SynodNode node = SynodNode.builder(0, members, directory).start();
+            ClusterAdmin admin = ClusterAdmin.connect(node.clientConfig()))
+        {
+            assertTrue(node.awaitLeader(Duration.ofSeconds(30)));
+            for (int i = 0; i < COMMANDS; i++)
+            {
+                node.append(new byte[10]).get(30, TimeUnit.SECONDS);
+            }
+            final MemberStatus status = admin.leader(Duration.ofSeconds(30)).orElseThrow();
+            // No wait: whatever a status has told, the metrics have by then.
+            final String metrics = node.metrics();
+            assertEquals(COMMANDS, status.commands);
+            assertEquals(COMMANDS, status.decidedSequence);
+            Map.<String, Number>of(
+                "synod_role", status.role,
+                "synod_promised_ballot", status.promisedBallot,
+                "synod_accepted_through", status.acceptedThrough,
+                "synod_decided_through", status.decidedThrough,
+                "synod_decided_sequence", status.decidedSequence,
+                "synod_campaigns_total", status.campaigns,
+                "synod_commands_total", status.commands,
+                "synod_connections", status.connections,
+                "synod_sessions", status.sessions,
+                "synod_first_sequence", status.log.firstSequence())
+                .forEach((sample, told) -> assertEquals(told.doubleValue(), sampleOf(metrics, sample), sample));
         }
     }
 
