@@ -91,7 +91,7 @@ public final class Diagnosis
     private void lookAtLeadership()
     {
         final long leaders = now.stream()
-            .filter(answer -> answer.status() != null && answer.status().role == Role.LEADER.ordinal()).count();
+            .filter(answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER).count();
         if (leaders == 0 && !roster.isLedByOneNotAsked())
         {
             symptoms.add(noLeader());
@@ -222,7 +222,7 @@ public final class Diagnosis
         for (final MemberAnswer answer : now)
         {
             final MemberStatus status = answer.status();
-            if (status != null && status.durability == 1)
+            if (status != null && status.durability() == MemberStatus.Durability.FLUSHED)
             {
                 flushed++;
             }

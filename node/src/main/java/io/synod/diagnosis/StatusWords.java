@@ -61,9 +61,10 @@ public final class StatusWords
         final MemberStatus status = answer.status();
         final boolean isLearner =
             status.voters != MemberSet.EMPTY && !MemberSet.contains(status.voters, answer.address().memberId());
-        return isLearner ? "learner" : role(status.role);
+        return isLearner ? "learner" : status.role().name().toLowerCase(Locale.ROOT);
     }
 
+    /** The role that the metric stands for. */
     public static String role(final long role)
     {
         final Role[] roles = Role.values();
@@ -92,9 +93,9 @@ public final class StatusWords
         return reason.isEmpty() ? "-" : reason;
     }
 
-    public static String durability(final int code)
+    public static String durability(final MemberStatus status)
     {
-        return code == 1 ? "flushed" : "written";
+        return status.durability().name().toLowerCase(Locale.ROOT);
     }
 
     public static String ballot(final long ballot)
@@ -171,7 +172,7 @@ public final class StatusWords
     public static <A extends MemberAnswer> A leader(final List<A> answers)
     {
         return answers.stream()
-            .filter(answer -> answer.status() != null && answer.status().role == Role.LEADER.ordinal())
+            .filter(answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER)
             .max(Comparator.comparingLong(answer -> answer.status().leaderBallot)).orElse(null);
     }
 

@@ -126,7 +126,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
             throw mistake("--id=" + memberId + " is no member: 'synod member list' shows who is");
         }
         wanted.sort(Comparator.comparing(
-            answer -> answer.status() != null && answer.status().role == Role.LEADER.ordinal()));
+            answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER));
         return wanted;
     }
 

@@ -67,7 +67,7 @@ final class StatusJson
         json.writeNumberField("decidedThrough", status.decidedThrough);
         json.writeNumberField("decidedSequence", status.decidedSequence);
         json.writeNumberField("lag", decided - status.decidedSequence);
-        json.writeStringField("durability", StatusWords.durability(status.durability));
+        json.writeStringField("durability", StatusWords.durability(status));
         json.writeNumberField("tailPosition", status.tailPosition);
         json.writeNumberField("durablePosition", status.durablePosition);
         json.writeNumberField("sessions", status.sessions);

@@ -36,7 +36,7 @@ final class StatusTable
                 String.format("%-7d %-22s %s", memberId, answer.address().endpoint(), StatusWords.why(answer)) :
                 String.format(ROW, memberId, answer.address().endpoint(), StatusWords.role(answer),
                     StatusWords.ballot(status.leaderBallot), StatusWords.number(status.decidedSequence),
-                    StatusWords.number(decided - status.decidedSequence), StatusWords.durability(status.durability),
+                    StatusWords.number(decided - status.decidedSequence), StatusWords.durability(status),
                     status.sessions, status.connections, journal(status)));
         }
         final Answer leader = StatusWords.leader(answers);

@@ -12,6 +12,35 @@ import io.synod.protocol.MemberSet;
  */
 public final class MemberStatus
 {
+    /** The role of a member in the choice of a leader. */
+    public enum Role
+    {
+        /** It follows a leader, or waits for one. Learners are followers too. */
+        FOLLOWER,
+
+        /** It tries to become the leader. */
+        CANDIDATE,
+
+        /** It leads, as far as it knows. */
+        LEADER,
+
+        /** A role of a later release. */
+        UNKNOWN
+    }
+
+    /** What a member does with a command before it counts for a quorum. */
+    public enum Durability
+    {
+        /** It forces the command to its disk. */
+        FLUSHED,
+
+        /** It writes the command to its file, and does not wait for the disk. */
+        WRITTEN,
+
+        /** A durability of a later release. */
+        UNKNOWN
+    }
+
     /** Greatest number of members in one message. */
     public static final int MAX_PEERS = 64;
 
@@ -87,10 +116,10 @@ public final class MemberStatus
     /** Number of refused frames of peers and clients since the start. */
     public long refusedFrames;
 
-    /** 0 follower, 1 candidate, 2 leader. */
+    /** The role as it is sent: 0 follower, 1 candidate, 2 leader. Prefer {@link #role()}. */
     public int role;
 
-    /** 1 flushed, 2 written. */
+    /** The durability as it is sent: 1 flushed, 2 written. Prefer {@link #durability()}. */
     public int durability;
 
     /** Number of open sessions. */
@@ -113,6 +142,37 @@ public final class MemberStatus
 
     /** The state of each member as this one knows it, including itself. */
     public final List<Peer> peers = new ArrayList<>();
+
+    /**
+     * The role of the member.
+     *
+     * @return {@link Role#UNKNOWN} for a number that this release does not know.
+     */
+    public Role role()
+    {
+        return switch (role)
+        {
+            case 0 -> Role.FOLLOWER;
+            case 1 -> Role.CANDIDATE;
+            case 2 -> Role.LEADER;
+            default -> Role.UNKNOWN;
+        };
+    }
+
+    /**
+     * What the member does with a command before it counts for a quorum.
+     *
+     * @return {@link Durability#UNKNOWN} for a number that this release does not know.
+     */
+    public Durability durability()
+    {
+        return switch (durability)
+        {
+            case 1 -> Durability.FLUSHED;
+            case 2 -> Durability.WRITTEN;
+            default -> Durability.UNKNOWN;
+        };
+    }
 
     /**
      * Members that do not vote.
