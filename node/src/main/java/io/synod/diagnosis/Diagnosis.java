@@ -34,35 +34,33 @@ public final class Diagnosis
     public static List<Symptom> of(
         final List<? extends MemberAnswer> before, final List<? extends MemberAnswer> now, final Probes probes)
     {
-        return of(probes, List.copyOf(before), List.copyOf(now));
+        return new Diagnosis(List.copyOf(before), List.copyOf(now), probes).look();
     }
 
-    private static List<Symptom> of(
-        final Probes probes, final List<MemberAnswer> before, final List<MemberAnswer> now)
+    private List<Symptom> look()
     {
-        final Diagnosis diagnosis = new Diagnosis(before, now, probes);
-        diagnosis.roster.look(diagnosis.symptoms);
-        diagnosis.lists.look(diagnosis.symptoms);
-        if (diagnosis.isRefused())
+        roster.look(symptoms);
+        lists.look(symptoms);
+        if (isRefused())
         {
-            diagnosis.symptoms.add(diagnosis.refused());
+            symptoms.add(refused());
         }
         else
         {
-            diagnosis.lookAtLeadership();
+            lookAtLeadership();
         }
-        now.stream().filter(answer -> answer.status() == null).forEach(diagnosis::lookAtSilence);
-        new LinkDiagnosis(now, diagnosis.lists, diagnosis.symptoms).look();
+        now.stream().filter(answer -> answer.status() == null).forEach(this::lookAtSilence);
+        new LinkDiagnosis(now, lists, symptoms).look();
         for (int i = 0; i < now.size(); i++)
         {
             if (now.get(i).status() != null)
             {
-                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusWords.decidedSequence(before),
-                    diagnosis.symptoms).look();
+                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusWords.decidedSequence(before), symptoms)
+                    .look();
             }
         }
-        diagnosis.lookAtDurability();
-        return diagnosis.symptoms;
+        lookAtDurability();
+        return symptoms;
     }
 
     /**

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.http;
 
-import java.util.EnumSet;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.member.MemberMetrics;
@@ -88,12 +86,10 @@ final class MemberNumbers
     /** What {@code synod doctor} says of this member, for alerts. */
     private static void addAlarms(final MemberMetrics metrics, final MetricsPage page)
     {
-        final Set<AlarmKind> raised = EnumSet.noneOf(AlarmKind.class);
-        metrics.alarms().now().forEach(alarm -> raised.add(alarm.kind()));
         page.begin("gauge", "synod_alarm", "1 while this is wrong with the member: 'synod doctor' says more.");
         for (final AlarmKind kind : AlarmKind.values())
         {
-            page.add("kind=\"" + kind.name().toLowerCase(Locale.ROOT) + '"', raised.contains(kind) ? 1 : 0);
+            page.add("kind=\"" + kind.name().toLowerCase(Locale.ROOT) + '"', metrics.alarms().isRaised(kind) ? 1 : 0);
         }
     }
 }

@@ -153,8 +153,7 @@ public final class MemberPages implements AutoCloseable
         {
             return "the member waits for members " + MemberSet.toString(shown.membersNotMet());
         }
-        if (shown.stalledNs() > STALLED_NS ||
-            metrics.alarms().now().stream().anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_STALLED))
+        if (shown.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
             return "the member stands still";
         }

@@ -108,7 +108,7 @@ public final class Applier
     public boolean isShort(final long decidedThrough)
     {
         return isStateWhole && nextSlot <= decidedThrough && !answers.isRepeating() &&
-            shortWork.isAll(nextSlot, timers.nextDeadlineNs());
+            shortWork.isShortEntry(nextSlot, timers.nextDeadlineNs());
     }
 
     /** False if there is no room for replies. The entry is read again later, and applied from the next command on. */

@@ -32,7 +32,7 @@ final class MachineInput extends InputStream
     public int read() throws IOException
     {
         lastRequest = 1;
-        return hasMore() ? buffer[next++] & 0xff : -1;
+        return fill() ? buffer[next++] & 0xff : -1;
     }
 
     @Override
@@ -44,7 +44,7 @@ final class MachineInput extends InputStream
             return 0;
         }
         lastRequest = length;
-        if (!hasMore())
+        if (!fill())
         {
             return -1;
         }
@@ -60,7 +60,8 @@ final class MachineInput extends InputStream
         return limit - next;
     }
 
-    private boolean hasMore() throws IOException
+    /** Reads on if the buffer is empty. Returns false at the end of the stream. */
+    private boolean fill() throws IOException
     {
         throwFailure();
         try
@@ -102,7 +103,7 @@ final class MachineInput extends InputStream
     {
         final int tolerated = lastRequest < SMALLEST_BUFFER ? 0 : lastRequest - 1;
         int unread = 0;
-        while (unread <= tolerated && hasMore())
+        while (unread <= tolerated && fill())
         {
             unread += limit - next;
             next = limit;

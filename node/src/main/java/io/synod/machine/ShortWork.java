@@ -26,7 +26,7 @@ final class ShortWork
     }
 
     /** Whether an entry has only few commands, all of them short, and no timer is due at it. */
-    boolean isAll(final long slot, final long deadlineNs)
+    boolean isShortEntry(final long slot, final long deadlineNs)
     {
         return reader.read(slot, entry) && entry.timeNs() < deadlineNs && entry.kind() != EntryKind.RESTORED &&
             (entry.kind() != EntryKind.BATCH || entry.length() <= MAX_BYTES && areShort());

@@ -34,6 +34,11 @@ public final class Alarms
         raised.remove(kind);
     }
 
+    public synchronized boolean isRaised(final AlarmKind kind)
+    {
+        return raised.containsKey(kind);
+    }
+
     /** The alarm that matters most, not counting logged errors; null if there is none. */
     public Alarm worst()
     {

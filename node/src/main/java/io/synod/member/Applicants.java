@@ -44,13 +44,13 @@ final class Applicants
     }
 
     /** How long an applicant has been asking, since it began or since {@link #restartWait}. */
-    long patienceNs(final int id, final long nowNs)
+    long waitedNs(final int id, final long nowNs)
     {
         return nowNs - sinceNs[id];
     }
 
     /** Makes an applicant wait the full time again. */
-    void doubt(final int id, final long nowNs)
+    void restartWait(final int id, final long nowNs)
     {
         sinceNs[id] = nowNs;
     }

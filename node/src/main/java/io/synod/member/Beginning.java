@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import org.agrona.DirectBuffer;
+
 import io.synod.transport.Greetings;
 
 /** What a member does until it knows the members of its cluster, and may take part. */
@@ -19,6 +21,12 @@ interface Beginning extends Greetings
     default void onNeighbour(final int from)
     {
         // Hellos and admissions tell more.
+    }
+
+    /** A member of a running cluster says who its members are. */
+    default void onAdmission(final int from, final long fromSlot, final long formation, final DirectBuffer description)
+    {
+        // Only a member that may have to ask for its place needs to know.
     }
 
     /** The members, once {@link #isFormed} holds. */

@@ -2,7 +2,6 @@
 package io.synod.member;
 
 import java.util.Queue;
-import java.util.function.LongSupplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -23,7 +22,6 @@ final class FeederAgent implements Agent
 
     private final FeedTable feeds;
     private final AeronResponseLinks links;
-    private final LongSupplier decidedThrough;
     private final MemberMetrics metrics;
     private final SnapshotCourier courier;
     private final DiskReport disk;
@@ -33,7 +31,6 @@ final class FeederAgent implements Agent
 
     FeederAgent(
         final EntryReader reader,
-        final int maxPartLength,
         final AeronResponseLinks links,
         final MemberMetrics metrics,
         final SnapshotCourier courier,
@@ -42,9 +39,8 @@ final class FeederAgent implements Agent
         final NanoClock clock,
         final Runnable onWork)
     {
-        this.feeds = new FeedTable(reader, maxPartLength, HEARTBEAT_NS);
+        this.feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS);
         this.links = links;
-        this.decidedThrough = () -> metrics.get(Metric.DECIDED_THROUGH);
         this.metrics = metrics;
         this.courier = courier;
         this.disk = disk;
@@ -65,7 +61,7 @@ final class FeederAgent implements Agent
         }
         final long nowNs = clock.nanoTime();
         disk.work(nowNs);
-        final long decided = decidedThrough.getAsLong();
+        final long decided = metrics.get(Metric.DECIDED_THROUGH);
         workCount += courier.work(nowNs) + feeds.work(decided, nowNs) + backups.work(decided, nowNs);
         if (workCount > 0)
         {

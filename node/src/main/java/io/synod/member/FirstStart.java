@@ -6,14 +6,13 @@ import org.agrona.DirectBuffer;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
-import io.synod.transport.Admissions;
 
 /**
  * The start of a member with an empty directory that was not told to join. It forms the cluster with the others, unless
  * that exists already: then they did so without this member, and it asks for its place. Or its directory was lost: then
  * it stops, or asks for its old place if it may.
  */
-final class FirstStart implements Beginning, Admissions
+final class FirstStart implements Beginning
 {
     private final int memberId;
     private final long ownDigest;
@@ -153,12 +152,5 @@ final class FirstStart implements Beginning, Admissions
             " by another data directory, which was lost or replaced. This one is empty and must not vote in " +
             "its place: bring the old directory back, or start with --join and type 'synod member replace " +
             memberId + " --members ...'.");
-    }
-
-    @Override
-    public void onApplication(
-        final int from, final long incarnationDigest, final String address, final boolean isReplacement)
-    {
-        joining.onApplication(from, incarnationDigest, address, isReplacement);
     }
 }

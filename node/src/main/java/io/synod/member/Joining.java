@@ -6,13 +6,12 @@ import org.agrona.DirectBuffer;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
-import io.synod.transport.Admissions;
 
 /**
  * Asks the members of a cluster to be admitted, and goes on with what they say. Once it was admitted, or if the members
  * have changed since the cluster was formed, a file has them, and nobody is asked.
  */
-final class Joining implements Beginning, Admissions
+final class Joining implements Beginning
 {
     /** Sends an application to a member. */
     @FunctionalInterface
@@ -98,13 +97,6 @@ final class Joining implements Beginning, Admissions
     }
 
     @Override
-    public void onApplication(
-        final int from, final long incarnationDigest, final String address, final boolean autoReplace)
-    {
-        // Two that ask cannot help each other.
-    }
-
-    @Override
     public void onHello(
         final int from,
         final long incarnationDigest,
@@ -112,6 +104,6 @@ final class Joining implements Beginning, Admissions
         final long origin,
         final long[] known)
     {
-        // Whoever wants to form a cluster with this one will be told who the members are.
+        // A member that wants to form a cluster with this one will be told who the members are.
     }
 }

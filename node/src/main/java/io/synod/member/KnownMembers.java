@@ -27,7 +27,10 @@ record KnownMembers(DirectBuffer description, long fromSlot, long formation)
         long voters = MemberSet.EMPTY;
         for (int id = 0; id < digests.length; id++)
         {
-            voters = digests[id] == 0 ? voters : MemberSet.with(voters, id);
+            if (digests[id] != 0)
+            {
+                voters = MemberSet.with(voters, id);
+            }
         }
         final Quorum quorum = Quorum.majority(MemberSet.size(voters));
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();

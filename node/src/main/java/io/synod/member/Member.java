@@ -203,7 +203,7 @@ public final class Member implements AutoCloseable
     {
         final JournalReader reader = journal.newReader(FEEDER_PLACES);
         final JournalEntries entries = entries(reader);
-        return new FeederAgent(entries, MemberConfig.MAX_PART_LENGTH, links, metrics,
+        return new FeederAgent(entries, links, metrics,
             snapshots.newCourier(isMachineHosted), newDiskReport(isMachineHosted, reader),
             snapshots.newBackupSender(entries, isMachineHosted), clock, onWork);
     }

@@ -41,7 +41,7 @@ public final class MemberDuty
     private final Member member;
     private final MemberConfig config;
     private final Beginning beginning;
-    private final StrangerMessages voices;
+    private final StrangerMessages strangers;
     private final AdmissionAdapter admissions;
     private final ApplierMailbox mailbox;
     private final GreetingAdapter greetings;
@@ -66,13 +66,13 @@ public final class MemberDuty
     MemberDuty(
         final Member member,
         final Beginning beginning,
-        final StrangerMessages voices,
+        final StrangerMessages strangers,
         final ApplierMailbox mailbox)
     {
         this.member = member;
         config = member.config;
         this.beginning = beginning;
-        this.voices = voices;
+        this.strangers = strangers;
         this.mailbox = mailbox;
         member.journal.syncer().measure(ns ->
         {
@@ -117,7 +117,7 @@ public final class MemberDuty
     /** Whether this member leads and has entries under way. The media driver then continues as long as it has work. */
     public boolean isBusy()
     {
-        return state != null && state.role() == Role.LEADER && state.undecidedSlots() >= BatchDelay.BUSY;
+        return isLeader() && state.undecidedSlots() >= BatchDelay.BUSY;
     }
 
     /** Forces the journal if this member had no work and the media driver little. Returns 0 if nothing was forced. */
@@ -146,7 +146,7 @@ public final class MemberDuty
     {
         if (beginning.isFormed())
         {
-            state = new ReplicaState(member, beginning.members(), voices, mailbox);
+            state = new ReplicaState(member, beginning.members(), strangers, mailbox);
             slotsAtStart = state.lastSlot();
             membersNotMet = 0;
             takingPart.countDown();
@@ -155,7 +155,10 @@ public final class MemberDuty
         final long missing = beginning.missing();
         // If all are met but the cluster is not formed, one member knows another by an older directory, and tells it
         // so. Keep the last members that were missing.
-        membersNotMet = missing == 0 ? membersNotMet : missing;
+        if (missing != MemberSet.EMPTY)
+        {
+            membersNotMet = missing;
+        }
         return 0;
     }
 
@@ -218,9 +221,9 @@ public final class MemberDuty
             {
                 state.membership.onAdmission(from, fromSlot, formation, description);
             }
-            else if (beginning instanceof Admissions joining)
+            else
             {
-                joining.onAdmission(from, fromSlot, formation, description);
+                beginning.onAdmission(from, fromSlot, formation, description);
             }
         }
     }

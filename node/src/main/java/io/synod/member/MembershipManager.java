@@ -81,7 +81,7 @@ final class MembershipManager implements Admissions, Greetings
         final MemberConfig config,
         final Replica replica,
         final PeerChannels peers,
-        final StrangerMessages voices,
+        final StrangerMessages strangers,
         final KnownMembers begun,
         final BooleanSupplier hasOlderMember,
         final LongSupplier oldSpeakers,
@@ -90,13 +90,13 @@ final class MembershipManager implements Admissions, Greetings
         this.reports = reports;
         this.oldSpeakers = oldSpeakers;
         this.hasOlderMember = hasOlderMember;
-        hellos = voices.hellos();
+        hellos = strangers.hellos();
         patienceNs = config.replica().timing().leaderTimeoutNs();
         memberId = config.memberId();
         configured = config.members().toString();
         ownAddress = config.members().address(memberId).endpoint();
         this.replica = replica;
-        sender = voices.admissions();
+        sender = strangers.admissions();
         view = replica.view();
         group = view.group();
         formation = begun.formation();
@@ -146,7 +146,7 @@ final class MembershipManager implements Admissions, Greetings
             triedNs = now;
             streams.findPeers();
             streams.closeToStrangers(id -> !applicants.isThere(id, nowNs));
-            beFound();
+            announceAddress();
             promoteNext();
         }
     }
@@ -174,7 +174,7 @@ final class MembershipManager implements Admissions, Greetings
     }
 
     /** If no leader hears this member, perhaps the others look for it at an old address. */
-    private void beFound()
+    private void announceAddress()
     {
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
@@ -251,20 +251,20 @@ final class MembershipManager implements Admissions, Greetings
         if (group.digest(from) == incarnationDigest)
         {
             sender.sendAdmission(from, group.fromSlot(), formation, group.description());
-            if (!streams.isReached(from) && applicants.patienceNs(from, nowNs) >= MOVED_NS)
+            if (!streams.isReached(from) && applicants.waitedNs(from, nowNs) >= MOVED_NS)
             {
                 follow(from);
             }
         }
         else if (view.isHeard(from))
         {
-            applicants.doubt(from, nowNs);
+            applicants.restartWait(from, nowNs);
         }
         else if (group.digest(from) == MembersFile.NOT_MET)
         {
             change(new MemberOrder(MemberChange.ADMIT, from));
         }
-        else if (autoReplace && applicants.patienceNs(from, nowNs) >= LOST_NS &&
+        else if (autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS &&
             (oldSpeakers.getAsLong() & MemberSet.without(group.membership().members(), from)) == 0)
         {
             change(new MemberOrder(MemberChange.ADMIT, from));
@@ -274,7 +274,7 @@ final class MembershipManager implements Admissions, Greetings
     /** A member that was removed while it was away would otherwise look for its leader for ever. */
     private void tellStranger(final int id)
     {
-        if (applicants.isThere(id, nowNs) && applicants.patienceNs(id, nowNs) >= MOVED_NS)
+        if (applicants.isThere(id, nowNs) && applicants.waitedNs(id, nowNs) >= MOVED_NS)
         {
             streams.openToStranger(id, applicants.address(id));
             sender.sendAdmission(id, group.fromSlot(), formation, group.description());

@@ -75,7 +75,7 @@ final class ReplicaState
      * Replays the journal. {@code begun} has the members to begin with; the mailbox is null without a state machine.
      */
     ReplicaState(
-        final Member member, final KnownMembers begun, final StrangerMessages voices, final ApplierMailbox mailbox)
+        final Member member, final KnownMembers begun, final StrangerMessages strangers, final ApplierMailbox mailbox)
     {
         final MemberSnapshots snapshots = member.snapshots;
         final PeerChannels peers = member.peers;
@@ -95,7 +95,7 @@ final class ReplicaState
         times = new RoundTimes(metrics, SystemNanoClock.INSTANCE, config.replica().limits().windowSlots());
         peerAdapter = new PeerAdapter(identity, replica.inbox());
         final Services services = new Services();
-        membership = new MembershipManager(config, replica, peers, voices, begun, services::hasOlderMember,
+        membership = new MembershipManager(config, replica, peers, strangers, begun, services::hasOlderMember,
             peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
         service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
 import org.agrona.BitUtil;
@@ -46,10 +47,7 @@ final class RoundTimes
         lastSlot = proposedThrough;
         lastCommands = commandsTaken;
         decidedNotes = notes;
-        for (int peer = 0; peer < acceptedNotes.length; peer++)
-        {
-            acceptedNotes[peer] = notes;
-        }
+        Arrays.fill(acceptedNotes, notes);
     }
 
     /** Notes what this step has proposed, if it has. */

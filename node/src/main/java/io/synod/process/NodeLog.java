@@ -250,9 +250,7 @@ final class NodeLog
     /** Why the next file of the journal cannot be made. */
     static String reasonToRefuse(final Alarms alarms)
     {
-        final Set<AlarmKind> raised = EnumSet.noneOf(AlarmKind.class);
-        alarms.now().forEach(alarm -> raised.add(alarm.kind()));
-        return raised.contains(AlarmKind.FEW_DESCRIPTORS) && !raised.contains(AlarmKind.DISK_FULL) ?
+        return alarms.isRaised(AlarmKind.FEW_DESCRIPTORS) && !alarms.isRaised(AlarmKind.DISK_FULL) ?
             "it has no file descriptor for the next file of its journal" :
             "its disk is full. Make room, and it goes on by itself";
     }

@@ -17,12 +17,4 @@ import io.synod.member.MemberConfig;
 public record ProcessConfig(
     MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences)
 {
-    /** As above, for a cluster without a name. */
-    public ProcessConfig(
-        final MemberConfig member,
-        final Supplier<IdleStrategy> idleStrategies,
-        final DivergenceReports divergences)
-    {
-        this(member, "", idleStrategies, divergences);
-    }
 }

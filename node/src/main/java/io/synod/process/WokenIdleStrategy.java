@@ -60,8 +60,11 @@ final class WokenIdleStrategy implements IdleStrategy
     public void idle()
     {
         final long nowNs = clock.nanoTime();
-        sinceNs = isIdle ? sinceNs : nowNs;
-        isIdle = true;
+        if (!isIdle)
+        {
+            isIdle = true;
+            sinceNs = nowNs;
+        }
         if (nowNs - sinceNs < AWAKE_NS)
         {
             awake.idle();

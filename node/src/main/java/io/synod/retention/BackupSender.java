@@ -205,7 +205,10 @@ public final class BackupSender implements AutoCloseable
     {
         CloseHelper.close(source);
         source = null;
-        done = request == null ? done : request;
+        if (request != null)
+        {
+            done = request;
+        }
         request = null;
         refusal = Refusals.NONE;
         position = 0;

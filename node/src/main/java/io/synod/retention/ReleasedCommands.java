@@ -88,7 +88,10 @@ final class ReleasedCommands
         epoch = group.epoch();
         for (int id = 0; id < digests.length; id++)
         {
-            releasedBy[id] = group.digest(id) == digests[id] || digests[id] == 0 ? releasedBy[id] : 0;
+            if (digests[id] != 0 && digests[id] != group.digest(id))
+            {
+                releasedBy[id] = 0;
+            }
             digests[id] = group.digest(id);
         }
         countAll();

@@ -88,7 +88,10 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     int work(final long nowNs)
     {
         // A member that does not lead any more may lack something, and that goes first.
-        copyFrom = replica.role() == Role.LEADER ? copyFrom : Slot.NONE;
+        if (replica.role() != Role.LEADER)
+        {
+            copyFrom = Slot.NONE;
+        }
         isCopyDue &= isCopying();
         final int workCount = mailbox.toSend.read(pieces);
         if (received == null)
@@ -111,7 +114,7 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         {
             return 0;
         }
-        if (machine != null && machine.appliedThrough() + 1 < log.firstSlotKept())
+        if (isMachineCutOff())
         {
             machine.restore(received.slot());
         }
@@ -177,7 +180,10 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     private void turnTo(final long ahead, final boolean isPartHere)
     {
         isRepeated = isPartHere && !isRepeated && MemberSet.contains(ahead, peer);
-        peer = isRepeated ? peer : MemberSet.nextInTurn(ahead, peer);
+        if (!isRepeated)
+        {
+            peer = MemberSet.nextInTurn(ahead, peer);
+        }
     }
 
     /** The first slot that this member lacks: for its log, or for its state machine. */
@@ -187,9 +193,13 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         {
             return copyFrom;
         }
-        final long forLog = replica.decidedThrough() + 1;
-        final boolean isMachineCutOff = machine != null && machine.appliedThrough() + 1 < log.firstSlotKept();
-        return isMachineCutOff ? machine.appliedThrough() + 1 : forLog;
+        return (isMachineCutOff() ? machine.appliedThrough() : replica.decidedThrough()) + 1;
+    }
+
+    /** Whether the log no longer has the next entry that the state machine needs. */
+    private boolean isMachineCutOff()
+    {
+        return machine != null && machine.appliedThrough() + 1 < log.firstSlotKept();
     }
 
     private long ahead(final long neededSlot)

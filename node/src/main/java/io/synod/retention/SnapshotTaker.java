@@ -127,7 +127,7 @@ final class SnapshotTaker extends KeeperPart
     /** Begins a snapshot for a user. Returns {@link SnapshotOutcome#UNDER_WAY}, or why there will be none. */
     SnapshotOutcome order()
     {
-        if (slot != Slot.NONE || job != null)
+        if (isAtWork())
         {
             return SnapshotOutcome.BUSY;
         }
@@ -141,7 +141,7 @@ final class SnapshotTaker extends KeeperPart
     /** Begins a snapshot now. Returns false if one is under way, or if it is not possible now. */
     boolean start()
     {
-        if (slot != Slot.NONE || job != null || machine != null && machine.isUnsupported())
+        if (isAtWork() || machine != null && machine.isUnsupported())
         {
             return false;
         }

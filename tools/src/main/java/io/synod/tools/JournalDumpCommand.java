@@ -48,12 +48,13 @@ final class JournalDumpCommand extends ToolCommand implements Callable<Integer>
 
     private int dump(final JournalInspection journal, final PrintWriter out)
     {
-        final RecordPrinter printer = isJsonWanted ? new JsonRecordPrinter(out) : new TextRecordPrinter(out);
-        journal.scan(new Selection(printer, fromSlot, limit, out));
         if (!isJsonWanted)
         {
+            journal.scan(new Selection(new TextRecordPrinter(out), fromSlot, limit, out));
             return JournalVerdict.print(journal, out);
         }
+        final JsonRecordPrinter printer = new JsonRecordPrinter(out);
+        journal.scan(new Selection(printer, fromSlot, limit, out));
         journal.damages().forEach(printer::onDamage);
         return JournalVerdict.print(journal, new PrintWriter(PrintWriter.nullWriter()));
     }

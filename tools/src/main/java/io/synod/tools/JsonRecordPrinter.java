@@ -60,8 +60,8 @@ final class JsonRecordPrinter implements RecordPrinter
         });
     }
 
-    @Override
-    public void onDamage(final JournalDamage damage)
+    /** Prints a damage. Called after all records. */
+    void onDamage(final JournalDamage damage)
     {
         lines.print(json ->
         {

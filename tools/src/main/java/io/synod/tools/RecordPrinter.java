@@ -2,7 +2,6 @@
 package io.synod.tools;
 
 import io.synod.journal.InspectedRecord;
-import io.synod.journal.JournalDamage;
 
 /** Prints the records of a journal. */
 interface RecordPrinter
@@ -12,7 +11,4 @@ interface RecordPrinter
 
     /** Prints a range in which no record can be read. */
     void onGap(long position, long limit);
-
-    /** Prints a damage. Called after all records. */
-    void onDamage(JournalDamage damage);
 }

@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.time.Instant;
 
 import io.synod.journal.InspectedRecord;
-import io.synod.journal.JournalDamage;
 import io.synod.journal.RecordDescriptor;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -48,12 +47,6 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
     public void onGap(final long position, final long limit)
     {
         out.println(position + " no record can be read up to " + limit);
-    }
-
-    @Override
-    public void onDamage(final JournalDamage damage)
-    {
-        out.println(damage.file() + " at position " + damage.position() + ": " + damage.meaning());
     }
 
     private static void describeEntry(final InspectedRecord record, final StringBuilder line)

@@ -134,7 +134,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
                 throw Status.UNKNOWN.withDescription("auth: authentication failed, password was given for no " +
                     "password user").asRuntimeException();
             }
-            return Passwords.isRight(address, request.getPassword(), user.getPassword()).thenApply(isRight ->
+            return Passwords.verify(address, request.getPassword(), user.getPassword()).thenApply(isRight ->
             {
                 if (!isRight)
                 {

@@ -43,11 +43,6 @@ final class CallCounts extends ServerStreamTracer.Factory
             labels = "grpc_method=\"" + method.getBareMethodName() + "\",grpc_service=\"" + method.getServiceName() +
                 "\",grpc_type=\"" + nameOf(method.getType()) + '"';
         }
-
-        private String labels()
-        {
-            return labels;
-        }
     }
 
     private final Map<String, Counts> methods;
@@ -159,6 +154,6 @@ final class CallCounts extends ServerStreamTracer.Factory
         final Function<Counts, LongAdder> count)
     {
         page.begin("counter", name, help);
-        all.forEach(method -> page.add(method.labels(), count.apply(method).sum()));
+        all.forEach(method -> page.add(method.labels, count.apply(method).sum()));
     }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -83,23 +82,18 @@ public final class EtcdGateway implements AutoCloseable
         members = new ClusterService(cluster, headers);
         final LeaderRule rule = new LeaderRule(cluster);
         services = Stream.of(new LeaseService(store.leaseTable(), access, headers).definition(),
-            definition(new KvService(store, new LongValues(store, cluster), access, headers)),
-            definition(watches), definition(members),
-            definition(new LockService(queue, headers)), definition(new ElectionService(queue, headers)),
-            definition(new MaintenanceService(log, store, leader, cluster, access, headers)),
+            new KvService(store, new LongValues(store, cluster), access, headers).bindService(),
+            watches.bindService(), members.bindService(),
+            new LockService(queue, headers).bindService(), new ElectionService(queue, headers).bindService(),
+            new MaintenanceService(log, store, leader, cluster, access, headers).bindService(),
             new AuthService(access, headers).definition(),
             // As etcd's, it says that the process serves, and nothing of the cluster.
-            definition(new HealthStatusManager().getHealthService()))
+            new HealthStatusManager().getHealthService().bindService())
             .map(service -> ServerInterceptors.intercept(service, waitingCalls, rule, access)).toList();
         calls = new CallCounts(services);
         metrics = new Metrics(leader, cluster.node, watches, calls);
         tasks.repeat(leader::look, LeaderWatch.LOOK_NS);
         tasks.repeat(watches::reportIdle, config.progressNs);
-    }
-
-    private static ServerServiceDefinition definition(final BindableService service)
-    {
-        return service.bindService();
     }
 
     /**

@@ -74,11 +74,21 @@ final class LockQueue
         this.store = store;
     }
 
-    private static KeyRange line(final ByteString name)
+    /** The keys of a queue are all that begin with its name and a slash. */
+    private static KeyRange keysOf(final ByteString name)
     {
-        // All that begins with the name and a slash; the next character is a zero.
-        return KeyRange.between(name.concat(ByteString.copyFromUtf8("/")).toByteArray(),
-            name.concat(ByteString.copyFromUtf8("0")).toByteArray());
+        return KeyRange.between(firstKey(name).toByteArray(), keyLimit(name).toByteArray());
+    }
+
+    private static ByteString firstKey(final ByteString name)
+    {
+        return name.concat(ByteString.copyFromUtf8("/"));
+    }
+
+    /** The digit zero is the character after the slash. */
+    private static ByteString keyLimit(final ByteString name)
+    {
+        return name.concat(ByteString.copyFromUtf8("0"));
     }
 
     private static Condition isCreatedAt(final ByteString key, final long revision)
@@ -91,10 +101,8 @@ final class LockQueue
     {
         return access.rights().thenCompose(rights ->
         {
-            final ByteString first = name.concat(ByteString.copyFromUtf8("/"));
-            final ByteString limit = name.concat(ByteString.copyFromUtf8("0"));
-            rights.checkRead(first, limit);
-            rights.checkWrite(first, limit);
+            rights.checkRead(firstKey(name), keyLimit(name));
+            rights.checkWrite(firstKey(name), keyLimit(name));
             return access.checkLeases(rights, Set.of(lease));
         });
     }
@@ -188,13 +196,13 @@ final class LockQueue
      */
     CompletableFuture<Long> await(final Waiter waiter, final CompletableFuture<Void> givenUp)
     {
-        return read(waiter.name()).thenCompose(line ->
+        return read(waiter.name()).thenCompose(queue ->
         {
             checkWanted(givenUp);
-            final Optional<KeyValue> before = line.keys().stream().filter(key -> key.created() < waiter.created())
+            final Optional<KeyValue> before = queue.keys().stream().filter(key -> key.created() < waiter.created())
                 .max(Comparator.comparingLong(KeyValue::created));
-            return before.isEmpty() ? CompletableFuture.completedFuture(line.revision()) :
-                awaitEnd(before.get(), line.revision(), givenUp).thenCompose(gone -> await(waiter, givenUp));
+            return before.isEmpty() ? CompletableFuture.completedFuture(queue.revision()) :
+                awaitEnd(before.get(), queue.revision(), givenUp).thenCompose(gone -> await(waiter, givenUp));
         });
     }
 
@@ -209,7 +217,7 @@ final class LockQueue
                 gone.complete(null);
             }
         });
-        // If it ends by itself, the line is looked at again.
+        // If it ends by itself, the queue is looked at again.
         watch.end().whenComplete((ended, ex) -> gone.complete(null)).exceptionally(ex -> null);
         givenUp.thenRun(() -> gone.complete(null)).exceptionally(ex -> null);
         return gone.whenComplete((done, ex) -> watch.close());
@@ -217,7 +225,7 @@ final class LockQueue
 
     private CompletableFuture<ReadResult> read(final ByteString name)
     {
-        return store.read(Op.list(line(name)), Consistency.LINEARIZABLE);
+        return store.read(Op.list(keysOf(name)), Consistency.LINEARIZABLE);
     }
 
     /** As below, if the client of this call may know. */
@@ -225,7 +233,7 @@ final class LockQueue
     {
         return access.rights().thenCompose(rights ->
         {
-            rights.checkRead(name.concat(ByteString.copyFromUtf8("/")), name.concat(ByteString.copyFromUtf8("0")));
+            rights.checkRead(firstKey(name), keyLimit(name));
             return first(name);
         });
     }
@@ -233,8 +241,8 @@ final class LockQueue
     /** Who has the turn now, and the revision at which that holds. */
     CompletableFuture<First> first(final ByteString name)
     {
-        return read(name).thenApply(line ->
-            new First(line.revision(), line.keys().stream().min(Comparator.comparingLong(KeyValue::created))));
+        return read(name).thenApply(queue ->
+            new First(queue.revision(), queue.keys().stream().min(Comparator.comparingLong(KeyValue::created))));
     }
 
     /** Who has its turn. */
@@ -242,10 +250,10 @@ final class LockQueue
     {
     }
 
-    /** Tells when a line has changed, behind a revision, and when the watch has ended by itself. */
+    /** Tells when a queue has changed, behind a revision, and when the watch has ended by itself. */
     Watch watch(final ByteString name, final long revision, final Runnable onChange)
     {
-        final Watch watch = store.watch(line(name), revision + 1, changes -> onChange.run());
+        final Watch watch = store.watch(keysOf(name), revision + 1, changes -> onChange.run());
         watch.end().exceptionally(ex ->
         {
             onChange.run();
@@ -279,8 +287,8 @@ final class LockQueue
             CompletableFuture.completedFuture(null)).exceptionally(ex -> null);
     }
 
-    /** Whether a key is still that of a place. */
-    CompletableFuture<Boolean> isHeld(final Waiter waiter)
+    /** Finds out whether a waiter still has its key. If not, a lease that was made for it is forgotten. */
+    CompletableFuture<Boolean> confirmHeld(final Waiter waiter)
     {
         return store.commit(Txn.when(isCreatedAt(waiter.key(), waiter.created()))).thenApply(result ->
         {

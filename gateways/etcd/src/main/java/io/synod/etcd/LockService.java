@@ -35,7 +35,7 @@ final class LockService extends LockGrpc.LockImplBase
                 may -> queue.enter(request.getName(), request.getLease(), ByteString.EMPTY, givenUp));
         Answers.sendWithoutTimeout(observer, () -> Answers.withoutCodes(entered.thenCompose(waiter ->
             queue.await(waiter, givenUp).thenCompose(revision ->
-                queue.isHeld(waiter).thenApply(isHeld -> answer(waiter, revision, isHeld))))), () ->
+                queue.confirmHeld(waiter).thenApply(isHeld -> answer(waiter, revision, isHeld))))), () ->
                 queue.giveUp(entered, givenUp), () -> queue.onEnd(entered));
     }
 

@@ -78,7 +78,7 @@ final class Passwords
     }
 
     /** Checks a password that came from an address. */
-    static CompletableFuture<Boolean> isRight(final String from, final String password, final ByteString hashed)
+    static CompletableFuture<Boolean> verify(final String from, final String password, final ByteString hashed)
     {
         final boolean isTooMany = WAITING.merge(from, 1, Integer::sum) > MAX_OF_ONE;
         final CompletableFuture<Boolean> found = isTooMany ? refused() : later(() -> isRight(password, hashed));

@@ -23,6 +23,8 @@ final class Ranges
 {
     /** As the end of a range: there is none. */
     static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    /** The order of keys. */
+    static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     private Ranges()
     {

@@ -2,7 +2,6 @@
 package io.synod.etcd;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,14 +18,13 @@ final class RequestRules
 {
     /** Of a transaction, counted as the longest of its three lists; those inside get what is left. */
     private static final int MAX_OPS = 128;
-    private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     /** Keys that a request deletes. */
     private record Span(ByteString from, ByteString limit)
     {
         boolean has(final ByteString key)
         {
-            return ORDER.compare(from, key) <= 0 && ORDER.compare(key, limit) < 0;
+            return Ranges.ORDER.compare(from, key) <= 0 && Ranges.ORDER.compare(key, limit) < 0;
         }
     }
 
@@ -74,11 +72,11 @@ final class RequestRules
         changesOf(request.getFailureList());
     }
 
-    private static void check(final TxnRequest request, final int mostOps)
+    private static void check(final TxnRequest request, final int maxOps)
     {
         final int ops = Math.max(request.getCompareCount(),
             Math.max(request.getSuccessCount(), request.getFailureCount()));
-        if (ops > mostOps)
+        if (ops > maxOps)
         {
             throw EtcdError.TOO_MANY_OPS.exception();
         }
@@ -86,18 +84,18 @@ final class RequestRules
         {
             checkKey(compare.getKey());
         }
-        request.getSuccessList().forEach(op -> check(op, mostOps - ops));
-        request.getFailureList().forEach(op -> check(op, mostOps - ops));
+        request.getSuccessList().forEach(op -> check(op, maxOps - ops));
+        request.getFailureList().forEach(op -> check(op, maxOps - ops));
     }
 
-    private static void check(final RequestOp op, final int mostOps)
+    private static void check(final RequestOp op, final int maxOps)
     {
         switch (op.getRequestCase())
         {
             case REQUEST_RANGE -> checkKey(op.getRequestRange().getKey());
             case REQUEST_PUT -> check(op.getRequestPut());
             case REQUEST_DELETE_RANGE -> checkKey(op.getRequestDeleteRange().getKey());
-            case REQUEST_TXN -> check(op.getRequestTxn(), mostOps);
+            case REQUEST_TXN -> check(op.getRequestTxn(), maxOps);
             default -> throw EtcdError.KEY_NOT_FOUND.exception();
         }
     }

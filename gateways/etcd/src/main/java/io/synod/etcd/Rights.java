@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,8 +19,6 @@ final class Rights
 {
     /** While users do not count. */
     static final Rights ALL = new Rights(Users.NONE, "");
-
-    private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     private final Users users;
     private final String name;
@@ -153,14 +150,14 @@ final class Rights
         {
             final boolean isMeant = permission.getPermType() == type ||
                 permission.getPermType() == Permission.Type.READWRITE;
-            if (isMeant && ORDER.compare(permission.getKey(), covered) <= 0)
+            if (isMeant && Ranges.ORDER.compare(permission.getKey(), covered) <= 0)
             {
                 final ByteString next = limitOf(permission.getKey(), permission.getRangeEnd());
-                if (next == null || limit != null && ORDER.compare(next, limit) >= 0)
+                if (next == null || limit != null && Ranges.ORDER.compare(next, limit) >= 0)
                 {
                     return;
                 }
-                if (ORDER.compare(next, covered) > 0)
+                if (Ranges.ORDER.compare(next, covered) > 0)
                 {
                     covered = next;
                 }

@@ -52,10 +52,11 @@ record StoreCopy(Store store)
             // Without a leader there is no answer.
             final StoreStatus status = await(store.status().orTimeout(Answers.TIMEOUT_SECONDS, TimeUnit.SECONDS));
             final long history = status.revision() - status.oldestRevision();
-            final SnapshotFile file = new SnapshotFile(status.revision() - (history >> 2 * (tries - 1)));
+            final long oldest = status.revision() - (history >> 2 * (tries - 1));
+            final SnapshotFile file = new SnapshotFile(oldest);
             try
             {
-                copy(file, status.revision() - (history >> 2 * (tries - 1)), index);
+                copy(file, oldest, index);
                 return file;
             }
             catch (final IOException | InterruptedException | RuntimeException ex)

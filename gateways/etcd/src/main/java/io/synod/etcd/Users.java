@@ -39,7 +39,6 @@ final class Users
 
     private static final int FORMAT = 1;
     private static final int KEY_LENGTH = 32;
-    private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     private final long version;
     final boolean isEnabled;
@@ -111,7 +110,10 @@ final class Users
     /** The same array each time; without bytes if there never was a user. */
     byte[] toBytes()
     {
-        bytes = bytes != null ? bytes : version == 0 ? new byte[0] : write();
+        if (bytes == null)
+        {
+            bytes = version == 0 ? new byte[0] : write();
+        }
         return bytes;
     }
 
@@ -193,7 +195,7 @@ final class Users
     {
         return user.getRolesList().stream().filter(roles::containsKey)
             .flatMap(role -> roles.get(role).getKeyPermissionList().stream())
-            .sorted(Comparator.comparing(Permission::getKey, ORDER)).toList();
+            .sorted(Comparator.comparing(Permission::getKey, Ranges.ORDER)).toList();
     }
 
     // Changes.
@@ -255,7 +257,7 @@ final class Users
 
     Users withPassword(final String name, final ByteString password)
     {
-        // Who has none gets none, as at an etcd.
+        // A user without a password gets none, as in etcd.
         final User user = user(name);
         return with(user.getPassword().isEmpty() ? user : user.toBuilder().setPassword(password).build());
     }
@@ -317,11 +319,11 @@ final class Users
     {
         final ByteString end = permission.getRangeEnd();
         check(!permission.getKey().isEmpty() && (end.isEmpty() || end.equals(Ranges.ZERO) ||
-            ORDER.compare(permission.getKey(), end) < 0), EtcdError.INVALID_AUTH_MANAGEMENT);
+            Ranges.ORDER.compare(permission.getKey(), end) < 0), EtcdError.INVALID_AUTH_MANAGEMENT);
         final List<Permission> next = new ArrayList<>(role(name).getKeyPermissionList());
         next.removeIf(old -> isAbout(old, permission.getKey(), end));
         next.add(permission);
-        next.sort(Comparator.comparing(Permission::getKey, ORDER));
+        next.sort(Comparator.comparing(Permission::getKey, Ranges.ORDER));
         return with(role(name).toBuilder().clearKeyPermission().addAllKeyPermission(next).build());
     }
 

@@ -166,8 +166,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     private String refusalOf(final ByteString key, final WatchCreateRequest request, final long wantedId)
     {
         final ByteString end = request.getRangeEnd();
-        if (!end.isEmpty() && !end.equals(Ranges.ZERO) &&
-            ByteString.unsignedLexicographicalComparator().compare(key, end) >= 0)
+        if (!end.isEmpty() && !end.equals(Ranges.ZERO) && Ranges.ORDER.compare(key, end) >= 0)
         {
             return "mvcc: watcher range is empty";
         }

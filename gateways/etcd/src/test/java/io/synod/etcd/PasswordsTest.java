@@ -14,9 +14,9 @@ final class PasswordsTest
         final ByteString hashed = Passwords.hash("right").join();
         for (int i = 0; i < 100; i++)
         {
-            Passwords.isRight("10.0.0.1", "wrong", hashed).exceptionally(ex -> false);
+            Passwords.verify("10.0.0.1", "wrong", hashed).exceptionally(ex -> false);
         }
-        assertTrue(Passwords.isRight("10.0.0.2", "right", hashed).join());
-        assertTrue(Passwords.isRight("10.0.0.1", "right", hashed).join(), "the others are done");
+        assertTrue(Passwords.verify("10.0.0.2", "right", hashed).join());
+        assertTrue(Passwords.verify("10.0.0.1", "right", hashed).join(), "the others are done");
     }
 }

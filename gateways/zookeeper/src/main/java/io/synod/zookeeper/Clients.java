@@ -132,9 +132,8 @@ final class Clients implements TreeLine.Listener
         {
             return;
         }
-        final List<Long> heard = new ArrayList<>();
-        bySession.values().stream().filter(Connection::takeHeard).map(Connection::session).sorted()
-            .forEach(heard::add);
+        final List<Long> heard =
+            bySession.values().stream().filter(Connection::takeHeard).map(Connection::session).sorted().toList();
         if (!heard.isEmpty())
         {
             toldNs = clock.nanoTime();

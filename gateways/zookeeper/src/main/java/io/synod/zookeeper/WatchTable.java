@@ -86,11 +86,7 @@ final class WatchTable
     /** Tells the watchers of a path that are not in {@code told} yet, and adds them to it. */
     void tell(final int type, final String path, final long zxid, final List<Acl> acl, final Set<Watcher> told)
     {
-        final Set<Watcher> next = new HashSet<>();
-        for (final Map.Entry<Watcher, Integer> entry : List.copyOf(byPath.getOrDefault(path, Map.of()).entrySet()))
-        {
-            next.add(entry.getKey());
-        }
+        final Set<Watcher> next = new HashSet<>(byPath.getOrDefault(path, Map.of()).keySet());
         for (final Watcher watcher : next)
         {
             remove(path, watcher, ONCE);

@@ -167,10 +167,9 @@ final class AppendRun implements AckHandler
     private void refuse()
     {
         refused++;
-        err.println("synod append: line " + lineNumber + " is refused: " + next.length +
+        tell("synod append: line " + lineNumber + " is refused: " + next.length +
             " bytes, a command has at most " + appender.maxCommandLength() + "; " +
             Appender.describe(Appender.TOO_LONG));
-        err.flush();
         waiting.add(new Waiting(lineNumber, nowNs, true));
         printRefused();
     }
@@ -190,9 +189,8 @@ final class AppendRun implements AckHandler
     {
         refused++;
         movedNs = nowNs;
-        err.println("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
+        tell("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
             Appender.describe(reason));
-        err.flush();
         print("refused");
         printRefused();
     }
@@ -202,9 +200,8 @@ final class AppendRun implements AckHandler
     {
         unknown++;
         movedNs = nowNs;
-        err.println("synod append: line " + waiting.remove().lineNumber() + " is unknown: its session has ended " +
+        tell("synod append: line " + waiting.remove().lineNumber() + " is unknown: its session has ended " +
             "before it was acknowledged; it is in the log once, or not at all");
-        err.flush();
         print("unknown");
         printRefused();
     }
@@ -226,6 +223,12 @@ final class AppendRun implements AckHandler
         }
     }
 
+    private void tell(final String line)
+    {
+        err.println(line);
+        err.flush();
+    }
+
     private boolean hasTimedOut()
     {
         final boolean isWaiting = !wasConnected || next != null || appender.inFlight() > 0;
@@ -238,8 +241,7 @@ final class AppendRun implements AckHandler
         if (obstacle != 0 && obstacle != obstacleTold && nowNs - movedNs >= NEWS_NS)
         {
             obstacleTold = obstacle;
-            err.println("synod append: trying on: " + Appender.describe(obstacle));
-            err.flush();
+            tell("synod append: trying on: " + Appender.describe(obstacle));
         }
     }
 
@@ -265,27 +267,24 @@ final class AppendRun implements AckHandler
     {
         if (lineNumber == 0 && isComplete())
         {
-            err.println("0 appended" + (lines.problem() == null ? ": there was no line" : ""));
-            err.flush();
+            tell("0 appended" + (lines.problem() == null ? ": there was no line" : ""));
             return;
         }
         if (!wasConnected && !isStopped.getAsBoolean())
         {
-            err.println("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
+            tell("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
                 Appender.describe(appender.obstacle()));
-            err.flush();
             return;
         }
         final double rate = acknowledged / Math.max(1e-9, tookNs / 1e9);
-        err.println(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
+        tell(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
             acknowledged, tookNs / 1e9, rate, latencies.full(), unknown, refused));
         if (!isComplete())
         {
-            err.println("synod append: " + (isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was " +
+            tell("synod append: " + (isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was " +
                 "acknowledged for " + TimeOption.text(timeoutNs) + ", 'synod doctor' says why") + "; line " +
                 (next == null ? lineNumber + 1 : lineNumber) + " and those after it were not appended");
         }
-        err.flush();
     }
 
     private int exitCode()

@@ -4,8 +4,6 @@ package io.synod.tools.cluster;
 import java.io.PrintWriter;
 import java.time.Instant;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.CommandHandler;
 
 /** Prints the commands of the log, one in each line. */
@@ -43,7 +41,4 @@ interface CommandPrinter extends CommandHandler
             }
         });
     }
-
-    @Override
-    void onCommand(long sequence, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length);
 }

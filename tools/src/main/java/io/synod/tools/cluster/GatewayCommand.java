@@ -129,10 +129,10 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         try
         {
             start(address);
-            if (log instanceof SynodNode)
+            if (log instanceof SynodNode node)
             {
-                Watchdog.watch(((SynodNode)log)::fault);
-                ((SynodNode)log).onFault(ending::countDown);
+                Watchdog.watch(node::fault);
+                node.onFault(ending::countDown);
             }
             ending.await();
             final Throwable fault = ((SynodNode)log).fault();

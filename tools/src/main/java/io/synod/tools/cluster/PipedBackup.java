@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 
 import io.synod.backup.BackupOutput;
+import io.synod.transport.aeron.Daemon;
 
 /**
  * A backup that another program reads, which may take its time. So a thread of its own writes: the member forgets a
@@ -35,13 +36,8 @@ final class PipedBackup implements BackupOutput
     private final OutputStream stream;
     private final Sync sync;
     private final long patienceNs;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task ->
-    {
-        // Whoever does not read any more keeps it for ever.
-        final Thread daemon = new Thread(task, "synod-backup-output");
-        daemon.setDaemon(true);
-        return daemon;
-    });
+    /** A daemon, because a reader that stops reading blocks it for ever. */
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(new Daemon("synod-backup-output"));
     private final AtomicLong waiting = new AtomicLong();
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
 

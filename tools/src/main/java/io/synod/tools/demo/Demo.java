@@ -10,6 +10,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
+import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
@@ -153,8 +154,8 @@ final class Demo
     {
         final Ledger ledger = load.ledger;
         screen.say("");
-        screen.say("commands      " + DemoScreen.number(ledger.offered()) + " offered, " +
-            DemoScreen.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
+        screen.say("commands      " + StatusWords.number(ledger.offered()) + " offered, " +
+            StatusWords.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
         screen.say("latency       " + load.ofAll.full() +
             (plan.isKillWanted ? " (the fail-over is in it)" : ""));
         if (plan.isKillWanted)
@@ -192,17 +193,17 @@ final class Demo
             }
             final String digest = check.digest();
             digests.add(digest);
-            screen.say("member " + member.memberId + "      " + DemoScreen.number(check.read()) +
+            screen.say("member " + member.memberId + "      " + StatusWords.number(check.read()) +
                 " commands, sequences " + check.fromSequence() + " to " + endSequence + ", digest " + digest +
-                "; of the acknowledged " + DemoScreen.number(check.acknowledged()) + " each once, at its sequence");
+                "; of the acknowledged " + StatusWords.number(check.acknowledged()) + " each once, at its sequence");
         }
         if (digests.stream().distinct().count() != 1)
         {
             throw new Failure("the members hold different orders: digests " + digests);
         }
         screen.say(DemoScreen.bold("OK: all " + cluster.all.size() + " members hold the same " +
-            DemoScreen.number(endSequence - ledgerStart(ledger) + 1) + " commands in the same order, and all " +
-            DemoScreen.number(ledger.acknowledged()) + " acknowledged ones are in it exactly once"));
+            StatusWords.number(endSequence - ledgerStart(ledger) + 1) + " commands in the same order, and all " +
+            StatusWords.number(ledger.acknowledged()) + " acknowledged ones are in it exactly once"));
     }
 
     private static long ledgerStart(final Ledger ledger)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.demo;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -118,15 +117,10 @@ final class DemoCluster implements AutoCloseable
     {
         all.forEach(DemoMember::kill);
         all.forEach(DemoMember::awaitEnd);
-        delete(driverDirectory.toFile());
+        IoUtil.delete(driverDirectory.toFile(), true);
         if (isTemporary && !isKept)
         {
-            delete(directory.toFile());
+            IoUtil.delete(directory.toFile(), true);
         }
-    }
-
-    private static void delete(final File file)
-    {
-        IoUtil.delete(file, true);
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.synod.diagnosis.StatusWords;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cluster.LineFeed;
 import io.synod.tools.cluster.Pacer;
@@ -115,7 +116,7 @@ final class DemoPlan
                 " a second for " + seconds + " s" + (piped == null ? "" : ", until lines are piped in");
         }
         return pipedLines == 0 ? "the lines that are piped in, as they come, for " + seconds + " s" :
-            "the " + DemoScreen.number(pipedLines) + " lines that are piped in" +
+            "the " + StatusWords.number(pipedLines) + " lines that are piped in" +
                 (wantedRate > 0 ? ", " + Math.round(wantedRate) + " a second" : ", spread over " + seconds + " s");
     }
 

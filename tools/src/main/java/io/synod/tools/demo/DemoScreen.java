@@ -7,6 +7,7 @@ import java.util.StringJoiner;
 
 import picocli.CommandLine.Help.Ansi;
 
+import io.synod.diagnosis.StatusWords;
 import io.synod.protocol.Ballot;
 import io.synod.tools.cluster.Latencies;
 
@@ -47,19 +48,14 @@ final class DemoScreen
         final Latencies latencies = load.ofInterval;
         say(time(nowNs) + "  members " + alive + "  " + (leader == null ? "no leader          " :
             "leader " + leader.memberId + ", ballot " + Ballot.toString(leader.counter("leaderBallot"))) +
-            "  sequence " + number(load.ledger.lastSequence()) + "  " + number(latencies.count()) + "/s  " +
-            latencies.brief());
+            "  sequence " + StatusWords.number(load.ledger.lastSequence()) + "  " +
+            StatusWords.number(latencies.count()) + "/s  " + latencies.brief());
         latencies.reset();
     }
 
     private String time(final long nowNs)
     {
         return startNs == 0 ? "   " : String.format(Locale.ROOT, "%5.1f s", (nowNs - startNs) / 1e9);
-    }
-
-    static String number(final long number)
-    {
-        return String.format(Locale.ROOT, "%,d", number);
     }
 
     static String bold(final String text)

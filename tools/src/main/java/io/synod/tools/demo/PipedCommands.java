@@ -21,8 +21,11 @@ final class PipedCommands implements CommandSource
     public byte[] next()
     {
         final byte[] line = lines.poll();
-        untilFirst = line == null ? untilFirst : null;
-        return line == null && untilFirst != null ? untilFirst.next() : line;
+        if (line != null)
+        {
+            untilFirst = null;
+        }
+        return untilFirst == null ? line : untilFirst.next();
     }
 
     @Override

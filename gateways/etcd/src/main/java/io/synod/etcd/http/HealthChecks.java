@@ -71,7 +71,7 @@ final class HealthChecks
         if ("/health".equals(request.path()))
         {
             final boolean isLocal = request.parameters().getOrDefault("serializable", List.of()).contains("true");
-            return read(isLocal).thenCombine(hasNoAlarm(isLocal, excluded), Boolean::logicalAnd)
+            return read(isLocal).thenCombine(checkAlarms(isLocal, excluded), Boolean::logicalAnd)
                 .thenApply(isGood -> new Health(isGood, true, "{\"health\":\"" + isGood + "\"}"));
         }
         final int end = request.path().indexOf('/', 1);
@@ -99,22 +99,22 @@ final class HealthChecks
     /** Tries to read, from this member alone or with a leader. */
     private CompletableFuture<Boolean> read(final boolean isLocal)
     {
-        return isAnswered(answer -> KVGrpc.newStub(isLocal ? services : withLeader)
+        return check(answer -> KVGrpc.newStub(isLocal ? services : withLeader)
             .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
             .range(RangeRequest.newBuilder().setKey(ANY_KEY).setSerializable(isLocal).build(), answer),
             (final RangeResponse found) -> true);
     }
 
-    private CompletableFuture<Boolean> hasNoAlarm(final boolean isLocal, final List<String> excluded)
+    private CompletableFuture<Boolean> checkAlarms(final boolean isLocal, final List<String> excluded)
     {
         // Without a leader nobody knows, and whoever does not want to know must not wait for one.
         return excluded.contains(AlarmType.NOSPACE.name()) ? CompletableFuture.completedFuture(true) :
-            isAnswered(answer -> MaintenanceGrpc.newStub(isLocal ? services : withLeader)
+            check(answer -> MaintenanceGrpc.newStub(isLocal ? services : withLeader)
                 .withDeadlineAfter(SECONDS, TimeUnit.SECONDS).alarm(AlarmRequest.getDefaultInstance(), answer),
                 (final AlarmResponse found) -> found.getAlarmsCount() == 0);
     }
 
-    private static <T> CompletableFuture<Boolean> isAnswered(
+    private static <T> CompletableFuture<Boolean> check(
         final Consumer<StreamObserver<T>> call, final Predicate<T> isGood)
     {
         final CompletableFuture<Boolean> answered = new CompletableFuture<>();

@@ -24,12 +24,12 @@ import java.util.Arrays;
  */
 final class BoltFile implements AutoCloseable
 {
-    private static final int MAGIC = 0xED0CDAED;
-    private static final int HEAD_LENGTH = 16;
-    private static final int ELEMENT_LENGTH = 16;
-    private static final int BRANCH = 1;
-    private static final int LEAF = 2;
-    private static final int IS_BUCKET = 1;
+    static final int MAGIC = 0xED0CDAED;
+    static final int HEAD_LENGTH = 16;
+    static final int ELEMENT_LENGTH = 16;
+    static final int BRANCH = 1;
+    static final int LEAF = 2;
+    static final int IS_BUCKET = 1;
     private static final int META_LENGTH = 80;
     private static final int MIN_PAGE = 512;
     private static final int MAX_PAGE = 1 << 16;

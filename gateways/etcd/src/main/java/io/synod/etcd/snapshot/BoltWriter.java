@@ -10,6 +10,13 @@ import java.util.List;
 
 import com.google.protobuf.ByteString;
 
+import static io.synod.etcd.snapshot.BoltFile.BRANCH;
+import static io.synod.etcd.snapshot.BoltFile.ELEMENT_LENGTH;
+import static io.synod.etcd.snapshot.BoltFile.HEAD_LENGTH;
+import static io.synod.etcd.snapshot.BoltFile.IS_BUCKET;
+import static io.synod.etcd.snapshot.BoltFile.LEAF;
+import static io.synod.etcd.snapshot.BoltFile.MAGIC;
+
 /**
  * Writes the pages of a file of bbolt, whose format {@link BoltFile} explains, one after the other. The head of the
  * file says where its last pages are: so the same content is written twice, first to nowhere, to find that out.
@@ -17,14 +24,8 @@ import com.google.protobuf.ByteString;
 final class BoltWriter
 {
     private static final int PAGE_LENGTH = 4096;
-    private static final int HEAD_LENGTH = 16;
-    private static final int ELEMENT_LENGTH = 16;
-    private static final int BRANCH = 1;
-    private static final int LEAF = 2;
     private static final int META = 4;
     private static final int FREE_LIST = 16;
-    private static final int IS_BUCKET = 1;
-    private static final int MAGIC = 0xED0CDAED;
     private static final int VERSION = 2;
     /** The list of free pages, which is empty, lies behind the two pages with the head. */
     private static final int FREE_LIST_PAGE = 2;

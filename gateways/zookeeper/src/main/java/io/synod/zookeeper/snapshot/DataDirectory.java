@@ -94,7 +94,10 @@ final class DataDirectory
             {
                 // A server that was killed leaves one that is not whole, and begins with the one before.
                 notes.accept(snapshot.path + " is not used: " + ex.getMessage());
-                reason = reason == null ? ex : reason;
+                if (reason == null)
+                {
+                    reason = ex;
+                }
                 continue;
             }
             tree.zxid(snapshot.zxid);
