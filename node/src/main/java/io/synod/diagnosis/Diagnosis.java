@@ -28,45 +28,39 @@ public final class Diagnosis
     }
 
     /**
-     * Compares the answers at two times.
-     *
-     * @param before first answers of all members that were asked, in the order of their ids.
-     * @param now    later answers of the same members, in the same order.
-     * @param probes of those that gave no later answer.
-     * @return what is wrong, the most serious first; empty if nothing is.
+     * Compares earlier and later answers of the same members, both in the order of their ids. The probes are of those
+     * that gave no later answer. Returns what is wrong, the most serious first.
      */
     public static List<Symptom> of(
         final List<? extends MemberAnswer> before, final List<? extends MemberAnswer> now, final Probes probes)
     {
-        return of(probes, List.copyOf(before), List.copyOf(now));
+        return new Diagnosis(List.copyOf(before), List.copyOf(now), probes).look();
     }
 
-    private static List<Symptom> of(
-        final Probes probes, final List<MemberAnswer> before, final List<MemberAnswer> now)
+    private List<Symptom> look()
     {
-        final Diagnosis diagnosis = new Diagnosis(before, now, probes);
-        diagnosis.roster.look(diagnosis.symptoms);
-        diagnosis.lists.look(diagnosis.symptoms);
-        if (diagnosis.isRefused())
+        roster.look(symptoms);
+        lists.look(symptoms);
+        if (isRefused())
         {
-            diagnosis.symptoms.add(diagnosis.refused());
+            symptoms.add(refused());
         }
         else
         {
-            diagnosis.lookAtLeadership();
+            lookAtLeadership();
         }
-        now.stream().filter(answer -> answer.status() == null).forEach(diagnosis::lookAtSilence);
-        new LinkDiagnosis(now, diagnosis.lists, diagnosis.symptoms).look();
+        now.stream().filter(answer -> answer.status() == null).forEach(this::lookAtSilence);
+        new LinkDiagnosis(now, lists, symptoms).look();
         for (int i = 0; i < now.size(); i++)
         {
             if (now.get(i).status() != null)
             {
-                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusWords.decidedSequence(before),
-                    diagnosis.symptoms).look();
+                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusWords.decidedSequence(before), symptoms)
+                    .look();
             }
         }
-        diagnosis.lookAtDurability();
-        return diagnosis.symptoms;
+        lookAtDurability();
+        return symptoms;
     }
 
     /**
@@ -95,7 +89,7 @@ public final class Diagnosis
     private void lookAtLeadership()
     {
         final long leaders = now.stream()
-            .filter(answer -> answer.status() != null && answer.status().role == Role.LEADER.ordinal()).count();
+            .filter(answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER).count();
         if (leaders == 0 && !roster.isLedByOneNotAsked())
         {
             symptoms.add(noLeader());
@@ -226,7 +220,7 @@ public final class Diagnosis
         for (final MemberAnswer answer : now)
         {
             final MemberStatus status = answer.status();
-            if (status != null && status.durability == 1)
+            if (status != null && status.durability() == MemberStatus.Durability.FLUSHED)
             {
                 flushed++;
             }

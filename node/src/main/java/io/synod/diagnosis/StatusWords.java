@@ -26,7 +26,7 @@ public final class StatusWords
     {
     }
 
-    /** Says so if everybody on the network can do what this command does, or if nobody answers it. */
+    /** Prints a warning if the cluster is open to the whole network, and a hint about keys if no member answers. */
     public static void tellOfKeys(final String keys, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
         if (answers.stream().allMatch(answer -> answer.status() == null && !answer.isThere()))
@@ -47,7 +47,7 @@ public final class StatusWords
         }
     }
 
-    /** What keys may have to do with it that no member answers. They do not say so to strangers. */
+    /** How keys may explain that no member answers. Members do not tell that to strangers. */
     public static String perhaps(final String keys)
     {
         return keys.isEmpty() ?
@@ -61,9 +61,10 @@ public final class StatusWords
         final MemberStatus status = answer.status();
         final boolean isLearner =
             status.voters != MemberSet.EMPTY && !MemberSet.contains(status.voters, answer.address().memberId());
-        return isLearner ? "learner" : role(status.role);
+        return isLearner ? "learner" : status.role().name().toLowerCase(Locale.ROOT);
     }
 
+    /** The role that the metric stands for. */
     public static String role(final long role)
     {
         final Role[] roles = Role.values();
@@ -92,9 +93,9 @@ public final class StatusWords
         return reason.isEmpty() ? "-" : reason;
     }
 
-    public static String durability(final int code)
+    public static String durability(final MemberStatus status)
     {
-        return code == 1 ? "flushed" : "written";
+        return status.durability().name().toLowerCase(Locale.ROOT);
     }
 
     public static String ballot(final long ballot)
@@ -171,7 +172,7 @@ public final class StatusWords
     public static <A extends MemberAnswer> A leader(final List<A> answers)
     {
         return answers.stream()
-            .filter(answer -> answer.status() != null && answer.status().role == Role.LEADER.ordinal())
+            .filter(answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER)
             .max(Comparator.comparingLong(answer -> answer.status().leaderBallot)).orElse(null);
     }
 

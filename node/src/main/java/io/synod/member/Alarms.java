@@ -34,11 +34,12 @@ public final class Alarms
         raised.remove(kind);
     }
 
-    /**
-     * The one that matters most.
-     *
-     * @return null if there is none but errors.
-     */
+    public synchronized boolean isRaised(final AlarmKind kind)
+    {
+        return raised.containsKey(kind);
+    }
+
+    /** The alarm that matters most, not counting logged errors; null if there is none. */
     public Alarm worst()
     {
         return now().stream().filter(alarm -> alarm.kind() != AlarmKind.ERRORS).findFirst().orElse(null);

@@ -43,14 +43,14 @@ final class Applicants
         }
     }
 
-    /** How long an applicant has asked without being refused a hearing. */
-    long patienceNs(final int id, final long nowNs)
+    /** How long an applicant has been asking, since it began or since {@link #restartWait}. */
+    long waitedNs(final int id, final long nowNs)
     {
         return nowNs - sinceNs[id];
     }
 
-    /** Its reason was not good: it has to ask as long again. */
-    void doubt(final int id, final long nowNs)
+    /** Makes an applicant wait the full time again. */
+    void restartWait(final int id, final long nowNs)
     {
         sinceNs[id] = nowNs;
     }

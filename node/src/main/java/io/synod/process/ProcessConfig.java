@@ -11,18 +11,10 @@ import io.synod.member.MemberConfig;
 /**
  * The configuration of a node's process.
  *
- * @param idleStrategies one for each thread.
+ * @param idleStrategies makes one for each thread.
  * @param divergences    makes the exception for members whose states differ.
  */
 public record ProcessConfig(
     MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences)
 {
-    /** As above, for a cluster without a name. */
-    public ProcessConfig(
-        final MemberConfig member,
-        final Supplier<IdleStrategy> idleStrategies,
-        final DivergenceReports divergences)
-    {
-        this(member, "", idleStrategies, divergences);
-    }
 }

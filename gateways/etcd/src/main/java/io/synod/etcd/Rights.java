@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,18 +20,12 @@ final class Rights
     /** While users do not count. */
     static final Rights ALL = new Rights(Users.NONE, "");
 
-    private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
-
     private final Users users;
     private final String name;
     final boolean isRoot;
     private final List<Permission> permissions;
 
-    /**
-     * Looks up a user.
-     *
-     * @param name empty if the client has not said who it is.
-     */
+    /** Looks up a user. The name is empty if the client has not said who it is. */
     Rights(final Users users, final String name)
     {
         this.users = users;
@@ -42,7 +35,7 @@ final class Rights
         permissions = user == null ? List.of() : users.permissionsOf(user);
     }
 
-    /** For what is no secret of anybody. */
+    /** Requires only that the client has said who it is. */
     void checkKnown()
     {
         if (!isRoot && name.isEmpty())
@@ -157,14 +150,14 @@ final class Rights
         {
             final boolean isMeant = permission.getPermType() == type ||
                 permission.getPermType() == Permission.Type.READWRITE;
-            if (isMeant && ORDER.compare(permission.getKey(), covered) <= 0)
+            if (isMeant && Ranges.ORDER.compare(permission.getKey(), covered) <= 0)
             {
                 final ByteString next = limitOf(permission.getKey(), permission.getRangeEnd());
-                if (next == null || limit != null && ORDER.compare(next, limit) >= 0)
+                if (next == null || limit != null && Ranges.ORDER.compare(next, limit) >= 0)
                 {
                     return;
                 }
-                if (ORDER.compare(next, covered) > 0)
+                if (Ranges.ORDER.compare(next, covered) > 0)
                 {
                     covered = next;
                 }

@@ -44,12 +44,7 @@ record StoreCopy(Store store)
     private static final int MAX_TRIES = 8;
     private static final int LEASES_AT_ONCE = 32;
 
-    /**
-     * Makes the copy; waits until it is there.
-     *
-     * @param index that it has of the members' log.
-     * @return must be closed.
-     */
+    /** Makes the copy, with this index of the members' log, and waits until it is there. The caller closes it. */
     SnapshotFile make(final long index) throws IOException, InterruptedException
     {
         for (int tries = 1;; tries++)
@@ -57,10 +52,11 @@ record StoreCopy(Store store)
             // Without a leader there is no answer.
             final StoreStatus status = await(store.status().orTimeout(Answers.TIMEOUT_SECONDS, TimeUnit.SECONDS));
             final long history = status.revision() - status.oldestRevision();
-            final SnapshotFile file = new SnapshotFile(status.revision() - (history >> 2 * (tries - 1)));
+            final long oldest = status.revision() - (history >> 2 * (tries - 1));
+            final SnapshotFile file = new SnapshotFile(oldest);
             try
             {
-                copy(file, status.revision() - (history >> 2 * (tries - 1)), index);
+                copy(file, oldest, index);
                 return file;
             }
             catch (final IOException | InterruptedException | RuntimeException ex)
@@ -73,7 +69,6 @@ record StoreCopy(Store store)
             }
         }
     }
-
 
     private void copy(final SnapshotFile file, final long oldest, final long index)
         throws IOException, InterruptedException

@@ -83,11 +83,7 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
     /** Connects to members that run elsewhere. */
     protected abstract OrderedLog connect(ClientConfig config);
 
-    /**
-     * Begins to serve.
-     *
-     * @return the port.
-     */
+    /** Begins to serve, and returns the port. */
     protected abstract int serve(InetSocketAddress address, OrderedLog openedLog) throws IOException;
 
     /** A command to try with an endpoint; null if there is none. */
@@ -133,10 +129,10 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         try
         {
             start(address);
-            if (log instanceof SynodNode)
+            if (log instanceof SynodNode node)
             {
-                Watchdog.watch(((SynodNode)log)::fault);
-                ((SynodNode)log).onFault(ending::countDown);
+                Watchdog.watch(node::fault);
+                node.onFault(ending::countDown);
             }
             ending.await();
             final Throwable fault = ((SynodNode)log).fault();
