@@ -205,13 +205,13 @@ final class MembershipManager implements Admissions, Greetings
         {
             isAlone &= !view.isHeard(id);
         }
-        if (isAlone && nowNs - removedNs >= (isToldGone() ? TOLD_NS : LONELY_NS) && !view.isDismissed())
+        if (isAlone && nowNs - removedNs >= (isToldGone() ? TOLD_NS : LONELY_NS) && !view.checkDismissed())
         {
             throw new ConfigException(isToldGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
                 " was removed from the cluster, or replaced, and hears nobody any more. If the cluster works, its " +
                 "directory is of no use. If not, start it again: the others may need its vote to find out.");
         }
-        if (view.isDismissed())
+        if (view.checkDismissed())
         {
             throw new ConfigException(Prospect.REMOVED, "members: member " + memberId + " was removed from the " +
                 "cluster, or replaced. Its directory is of no use any more. To come back as a new member, start " +

@@ -189,7 +189,7 @@ final class AdminCalls implements AutoCloseable
     MemberStatus askLeader(final long timeoutNs) throws InterruptedException
     {
         return askLeader(RequestOutbox::sendAskStatus, MemberStatus.class,
-            status -> status.role == Role.LEADER.ordinal(), timeoutNs);
+            status -> status.role() == MemberStatus.Role.LEADER, timeoutNs);
     }
 
     /** Waits until a member leads, which members say by themselves. Returns false if it does not in time. */

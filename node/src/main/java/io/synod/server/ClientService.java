@@ -337,7 +337,7 @@ public final class ClientService implements RequestInbox
         final Connection connection = heard(connectionId);
         if (connection != null)
         {
-            final MemberStatus status = connections.status(commands, replica.isJournalFull());
+            final MemberStatus status = new MemberStatus();
             services.fill(status);
             connection.tell(nonce, status);
         }

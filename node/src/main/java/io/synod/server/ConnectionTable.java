@@ -9,7 +9,6 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.Object2ObjectHashMap;
 
-import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.ReplyOutbox;
 
@@ -205,16 +204,6 @@ final class ConnectionTable
             clients.computeIfAbsent(connection.client, key -> new MutableInteger()).increment();
         }
         wake(connection);
-    }
-
-    /** The part of the member's status that is about its clients. */
-    MemberStatus status(final long commands, final boolean isJournalFull)
-    {
-        final MemberStatus status = new MemberStatus();
-        status.connections = size();
-        status.commands = commands;
-        status.isJournalFull = isJournalFull;
-        return status;
     }
 
     void wake(final Connection connection)

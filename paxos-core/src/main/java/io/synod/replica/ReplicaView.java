@@ -124,7 +124,7 @@ public final class ReplicaView extends ReplicaPart
     }
 
     /** Whether this member was removed, and the others need its help no longer, so that it may stop for good. */
-    public boolean isDismissed()
+    public boolean checkDismissed()
     {
         return farewell.checkOver();
     }

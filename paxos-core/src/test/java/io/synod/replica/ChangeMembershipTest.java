@@ -89,9 +89,10 @@ final class ChangeMembershipTest
         assertFalse(cluster.replica(removed).view().isRemoved());
         cluster.run(SECOND_NS / 10);
         assertTrue(cluster.replica(removed).view().isRemoved());
-        assertFalse(cluster.replica(removed).view().isDismissed(), "a moment later the others may have forgotten it");
+        assertFalse(cluster.replica(removed).view().checkDismissed(),
+            "a moment later the others may have forgotten it");
         cluster.run(SECOND_NS);
-        assertTrue(cluster.replica(removed).view().isDismissed());
+        assertTrue(cluster.replica(removed).view().checkDismissed());
         assertFalse(cluster.replica(removed).campaign(), "it has no vote");
         assertFalse(leader.view().isRemoved());
     }

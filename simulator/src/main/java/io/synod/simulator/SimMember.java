@@ -298,7 +298,7 @@ final class SimMember extends SimPart
             trace.decided(memberId, replica);
         }
         trace.state(memberId, replica);
-        if (replica.view().isDismissed())
+        if (replica.view().checkDismissed())
         {
             checker.onDismissed();
             dieForGood();

@@ -33,6 +33,7 @@ import io.synod.node.ClusterAdmin;
 import io.synod.node.Options;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Role;
+import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party.Right;
 
@@ -247,7 +248,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         final long leastSlot = Math.max(leader == null ? 0 : leader.status().acceptedThrough,
             answers.stream().mapToLong(answer -> answer.status().decidedThrough).max().orElse(0));
         final List<Integer> order = answers.stream()
-            .sorted(Comparator.comparing(answer -> answer.status().role == Role.LEADER.ordinal()))
+            .sorted(Comparator.comparing(answer -> answer.status().role() == MemberStatus.Role.LEADER))
             .map(answer -> answer.address().memberId()).filter(id -> memberId == null || memberId.equals(id)).toList();
         if (order.isEmpty())
         {
