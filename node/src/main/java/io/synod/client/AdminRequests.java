@@ -151,9 +151,10 @@ public final class AdminRequests
         {
             return false;
         }
-        // A member that has not replied may have dropped this connection while nobody polled it.
-        final boolean isRepeat = sentNs[memberId] != LONG_AGO;
-        return (!isRepeat || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
+        // The member may have dropped this connection while nobody polled it. Other clients first hear who is there
+        // now: a position must not get into a cluster that has replaced its own.
+        final boolean connects = members.isAdministrator() && sentNs[memberId] != LONG_AGO;
+        return (!connects || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
     }
 
     void onReply(final int memberId, final long repliedNonce, final Object reply)

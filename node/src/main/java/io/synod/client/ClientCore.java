@@ -86,7 +86,7 @@ public final class ClientCore extends MemberCore
     }
 
     /** A client that has no room for commands: it makes only requests of {@link #admin}. */
-    public static ClientCore forAdmin(final MemberLinks links, final ClientTimes times, final long seed)
+    public static ClientCore withoutCommands(final MemberLinks links, final ClientTimes times, final long seed)
     {
         return new ClientCore(links, times, Members.NOBODY, 1, 2 * RequestWindow.HEAD_LENGTH, 0, seed);
     }

@@ -36,6 +36,7 @@ public final class Members
     /** 0 until a member has answered. */
     private long formation;
     private boolean wasReplaced;
+    private boolean isAdministrator;
 
     /** Starts without any connection. */
     public Members(final MemberLinks links, final ClientTimes times)
@@ -43,6 +44,20 @@ public final class Members
         this.links = links;
         pace = new SharedPace(links, times);
         takeIds();
+    }
+
+    /**
+     * Says that this client needs no service, and is polled only while it has a request. A member has few refusals to
+     * give, so one that refuses is left alone for a while; and each repeat of a request connects again.
+     */
+    public void asAdministrator()
+    {
+        isAdministrator = true;
+    }
+
+    boolean isAdministrator()
+    {
+        return isAdministrator;
     }
 
     /** The members are those that the links go to. */
@@ -161,7 +176,9 @@ public final class Members
         }
         if (!member.isServing)
         {
-            if (nowNs - member.connectSentNs >= pace.connectIntervalNs() && links.sendConnect(member.memberId))
+            final long intervalNs =
+                isAdministrator && member.isRefusing ? pace.memberTimeoutNs() : pace.connectIntervalNs();
+            if (nowNs - member.connectSentNs >= intervalNs && links.sendConnect(member.memberId))
             {
                 member.connectSentNs = nowNs;
                 return 1;

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-import io.synod.protocol.Role;
 import io.synod.transport.client.MemberStatus;
 
 /** Finds what is wrong with a cluster from the answers of its members at two times. Does no input or output. */

@@ -19,7 +19,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Role;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberStatus;
@@ -36,7 +36,8 @@ final class AdminCalls implements AutoCloseable
     private static final long SEARCH_NS = 700_000_000L;
 
     private final AdminPoller poller;
-    private boolean isClosed;
+    /** Members that the cluster no longer has, but a shared connection still goes to: nobody waits for them. */
+    private long gone = MemberSet.EMPTY;
 
     // Written by the thread that polls, during a call.
 
@@ -71,10 +72,6 @@ final class AdminCalls implements AutoCloseable
     private void run(final Consumer<AdminRequests> begin, final Predicate<RemoteClient> isOver)
         throws InterruptedException
     {
-        if (isClosed)
-        {
-            throw new IllegalStateException("this administrator was closed");
-        }
         poller.run(new AdminCall(begin.andThen(requests -> sinceNs = System.nanoTime()), isOver));
     }
 
@@ -100,7 +97,8 @@ final class AdminCalls implements AutoCloseable
                 return true;
             }), client ->
             {
-                final boolean isOver = hasReply(client) || hasWaited(timeoutNs);
+                final boolean isOver = hasWaited(timeoutNs) ||
+                    (client.addresses().members() & ~gone & ~idsOf(statuses)) == MemberSet.EMPTY;
                 if (isOver)
                 {
                     use(client.addresses());
@@ -110,6 +108,11 @@ final class AdminCalls implements AutoCloseable
                 return isOver;
             });
         return answers;
+    }
+
+    private static long idsOf(final Map<Integer, MemberStatus> statuses)
+    {
+        return statuses.keySet().stream().reduce(MemberSet.EMPTY, MemberSet::with, (one, other) -> one | other);
     }
 
     private static Answer answerOf(final MemberAddress address, final MemberStatus status, final Members members)
@@ -204,13 +207,15 @@ final class AdminCalls implements AutoCloseable
         return leads.get();
     }
 
-    /** Takes the members that the newest answer names. Returns true if this has connected anew for that. */
+    /** Takes the members that the newest answer names. Returns true if some of them were not asked or waited for. */
     private boolean follow(final List<Answer> answers)
     {
         final MemberAddresses present = presentMembers(answers);
         final boolean isNew = !present.toString().equals(config.members().toString()) && poller.tryConnect(present);
+        final boolean isBack = (gone & present.members()) != MemberSet.EMPTY;
+        gone = isNew ? MemberSet.EMPTY : config.members().members() & ~present.members();
         use(present);
-        return isNew;
+        return isNew || isBack;
     }
 
     private MemberAddresses presentMembers(final List<Answer> answers)
@@ -248,7 +253,6 @@ final class AdminCalls implements AutoCloseable
     @Override
     public void close()
     {
-        isClosed = true;
         poller.close();
     }
 }

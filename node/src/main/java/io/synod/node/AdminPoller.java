@@ -8,6 +8,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import io.synod.Appender;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.client.aeron.AdminCall;
@@ -84,14 +85,20 @@ sealed interface AdminPoller extends AutoCloseable
 
         private RemoteClient open(final MemberAddresses members)
         {
-            return RemoteClient.over(
+            final RemoteClient opened = RemoteClient.over(
                 ClientConnection.open(config.transport(), members, config.clientIdentity(), config.responseHost()),
                 config.times(), Members.NOBODY, 0, closed -> {}, () -> null);
+            opened.core().members().asAdministrator();
+            return opened;
         }
 
         @Override
         public void run(final AdminCall call) throws InterruptedException
         {
+            if (client.obstacle() == Appender.CLOSED)
+            {
+                throw new IllegalStateException("this administrator was closed, or could not connect to other members");
+            }
             call.begin().accept(client.core().admin());
             try
             {

@@ -34,6 +34,8 @@ public final class SynodClient extends FutureLog
     private final SharedChannels channels;
     private final LogHandles handles = new LogHandles("the client");
     private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
+    /** Null until somebody wants it. */
+    private ClusterAdmin admin;
 
     private SynodClient(final ClientConfig config)
     {
@@ -115,15 +117,18 @@ public final class SynodClient extends FutureLog
     }
 
     /**
-     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use. All
-     * administrators of this client take turns.
+     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use.
      *
-     * @return works until this client is closed; it need not be closed itself.
+     * @return always the same. It works until this client is closed; to close it does nothing.
      */
-    public ClusterAdmin admin()
+    public synchronized ClusterAdmin admin()
     {
         handles.refuseIfClosed();
-        return new ClusterAdmin(config, futures);
+        if (admin == null)
+        {
+            admin = new ClusterAdmin(config, futures);
+        }
+        return admin;
     }
 
     @Override

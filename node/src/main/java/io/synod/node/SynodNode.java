@@ -59,6 +59,8 @@ public final class SynodNode extends FutureLog
     private final LogHandles handles;
     private final PollingThreads threads;
     private final LogFutures futures;
+    /** Null until somebody wants it. */
+    private ClusterAdmin admin;
 
     private SynodNode(final NodeSetup setup, final NodeProcess process, final MemberPages pages)
     {
@@ -228,15 +230,18 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use. All
-     * administrators of this node take turns.
+     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use.
      *
-     * @return works until this node is closed; it need not be closed itself.
+     * @return always the same. It works until this node is closed; to close it does nothing.
      */
-    public ClusterAdmin admin()
+    public synchronized ClusterAdmin admin()
     {
         refuseIfEnded();
-        return new ClusterAdmin(clientConfig(), futures);
+        if (admin == null)
+        {
+            admin = new ClusterAdmin(clientConfig(), futures);
+        }
+        return admin;
     }
 
     @Override

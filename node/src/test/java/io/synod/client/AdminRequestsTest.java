@@ -22,7 +22,7 @@ final class AdminRequestsTest
     private static final long REPEAT_NS = 1000;
 
     private final Said said = new Said();
-    private final ClientCore core = ClientCore.forAdmin(said, ClientTimes.defaults(), SEED);
+    private final ClientCore core = ClientCore.withoutCommands(said, ClientTimes.defaults(), SEED);
     private final List<String> replies = new ArrayList<>();
     private long nowNs;
 
@@ -72,6 +72,36 @@ final class AdminRequestsTest
         core.onMemberState(1, state(513, true).refusal(Refusals.CONNECTION_LIMIT));
 
         assertEquals(List.of("1: status"), pass(1));
+    }
+
+    /** A member refuses few clients in a second, and is silent to the others. */
+    @Test
+    void anAdministratorWithoutARequestLeavesMembersAloneThatRefuseIt()
+    {
+        core.members().asAdministrator();
+        pass(1);
+        core.onMemberState(0, state(256, true).refusal(Refusals.CONNECTION_LIMIT));
+        core.onMemberState(1, state(256, false).refusal(Refusals.CONNECTION_LIMIT));
+
+        pass(ClientTimes.defaults().memberTimeoutNs() - 1);
+        assertEquals(2, said.connects);
+        pass(1);
+        assertEquals(4, said.connects);
+    }
+
+    @Test
+    void onlyAnAdministratorConnectsAgainWithEachRepeat()
+    {
+        core.onMemberState(0, state(256, true));
+        core.onMemberState(1, state(256, false));
+        askForStatus(0);
+        pass(1);
+        assertEquals(List.of("0: status"), pass(REPEAT_NS));
+        assertEquals(0, said.connects);
+
+        core.members().asAdministrator();
+        assertEquals(List.of("0: status"), pass(REPEAT_NS));
+        assertEquals(1, said.connects);
     }
 
     @Test

@@ -21,7 +21,7 @@ final class PositionSaverTest
     private static final ClientTimes TIMES = ClientTimes.defaults();
 
     private final Said said = new Said();
-    private final ClientCore core = ClientCore.forAdmin(said, TIMES, SEED);
+    private final ClientCore core = ClientCore.withoutCommands(said, TIMES, SEED);
     private final PositionSaver saver = new PositionSaver(core);
     private long nowNs;
 

@@ -21,6 +21,7 @@ final class Said implements MemberLinks
     int maxBatchLength;
     /** Nobody takes anything. */
     boolean isBackPressured;
+    int connects;
     private final RequestOutbox[] outboxes = { new Outbox(0), new Outbox(1) };
 
     /** The words since the last time; keep-alives and connects are left out. */
@@ -64,6 +65,7 @@ final class Said implements MemberLinks
     @Override
     public boolean sendConnect(final int memberId)
     {
+        connects++;
         return true;
     }
 

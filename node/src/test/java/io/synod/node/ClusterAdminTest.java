@@ -19,6 +19,7 @@ import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
 import static io.synod.node.MemberChangeResult.DONE;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -118,12 +119,32 @@ final class ClusterAdminTest
                 assertEquals(cluster.members(), admin.config().members().toString());
                 assertEquals(Optional.of(List.of()), cluster.node(follower).admin().subscriptions(TIMEOUT));
 
-                client.admin().close();
+                admin.close();
                 assertEquals(2, client.append(new byte[1]).get(30, TimeUnit.SECONDS), "the log's connection stays");
             }
             assertEquals("the log was closed",
                 assertThrows(IllegalStateException.class, () -> admin.status(TIMEOUT)).getMessage());
         }
+    }
+
+    @Test
+    void theAdministratorOfALogDoesNotWaitForAMemberThatWasRemoved() throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(directory, 3, null);
+            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+        {
+            final int removed = (cluster.leader() + 1) % 3;
+            cluster.node(removed).close();
+            assertEquals(DONE, client.admin().change(MemberChange.REMOVE, removed, TIMEOUT));
+            TestCluster.await("a status without it", () -> sizeOfStatus(client.admin(), Duration.ofMillis(200)) == 2);
+
+            assertEquals(2, sizeOfStatus(client.admin(), Duration.ofDays(1)));
+        }
+    }
+
+    private static int sizeOfStatus(final ClusterAdmin admin, final Duration timeout)
+    {
+        return assertDoesNotThrow(() -> admin.status(timeout)).size();
     }
 
     @Test

@@ -41,7 +41,7 @@ final class SimPlace
     void appear()
     {
         links = clients.newLinks(random);
-        core = ClientCore.forAdmin(links, clients.times(), 0);
+        core = ClientCore.withoutCommands(links, clients.times(), 0);
         saver = new PositionSaver(core);
         answers = links.answersTo(core);
         save(1);

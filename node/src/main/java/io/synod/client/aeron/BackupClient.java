@@ -44,7 +44,8 @@ public final class BackupClient implements AutoCloseable
     {
         this.connection = connection;
         this.bytesPerSecond = bytesPerSecond;
-        core = ClientCore.forAdmin(connection.links(), ClientTimes.defaults(), connection.seed());
+        core = ClientCore.withoutCommands(connection.links(), ClientTimes.defaults(), connection.seed());
+        core.members().asAdministrator();
         connection.hear(core, new Parts());
     }
 

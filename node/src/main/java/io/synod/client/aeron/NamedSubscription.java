@@ -83,7 +83,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         this.peersReader = peersReader;
         this.onClose = onClose;
         this.fault = fault;
-        core = ClientCore.forAdmin(connection.links(), times, connection.seed());
+        core = ClientCore.withoutCommands(connection.links(), times, connection.seed());
         position = new PositionSaver(core);
         connection.hear(core, null);
         position.save(name, fromSequence);

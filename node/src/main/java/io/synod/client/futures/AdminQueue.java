@@ -11,20 +11,27 @@ import io.synod.client.aeron.RemoteClient;
 /** The calls of administrators, from any thread to the one that polls. That runs one after the other. */
 final class AdminQueue
 {
-    private record Pending(AdminCall call, CompletableFuture<Void> over)
+    private static final class Pending
     {
+        private final AdminCall call;
+        private final CompletableFuture<Void> over = new CompletableFuture<>();
+        /** Of the thread that polls. */
+        private boolean hasBegun;
+
+        private Pending(final AdminCall call)
+        {
+            this.call = call;
+        }
     }
 
     private final Queue<Pending> added = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
     private volatile Throwable fault;
-    /** The first of the queue, once it has begun. Of the thread that polls. */
-    private Pending begun;
 
     /** Returns what is done when the call is over. To cancel that ends the call. */
     CompletableFuture<Void> add(final AdminCall call)
     {
-        final Pending pending = new Pending(call, new CompletableFuture<>());
+        final Pending pending = new Pending(call);
         added.add(pending);
         if (isClosed)
         {
@@ -66,16 +73,16 @@ final class AdminQueue
         {
             return 0;
         }
-        if (first.over.isDone() || first == begun && first.call.isOver().test(client))
+        if (first.over.isDone() || first.hasBegun && first.call.isOver().test(client))
         {
             client.core().admin().cancel();
             added.remove(first);
             first.over.complete(null);
             return 1;
         }
-        if (first != begun)
+        if (!first.hasBegun)
         {
-            begun = first;
+            first.hasBegun = true;
             first.call.begin().accept(client.core().admin());
             return 1;
         }
