@@ -4,6 +4,7 @@ package io.synod.store;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,7 +71,7 @@ final class StoreLog
             return CompletableFuture.failedFuture(new IllegalStateException("the store was closed"));
         }
         return started(atOnce)
-            .handle((bytes, thrown) ->
+            .<CompletionStage<T>>handle((bytes, thrown) ->
                 mustWait(thrown) ? threads.send(() -> started(waiting)) : next.apply(bytes, thrown))
             .thenCompose(Function.identity());
     }

@@ -98,7 +98,7 @@ final class ClientMutants
             "probe.firstSequence() <= nextSequence"),
         Mutant.of("A subscription goes on one command too late", "I9", SUBSCRIBER,
             "sendSubscribe(subscriptionId + 1, nextSequence)",
-            "sendSubscribe(subscriptionId + 1, nextSequence + switches)"),
+            "sendSubscribe(subscriptionId + 1, nextSequence + Math.min(1, subscriptionId))"),
         Mutant.of("A gap in a subscription is not noticed", "I9", SUBSCRIBER,
             "        if (part.firstSequence() > nextSequence)\n",
             "        if (part.firstSequence() < 0)\n"),

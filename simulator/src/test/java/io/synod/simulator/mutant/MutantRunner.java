@@ -84,8 +84,7 @@ public final class MutantRunner
      */
     Result run(final Mutant mutant, final long firstSeed, final int seeds)
     {
-        final Map<String, byte[]> changed = mutant == null ? Map.of() :
-            MemoryCompiler.compile(classPath(), mutant.texts(this::read));
+        final Map<String, byte[]> changed = mutant == null ? Map.of() : compile(mutant);
         try (MutantLoader loader = new MutantLoader(urls(), changed))
         {
             final Method run = loader.loadClass(target.getName()).getMethod("run", long.class);
@@ -111,10 +110,10 @@ public final class MutantRunner
         }
     }
 
-    /** Fails if a line that the mutant changes is not there. */
-    void checkLines(final Mutant mutant)
+    /** Fails if a line that the mutant changes is not there, or if the new one does not fit the code around it. */
+    Map<String, byte[]> compile(final Mutant mutant)
     {
-        mutant.texts(this::read);
+        return MemoryCompiler.compile(classPath(), mutant.texts(this::read));
     }
 
     private static Result resultOf(final Method run, final long seed, final int count)
@@ -131,12 +130,6 @@ public final class MutantRunner
         {
             return new Result(count, "Error", "seed " + seed + ": " + e.getCause());
         }
-    }
-
-    /** Fails if the code that a mutant changes has moved. Takes next to no time. */
-    void find(final Mutant mutant)
-    {
-        mutant.texts(this::read);
     }
 
     private String read(final String source)

@@ -13,6 +13,8 @@ import io.synod.simulation.HostedLeases;
 import io.synod.simulation.HostedSeeds;
 import io.synod.simulator.SimRun;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -119,10 +121,11 @@ class MutantTest
 
     /** A build runs few of them, and would not notice. */
     @Test
-    void everyMutantNamesLinesThatAreThere()
+    void everyMutantCompiles()
     {
-        Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL, ReadMutants.ALL,
-            ReadMutants.LEASES, ReplyMutants.ALL).flatMap(List::stream).forEach(runner::checkLines);
+        assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
+            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL).flatMap(List::stream)
+            .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }
 
     @Test

@@ -10,7 +10,7 @@ final class ReleaseMutants
         Mutant.of("The log is truncated behind what one application has released", "I16",
             "retention/ReleasedCommands.java",
             "least = Math.min(least, releasedBy[id]);",
-            "least = throughSequence;"),
+            "least = least == Long.MAX_VALUE ? releasedBy[id] : Math.max(least, releasedBy[id]);"),
         Mutant.of("The slot behind the released ones is truncated", "I16", "retention/ReleasedCommands.java",
             "return search.last(log.firstSlotKept(), slot);",
             "return search.last(log.firstSlotKept(), slot) + 1;"),

@@ -106,11 +106,11 @@ class StoreMutantTest
     void eachMistakeCanStillBeMade()
     {
         final MutantRunner runner = new MutantRunner(StoreSeeds.Locks.class, StoreMachine.class);
-        StoreMutants.LOCKS.forEach(runner::find);
-        StoreMutants.WATCHES.forEach(runner::find);
-        StoreMutants.ROOMS.forEach(runner::find);
-        StoreMutants.RESTORED_LOCKS.forEach(runner::find);
-        StoreMutants.RESTORED_WATCHES.forEach(runner::find);
+        StoreMutants.LOCKS.forEach(runner::compile);
+        StoreMutants.WATCHES.forEach(runner::compile);
+        StoreMutants.ROOMS.forEach(runner::compile);
+        StoreMutants.RESTORED_LOCKS.forEach(runner::compile);
+        StoreMutants.RESTORED_WATCHES.forEach(runner::compile);
     }
 
     @Test

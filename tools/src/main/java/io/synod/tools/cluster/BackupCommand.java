@@ -32,7 +32,6 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.Options;
 import io.synod.protocol.ConfigException;
-import io.synod.protocol.Role;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party.Right;

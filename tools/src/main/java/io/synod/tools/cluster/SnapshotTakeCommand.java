@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
-import io.synod.protocol.Role;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;

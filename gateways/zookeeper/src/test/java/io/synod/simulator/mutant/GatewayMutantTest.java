@@ -29,8 +29,8 @@ class GatewayMutantTest
     @Test
     void eachMistakeCanStillBeMade()
     {
-        GatewayMutants.TREE.forEach(runner::find);
-        GatewayMutants.GATEWAY.forEach(runner::find);
+        GatewayMutants.TREE.forEach(runner::compile);
+        GatewayMutants.GATEWAY.forEach(runner::compile);
     }
 
     @Test
