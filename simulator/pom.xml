@@ -14,6 +14,7 @@
 
     <properties>
         <synod.moduleName>io.synod.simulator</synod.moduleName>
+        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
@@ -73,6 +74,7 @@
                         <configuration>
                             <includes>
                                 <include>io/synod/simulator/mutant/**</include>
+                                <include>io/synod/simulator/MemoryCompiler*</include>
                                 <include>io/synod/simulator/DiskTorture*</include>
                                 <include>io/synod/simulation/PartialLog*</include>
                             </includes>

@@ -48,6 +48,8 @@ class SynodMetricsTest
         {
             node.append("command".getBytes(UTF_8)).get();
         }
+        // An acknowledgement leaves a moment before its command is counted. A status is made of the counts.
+        assertEquals(COMMANDS, node.admin().leader(Duration.ofSeconds(30)).orElseThrow().commands);
     }
 
     /** Names with their types and labels, but without their values. Micrometer adds the longest time to each timer. */
