@@ -83,8 +83,8 @@
         <!-- A file of keys for tests that start whole members. Modules with such tests pass it on. -->
         <synod.testKeys/>
         <synod.keysOfTests/>
-        <!-- For the JVMs of tests that mostly start members and wait: the first compiler alone takes a quarter less
-             processor time. Their modules pass it on. The second half of .ci/run has both compilers. -->
+        <!-- For the JVMs of tests, which end before the second compiler pays: it takes a third of the processors and
+             more. Their modules pass it on. Long runs and the second half of .ci/run have both compilers. -->
         <synod.testCompiler>-XX:TieredStopAtLevel=1</synod.testCompiler>
         <synod.compilerOfTests/>
         <synod.nothingAlone>true</synod.nothingAlone>
@@ -813,6 +813,7 @@
             </activation>
             <properties>
                 <synod.testLimit>1 h</synod.testLimit>
+                <synod.testCompiler/>
             </properties>
         </profile>
         <profile>
@@ -825,6 +826,7 @@
             </activation>
             <properties>
                 <synod.testLimit>30 d</synod.testLimit>
+                <synod.testCompiler/>
             </properties>
         </profile>
         <profile>
