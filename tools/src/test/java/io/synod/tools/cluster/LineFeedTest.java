@@ -4,6 +4,8 @@ package io.synod.tools.cluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -73,6 +75,25 @@ final class LineFeedTest
             assertNull(next(feed));
         }
         assertNull(next(LineFeed.of(new ByteArrayInputStream("\uFEFF".getBytes(StandardCharsets.UTF_8)))));
+    }
+
+    @Test
+    void aLineIsGivenAtOnceHoweverItsBytesArrive() throws IOException
+    {
+        final PipedOutputStream typed = new PipedOutputStream();
+        final LineFeed feed = LineFeed.of(new PipedInputStream(typed, 1));
+        for (final String line : List.of("\uFEFF", "one", "", "two"))
+        {
+            for (final byte next : (line + "\r\n").getBytes(StandardCharsets.UTF_8))
+            {
+                typed.write(next);
+                typed.flush();
+            }
+            assertEquals(line.replace("\uFEFF", ""), new String(next(feed), StandardCharsets.UTF_8));
+        }
+        typed.close();
+        assertNull(next(feed));
+        assertNull(feed.problem());
     }
 
     @Test

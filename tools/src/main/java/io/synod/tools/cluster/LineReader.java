@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/** Cuts a stream into lines of bytes, without their LF or CRLF. It never waits for more than the line it returns. */
+final class LineReader
+{
+    private static final int LONGEST = 16 << 20;
+    private static final int CHUNK_LENGTH = 1 << 16;
+    /** Some editors begin a file with it. It is not a part of the first line. */
+    private static final byte[] UTF_8_MARK = {(byte)0xEF, (byte)0xBB, (byte)0xBF};
+
+    private final InputStream in;
+    private final byte[] chunk = new byte[CHUNK_LENGTH];
+    private int position;
+    private int limit;
+    private boolean isFirst = true;
+    private boolean isEnded;
+
+    LineReader(final InputStream in)
+    {
+        this.in = in;
+    }
+
+    /** The next line; null at the end of the stream. */
+    byte[] next() throws IOException
+    {
+        final byte[] bytes = untilLineFeed();
+        final int from = isFirst ? lengthOfMark(bytes) : 0;
+        isFirst = false;
+        if (isEnded && from == bytes.length)
+        {
+            return null;
+        }
+        final boolean isCrLf = !isEnded && bytes.length > 0 && bytes[bytes.length - 1] == '\r';
+        return from == 0 && !isCrLf ? bytes : Arrays.copyOfRange(bytes, from, bytes.length - (isCrLf ? 1 : 0));
+    }
+
+    private byte[] untilLineFeed() throws IOException
+    {
+        final ByteArrayOutputStream line = new ByteArrayOutputStream(0);
+        while (fill())
+        {
+            final int from = position;
+            while (position < limit && chunk[position] != '\n')
+            {
+                position++;
+            }
+            if (line.size() + position - from > LONGEST)
+            {
+                throw new IOException("a line of more than " + LONGEST + " bytes: no command can be so long");
+            }
+            line.write(chunk, from, position - from);
+            if (position < limit)
+            {
+                position++;
+                break;
+            }
+        }
+        return line.toByteArray();
+    }
+
+    /** Reads on if the chunk is used up. Returns false at the end of the stream. */
+    private boolean fill() throws IOException
+    {
+        if (position == limit && !isEnded)
+        {
+            final int length = in.read(chunk, 0, CHUNK_LENGTH);
+            isEnded = length < 0;
+            position = 0;
+            limit = Math.max(length, 0);
+        }
+        return !isEnded;
+    }
+
+    private static int lengthOfMark(final byte[] firstLine) throws IOException
+    {
+        final int mark = firstLine.length < 2 ? 0 : (firstLine[0] & 0xFF) << 8 | firstLine[1] & 0xFF;
+        if ((mark == 0xFEFF || mark == 0xFFFE) && IntStream.range(2, firstLine.length).anyMatch(i -> firstLine[i] == 0))
+        {
+            throw new IOException("the input is UTF-16: save it as UTF-8, or convert it: iconv -f UTF-16 -t UTF-8");
+        }
+        final int length = UTF_8_MARK.length;
+        return firstLine.length >= length && Arrays.equals(firstLine, 0, length, UTF_8_MARK, 0, length) ? length : 0;
+    }
+}
