@@ -13,6 +13,8 @@ import io.synod.transport.client.ReplyAdapter;
 final class SimPlace
 {
     private static final double SAVE_CHANCE = 0.2;
+    /** That a newer position takes the place of one whose reply is still to come. */
+    private static final double REPLACE_CHANCE = 0.1;
 
     private final String name;
     private final SimClients clients;
@@ -74,7 +76,10 @@ final class SimPlace
         {
             check(position());
         }
-        if (!saver.isWaiting() && nextSequence > position() && random.chance(SAVE_CHANCE))
+        final boolean isDue = saver.isWaiting() ?
+            nextSequence > asked && random.chance(REPLACE_CHANCE) :
+            nextSequence > position() && random.chance(SAVE_CHANCE);
+        if (isDue)
         {
             save(nextSequence);
         }

@@ -17,7 +17,7 @@ import io.synod.quorum.Membership;
 
 /**
  * The truth that no member has: which value was ever accepted at which ballot, and what is chosen because a phase-2
- * quorum of voters has it durably at one ballot. Checks I1, I4, I5 and I7 as it grows.
+ * quorum of voters has it durably at one ballot. Checks I1, I4, I5, I7 and I8 as it grows.
  */
 public final class ChosenLog
 {
@@ -224,7 +224,21 @@ public final class ChosenLog
     {
         if (description != null)
         {
-            changes.add(new Change(slot, new Group(description, slot)));
+            final Group next = new Group(description, slot);
+            checkQuorumsMeet(membership(), next.membership(), slot);
+            checkQuorumsMeet(next.membership(), membership(), slot);
+            changes.add(new Change(slot, next));
+        }
+    }
+
+    /** Tries each way to split the voters in two, so as not to rely on the arithmetic of {@link Membership#meets}. */
+    private static void checkQuorumsMeet(final Membership electing, final Membership deciding, final long slot)
+    {
+        for (long part = electing.voters(); part != MemberSet.EMPTY; part = part - 1 & electing.voters())
+        {
+            Violation.check(electing.countVoters(part) < electing.quorum().phase1() ||
+                deciding.countVoters(~part) < deciding.quorum().phase2(), "I8",
+                "these could elect a leader, and the others decide without them", slot, part, electing.epoch());
         }
     }
 

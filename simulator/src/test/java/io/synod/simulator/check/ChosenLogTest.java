@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
+import io.synod.testkit.Memberships;
 
 import static io.synod.simulator.check.Records.B1;
 import static io.synod.simulator.check.Records.B2;
@@ -44,6 +45,18 @@ final class ChosenLogTest
         assertTrue(log.isChosen(1));
         assertEquals(B1, log.chosenOrigin(1));
         assertEquals(1, log.chosenThrough());
+    }
+
+    @Test
+    void i8FindsAChangeWhoseQuorumsCanMissThoseBefore()
+    {
+        log.onMembership(1, B1, Memberships.describe(2, 0b1111, 0));
+        choose(B1, 1, B1);
+        assertEquals(2, log.membership().epoch(), "two of three meet three of four");
+
+        log.onMembership(2, B1, Memberships.describe(3, 0b0001, 0));
+        choose(B1, 2, B1);
+        violates("I8", () -> accept(2, B1, 2, B1));
     }
 
     @Test
