@@ -84,9 +84,9 @@
         <synod.testKeys/>
         <synod.keysOfTests/>
         <!-- For the JVMs of tests, which end before the second compiler pays: it takes a third of the processors and
-             more. Their modules pass it on. Long runs and the second half of .ci/run have both compilers. -->
-        <synod.testCompiler>-XX:TieredStopAtLevel=1</synod.testCompiler>
-        <synod.compilerOfTests/>
+             more. Long runs and the second half of .ci/run have both compilers. The first one alone would get 48 MB for
+             its code, which mutants fill. Maven's own JVM is set up alike, in .mvn/jvm.config. -->
+        <synod.testCompiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</synod.testCompiler>
         <synod.nothingAlone>true</synod.nothingAlone>
         <!-- Tags of tests that are left out, separated by commas. -->
         <excludedGroups/>
@@ -384,7 +384,7 @@
                     <configuration>
                         <!-- Surefire hands every -D of the command line on to the tests by itself:
                              synod.short, synod.long, synod.seeds, synod.minutes and what comes later. -->
-                        <argLine>${synod.testHeap} ${synod.compilerOfTests} ${synod.jvmFlags}</argLine>
+                        <argLine>${synod.testHeap} ${synod.testCompiler} ${synod.jvmFlags}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <forkCount>${synod.testJvms}</forkCount>
                         <systemPropertyVariables>

@@ -14,7 +14,6 @@
 
     <properties>
         <synod.moduleName>io.synod.journal</synod.moduleName>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
         <synod.publicSources>io/synod/journal/Durability.java,io/synod/journal/JournalConfig.java,io/synod/journal/StorageFault.java,io/synod/journal/JournalDamage.java</synod.publicSources>
         <synod.links>${synod.linkCore}</synod.links>

@@ -13,7 +13,6 @@
     <description>Synod in your program: embedded members and remote clients of a totally ordered, replicated log</description>
 
     <properties>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.moduleName>io.synod.node</synod.moduleName>
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>

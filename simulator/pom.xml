@@ -14,7 +14,6 @@
 
     <properties>
         <synod.moduleName>io.synod.simulator</synod.moduleName>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->

@@ -14,7 +14,6 @@
 
     <properties>
         <synod.moduleName>io.synod.machines</synod.moduleName>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <synod.publicSources>io/synod/machines/*.java,io/synod/store/*.java,io/synod/recipes/*.java,io/synod/map/*.java</synod.publicSources>
         <synod.links>${synod.linkCore},${synod.linkNode}</synod.links>
@@ -51,7 +50,7 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>${synod.testHeap} ${synod.compilerOfTests} ${synod.jvmFlags} ${synod.mapFlags}</argLine>
+                    <argLine>${synod.testHeap} ${synod.testCompiler} ${synod.jvmFlags} ${synod.mapFlags}</argLine>
                 </configuration>
             </plugin>
         </plugins>

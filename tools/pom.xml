@@ -13,7 +13,6 @@
     <description>The synod command</description>
 
     <properties>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.moduleName>io.synod.tools</synod.moduleName>
         <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -14,7 +14,6 @@
     <description>Lets clients of etcd, in any language, use a store on Synod</description>
 
     <properties>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.moduleName>io.synod.etcd</synod.moduleName>
         <synod.publicSources>io/synod/etcd/ClusterView.java,io/synod/etcd/EtcdGateway.java,io/synod/etcd/GatewayConfig.java,io/synod/etcd/Tls.java</synod.publicSources>
         <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>

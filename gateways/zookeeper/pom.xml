@@ -14,7 +14,6 @@
     <description>Lets ZooKeeper's clients use a tree on Synod</description>
 
     <properties>
-        <synod.compilerOfTests>${synod.testCompiler}</synod.compilerOfTests>
         <synod.moduleName>io.synod.zookeeper</synod.moduleName>
         <synod.publicSources>io/synod/zookeeper/GatewayConfig.java,io/synod/zookeeper/ZooKeeperGateway.java</synod.publicSources>
         <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>

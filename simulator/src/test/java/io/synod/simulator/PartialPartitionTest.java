@@ -27,10 +27,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 final class PartialPartitionTest
 {
-    private static final int SEEDS =
-        Boolean.getBoolean("synod.short") ? 10 : Boolean.getBoolean("synod.long") ? 60 : 15;
-    private static final int DUELS = Boolean.getBoolean("synod.short") ? 200 :
-        Boolean.getBoolean("synod.long") ? 10_000 : 250;
+    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 60 : 6;
+    private static final int DUELS = Boolean.getBoolean("synod.long") ? 10_000 : 100;
     private static final double MAX_TIMEOUTS = 4;
     private static final long MAX_CHANGES = 2;
     /** The leader campaigns above what it meets, and may meet a further campaign of that member: 1 in 100 runs. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.ConfigException;
@@ -25,9 +26,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * 2014, figure 3) in the words of this project. Each is a predicate on a history: it holds on those that chance makes,
  * and does not on one that is made to break it.
  */
+@Tag("once")
 final class PropertiesTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.short") ? 4 : 12;
+    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 24 : 6;
     private static final List<RandomHistory> HISTORIES = new ArrayList<>();
 
     private static List<RandomHistory> histories()

@@ -72,6 +72,7 @@ final class SimulatorTest
     }
 
     /** Seeds that once failed. Whoever changes what a seed draws makes other runs of them; they stay as samples. */
+    @Tag("once")
     @ParameterizedTest
     @ValueSource(longs = {
         5, 7, 73, 144, 293, 339, 582, 767, 1109, 1227, 1577, 1950, 2004, 2202, 2419, 2757, 4978, 5376, 5645, 6674, 8018,
@@ -107,6 +108,7 @@ final class SimulatorTest
     }
 
     @Test
+    @Tag("once")
     void aQuietClusterKeepsItsLeader()
     {
         for (long seed = 1; seed <= 50; seed++)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulation.ProgramHost;
@@ -21,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Members come to the same tree while they crash, each client sees positions that only grow, and each member tells its
  * gateway all that happens, as {@link TreeWitness} checks. With {@code -Dsynod.long=true} in 2,000 runs.
  */
+@Tag("once")
 class TreeSimulationTest
 {
     private static final int STEPS = 40;

@@ -2,10 +2,12 @@
 package io.synod.etcd;
 
 import com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("once")
 final class PasswordsTest
 {
     @Test

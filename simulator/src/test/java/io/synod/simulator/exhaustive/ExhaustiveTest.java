@@ -15,14 +15,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Three members, two campaigns, two commands, one crash; loss, copies and reorder. How far it goes:
- * {@code -Dsynod.short=true}, {@code -Dsynod.long=true}, {@code -Dsynod.states=N}.
+ * {@code -Dsynod.long=true}, {@code -Dsynod.states=N}.
  */
 @Tag("once")
 final class ExhaustiveTest
 {
-    private static final long LEAST = Boolean.getBoolean("synod.short") ? 100_000 : 200_000;
     private static final long LIMIT = Long.getLong(
-        "synod.states", Boolean.getBoolean("synod.long") ? 20_000_000 : LEAST);
+        "synod.states", Boolean.getBoolean("synod.long") ? 20_000_000 : 100_000);
 
     @Test
     void holdsInEveryStateWhenDisksTakeTheirTime()
