@@ -89,7 +89,8 @@ public final class BackupSource implements AutoCloseable
         return bodyOffset < bodyLength ? slot - 1 : slot;
     }
 
-    private boolean isComplete()
+    /** Whether the last byte of the file was read. */
+    public boolean isComplete()
     {
         return isEnded && blockOffset == blockLength;
     }

@@ -160,12 +160,6 @@ public final class BackupSender implements AutoCloseable
                 }
                 dueNs += pieceLength * SECOND_NS / request.bytesPerSecond;
             }
-            if (pieceLength == 0)
-            {
-                whole++;
-                end();
-                return sent + 1;
-            }
             if (!request.outbox.sendBackupPart(request.backupId, position, Refusals.NONE, piece, 0, pieceLength))
             {
                 return sent;
@@ -173,6 +167,13 @@ public final class BackupSender implements AutoCloseable
             position += pieceLength;
             pieceLength = 0;
             sent++;
+            if (source.isComplete())
+            {
+                // At once: a client that has all leaves before the rate would allow another part.
+                whole++;
+                end();
+                return sent;
+            }
         }
         return sent;
     }

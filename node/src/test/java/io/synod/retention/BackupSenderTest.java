@@ -127,6 +127,23 @@ final class BackupSenderTest
     }
 
     @Test
+    void aBackupCountsThoughItsClientLeavesWithTheLastPart() throws IOException
+    {
+        try (Client client = client("backup"))
+        {
+            sender.start(FIRST, client, 1, SLOTS, RATE);
+            for (int i = 0; i < 20_000 && !client.writer.isComplete(); i++)
+            {
+                assertEquals(0, sender.whole());
+                work(1);
+            }
+            sender.forget(FIRST);
+
+            assertEquals(1, sender.whole());
+        }
+    }
+
+    @Test
     void sendsNoFasterThanAskedForAndKeepsTheLogMeanwhile() throws IOException
     {
         try (Client client = client("backup"))
