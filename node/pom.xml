@@ -78,4 +78,17 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The second compiler reorders more: code without locks must meet it in one half of .ci/run. -->
+            <id>both-compilers</id>
+            <activation>
+                <jdk>[25,)</jdk>
+            </activation>
+            <properties>
+                <synod.testCompiler/>
+            </properties>
+        </profile>
+    </profiles>
 </project>
