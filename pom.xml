@@ -626,13 +626,6 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-            </plugin>
-            <plugin>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-            </plugin>
         </plugins>
     </build>
 
@@ -768,12 +761,19 @@
             </modules>
         </profile>
         <profile>
-            <!-- Error Prone reads javac's insides (hence .mvn/jvm.config), so each JDK is let in after it was tried. -->
-            <id>error-prone</id>
-            <activation>
-                <jdk>[17,26)</jdk>
-            </activation>
+            <!-- Formatting, Checkstyle and Error Prone. They take five minutes on one processor, so .ci/run has them
+                 run beside the tests. Error Prone reads javac's insides (hence .mvn/jvm.config): JDK 17 to 25. -->
+            <id>lint</id>
             <build>
+                <plugins>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-checkstyle-plugin</artifactId>
+                    </plugin>
+                </plugins>
                 <pluginManagement>
                     <plugins>
                         <plugin>
