@@ -3,92 +3,106 @@ package io.synod.zookeeper;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.connections.PemFiles;
 import io.synod.protocol.ConfigException;
 
-/** Where and how a gateway serves ZooKeeper's clients. */
+/** The settings of a {@link ZooKeeperGateway}. Instances are immutable: each {@code with} method returns a copy. */
 public final class GatewayConfig
 {
-    /** Of sessions, as those of a ZooKeeper with its usual tick. */
+    /** The session timeouts of a ZooKeeper with the default tick time. */
     static final int MIN_TIMEOUT_MS = 4_000;
     static final int DEFAULT_MAX_TIMEOUT_MS = 40_000;
+    /** The members sweep this often without being asked. */
+    static final Duration DEFAULT_CONTAINER_CHECK = Duration.ofMinutes(1);
+    private static final Duration SHORTEST_CONTAINER_CHECK = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT = Duration.ofDays(24);
 
     private final InetSocketAddress address;
-    private final PemFiles tls;
-    private final String superDigest;
-    private final InetSocketAddress admin;
-    private final int maxTimeoutMs;
-    private final NanoClock clock;
+    private PemFiles tls;
+    private String superDigest;
+    private InetSocketAddress admin;
+    private int maxTimeoutMs = DEFAULT_MAX_TIMEOUT_MS;
+    private AllowedWords allowedWords = AllowedWords.ALL;
+    private Duration containerCheckInterval = DEFAULT_CONTAINER_CHECK;
+    private NanoClock clock = System::nanoTime;
 
-    private GatewayConfig(
-        final InetSocketAddress address,
-        final PemFiles tls,
-        final String superDigest,
-        final InetSocketAddress admin,
-        final int maxTimeoutMs,
-        final NanoClock clock)
+    private GatewayConfig(final InetSocketAddress address)
     {
-        this.admin = admin;
         this.address = address;
-        this.tls = tls;
-        this.superDigest = superDigest;
-        this.maxTimeoutMs = maxTimeoutMs;
-        this.clock = clock;
+    }
+
+    private GatewayConfig copy()
+    {
+        final GatewayConfig copy = new GatewayConfig(address);
+        copy.tls = tls;
+        copy.superDigest = superDigest;
+        copy.admin = admin;
+        copy.maxTimeoutMs = maxTimeoutMs;
+        copy.allowedWords = allowedWords;
+        copy.containerCheckInterval = containerCheckInterval;
+        copy.clock = clock;
+        return copy;
     }
 
     /**
-     * A gateway without encryption.
+     * Returns the default settings, without TLS.
      *
-     * @param address to listen on; with port 0 on one that is free.
+     * @param address to listen on; port 0 selects a free port.
      */
     public static GatewayConfig listen(final InetSocketAddress address)
     {
-        return new GatewayConfig(address, null, null, null, DEFAULT_MAX_TIMEOUT_MS, System::nanoTime);
+        return new GatewayConfig(address);
     }
 
     /**
-     * Lets a client do everything that proves this identity.
+     * Sets the superuser, who passes every ACL check, like ZooKeeper's {@code superDigest}.
      *
-     * @param digest a name, a colon, and the hash of name and password, as ZooKeeper's superDigest. Null, the default,
-     *               if nobody may.
+     * @param digest the user name, a colon, and the Base64 SHA-1 hash of {@code name:password}; null, the default, for
+     *               no superuser.
      */
     public GatewayConfig withSuperDigest(final String digest)
     {
-        return new GatewayConfig(address, tls, digest, admin, maxTimeoutMs, clock);
+        final GatewayConfig copy = copy();
+        copy.superDigest = digest;
+        return copy;
     }
 
     /**
-     * Encrypts all connections.
+     * Enables TLS for all client connections.
      *
-     * @param files null, the default, for none. With authorities, clients need a certificate, whose subject is an
-     *              identity of theirs with the scheme x509.
+     * @param files null, the default, for no TLS. If the files include certificate authorities, clients need a
+     *              certificate, and its subject becomes their {@code x509} identity.
      */
     public GatewayConfig withTls(final PemFiles files)
     {
-        return new GatewayConfig(address, files, superDigest, admin, maxTimeoutMs, clock);
+        final GatewayConfig copy = copy();
+        copy.tls = files;
+        return copy;
     }
 
     /**
-     * Shows operators how the server is, over HTTP, as ZooKeeper's admin server does. Everybody who reaches the address
-     * sees it, and nobody can change anything there.
+     * Enables the read-only HTTP commands of ZooKeeper's admin server. Anyone who can reach the address can run the
+     * commands that {@link #withAllowedWords} allows.
      *
-     * @param listens with port 0 on one that is free; null, the default, for nowhere.
+     * @param listens the address, where port 0 selects a free port; null, the default, for no admin server.
      */
     public GatewayConfig withAdmin(final InetSocketAddress listens)
     {
-        return new GatewayConfig(address, tls, superDigest, listens, maxTimeoutMs, clock);
+        final GatewayConfig copy = copy();
+        copy.admin = listens;
+        return copy;
     }
 
     /**
-     * Sets the greatest timeout that a session gets, as ZooKeeper's maxSessionTimeout. Give all gateways the same: a
-     * client that goes on at another one asks anew.
+     * Sets the maximum session timeout, like ZooKeeper's {@code maxSessionTimeout}. Use the same value on all gateways,
+     * because a client negotiates its timeout again when it reconnects.
      *
      * @param timeout 40 seconds by default.
-     * @throws ConfigException if it is less than 4 seconds, which each session gets, or more than 24 days.
+     * @throws ConfigException if it is less than 4 seconds, the minimum session timeout, or more than 24 days.
      */
     public GatewayConfig withMaxSessionTimeout(final Duration timeout)
     {
@@ -97,18 +111,66 @@ public final class GatewayConfig
             throw new ConfigException("the greatest timeout of sessions must be from 4 seconds to 24 days, and is " +
                 timeout.toSeconds() + " seconds");
         }
-        return new GatewayConfig(address, tls, superDigest, admin, (int)timeout.toMillis(), clock);
+        final GatewayConfig copy = copy();
+        copy.maxTimeoutMs = (int)timeout.toMillis();
+        return copy;
+    }
+
+    /**
+     * Restricts the four-letter words, like ZooKeeper's {@code 4lw.commands.whitelist}, and the corresponding commands
+     * of the admin server. Whatever the list allows, no answer names a path that ACLs hide from the caller.
+     *
+     * @param words such as {@code ruok} and {@code mntr}; {@code *}, the default, allows all. As in ZooKeeper,
+     *              {@code srvr} is always allowed.
+     * @throws ConfigException if an entry is not one of ZooKeeper's words.
+     */
+    public GatewayConfig withAllowedWords(final Collection<String> words)
+    {
+        final GatewayConfig copy = copy();
+        copy.allowedWords = AllowedWords.of(words);
+        return copy;
+    }
+
+    /**
+     * Sets how often emptied containers and expired TTL nodes are deleted, like ZooKeeper's
+     * {@code znode.container.checkIntervalMs}. The shortest interval of all gateways applies to the whole cluster.
+     *
+     * @param interval one minute by default.
+     * @throws ConfigException if it is less than 10 milliseconds or more than one minute.
+     */
+    public GatewayConfig withContainerCheckInterval(final Duration interval)
+    {
+        if (interval.compareTo(SHORTEST_CONTAINER_CHECK) < 0 || interval.compareTo(DEFAULT_CONTAINER_CHECK) > 0)
+        {
+            throw new ConfigException("the container check interval must be between 10 ms and 60 s, but is " +
+                interval.toMillis() + " ms");
+        }
+        final GatewayConfig copy = copy();
+        copy.containerCheckInterval = interval;
+        return copy;
     }
 
     /** For tests: by this clock the gateway judges whether the members have been silent for too long. */
     GatewayConfig withClock(final NanoClock newClock)
     {
-        return new GatewayConfig(address, tls, superDigest, admin, maxTimeoutMs, newClock);
+        final GatewayConfig copy = copy();
+        copy.clock = newClock;
+        return copy;
     }
 
     int maxTimeoutMs()
     {
         return maxTimeoutMs;
+    }
+
+    AllowedWords allowedWords()
+    {
+        return allowedWords;
+    }
+
+    Duration containerCheckInterval()
+    {
+        return containerCheckInterval;
     }
 
     NanoClock clock()
