@@ -57,8 +57,39 @@ public interface StateLimit
     DirectBuffer refusalOf(DirectBuffer buffer, int offset, int length);
 
     /**
-     * What is done in the place of a command or query of a client whose keys let it use only what begins with a prefix.
-     * Decided before a command is in the log, by the member that has got it, so look at nothing but the request.
+     * Decides whether a client may make a command or query, and may replace the request with a restricted one. The
+     * member has already checked that a command's sender has {@code append} and a query's sender has {@code read}. Only
+     * the state machine knows what a reply reveals: if a command returns stored data, override this method and reject
+     * the command unless {@link Caller#mayRead}.
+     * <p>
+     * The member that receives the request calls this on its replica thread, before a command is in the log, and again
+     * if the client resends it. Use only the arguments, not the state. If the decision depends on the state, return a
+     * request that includes the caller's name and let the machine decide when it applies that request. This method is
+     * not called for holders of the cluster's key file, or in a cluster without credentials.
+     * <p>
+     * By default, requests of a client with a prefix go to {@link #confined} and all others are allowed.
+     *
+     * @param caller   the client that sent the request.
+     * @param request  a buffer that contains the command or query.
+     * @param offset   of the request in the buffer.
+     * @param length   of the request.
+     * @param refusals takes the reason for a rejection, for the member's audit log.
+     * @return {@code request} itself to allow it; another buffer, all of which is used in its place; or null to drop
+     * the request without a reply, which leaves the client waiting.
+     */
+    default DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        return caller.prefix().isEmpty() ? request : confined(caller.prefix(), request, offset, length, refusals);
+    }
+
+    /**
+     * Restricts a command or query of a client whose credentials have a prefix. The default {@link #authorize} calls
+     * this before a command is in the log, so use only the request, not the state.
      *
      * @param request  the command or query is a part of it.
      * @param refusals gets the reason if the client may not have what it wants, for the member's audit log.

@@ -15,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
+import io.synod.Caller;
 import io.synod.StateLimit;
 import io.synod.machine.ReplySink;
 import io.synod.transport.StateDigests;
@@ -392,9 +393,9 @@ public final class ApplierMailbox implements ReplySink
         }
     }
 
-    /** See {@link StateLimit#confined}; null also if the request cannot be read. */
-    public DirectBuffer confined(
-        final String prefix,
+    /** See {@link StateLimit#authorize}; null also if the request cannot be read. */
+    public DirectBuffer authorize(
+        final Caller caller,
         final DirectBuffer buffer,
         final int offset,
         final int length,
@@ -402,13 +403,17 @@ public final class ApplierMailbox implements ReplySink
     {
         if (limit == null)
         {
+            if (caller.prefix().isEmpty())
+            {
+                return buffer;
+            }
             refusals.accept("the members host no state machine whose keys have prefixes");
             return null;
         }
         try
         {
             offered.wrap(buffer, 0, offset + length);
-            final DirectBuffer allowed = limit.confined(prefix, offered, offset, length, refusals);
+            final DirectBuffer allowed = limit.authorize(caller, offered, offset, length, refusals);
             return allowed == offered ? buffer : allowed;
         }
         catch (final RuntimeException ex)

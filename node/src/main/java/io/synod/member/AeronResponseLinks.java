@@ -123,9 +123,9 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
 
     /** Lets clients with keys do no more than they may. */
     RequestInbox checked(
-        final RequestInbox inbox, final LongUnaryOperator owners, final RightsCheck.Confinement confinement)
+        final RequestInbox inbox, final LongUnaryOperator owners, final RightsCheck.Authorizer authorizer)
     {
-        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, ingress::sender, owners, confinement,
+        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, ingress::sender, owners, authorizer,
             line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
 

@@ -101,7 +101,7 @@ final class ReplicaState
         service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);
         service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
-            service, this::ownerOf, mailbox == null ? RightsCheck.WITHOUT_MACHINE : mailbox::confined));
+            service, this::ownerOf, mailbox == null ? RightsCheck.WITHOUT_MACHINE : mailbox::authorize));
         changedOptions = member::takeChanged;
         final LiveOptions options = member.options();
         service.limits(options.clients());

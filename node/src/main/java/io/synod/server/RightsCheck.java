@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.Caller;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.keys.Party;
@@ -19,8 +20,12 @@ import io.synod.transport.keys.Party.Right;
 public final class RightsCheck implements RequestInbox
 {
     /** Nobody knows the keys in a request. */
-    public static final Confinement WITHOUT_MACHINE = (prefix, request, offset, length, refusals) ->
+    public static final Authorizer WITHOUT_MACHINE = (caller, request, offset, length, refusals) ->
     {
+        if (caller.prefix().isEmpty())
+        {
+            return request;
+        }
         refusals.accept("the members host no state machine");
         return null;
     };
@@ -28,27 +33,29 @@ public final class RightsCheck implements RequestInbox
     /** Owner of a session that this member has not decided yet: nobody may use it here. */
     public static final long UNDECIDED = -1;
 
-    /** See {@link io.synod.StateLimit#confined}. */
+    /** See {@link io.synod.StateLimit#authorize}. */
     @FunctionalInterface
-    public interface Confinement
+    public interface Authorizer
     {
-        DirectBuffer confined(
-            String prefix, DirectBuffer request, int offset, int length, Consumer<String> refusals);
+        DirectBuffer authorize(
+            Caller caller, DirectBuffer request, int offset, int length, Consumer<String> refusals);
     }
 
     private final RequestInbox next;
     private final Supplier<Party> sender;
     private final LongUnaryOperator owners;
-    private final Confinement confinement;
+    private final Authorizer authorizer;
     private final Consumer<String> orders;
     private final Consumer<String> refusals;
+    private final Consumer<String> refusalsOfSender;
+    private final Callers callers = new Callers();
 
     /**
      * Checks for a member.
      *
      * @param sender      who has sent the request that comes just now.
      * @param owners      whose a session is, as {@link #ownerOf} says it; 0 if it is anybody's, or {@link #UNDECIDED}.
-     * @param confinement for clients whose keys have a prefix.
+     * @param authorizer  the state machine's check of commands and queries.
      * @param orders      gets a line for each order of an administrator.
      * @param refusals    gets a line for what was refused.
      */
@@ -56,16 +63,17 @@ public final class RightsCheck implements RequestInbox
         final RequestInbox next,
         final Supplier<Party> sender,
         final LongUnaryOperator owners,
-        final Confinement confinement,
+        final Authorizer authorizer,
         final Consumer<String> orders,
         final Consumer<String> refusals)
     {
         this.owners = owners;
-        this.confinement = confinement;
+        this.authorizer = authorizer;
         this.next = next;
         this.sender = sender;
         this.orders = orders;
         this.refusals = refusals;
+        refusalsOfSender = why -> refusals.accept("refused to " + sender.get() + ": " + why);
     }
 
     private boolean may(final Right right)
@@ -120,8 +128,8 @@ public final class RightsCheck implements RequestInbox
     private DirectBuffer allowed(final DirectBuffer request, final int offset, final int length)
     {
         final Party party = sender.get();
-        return party.prefix().isEmpty() ? request : confinement.confined(
-            party.prefix(), request, offset, length, why -> refusals.accept("refused to " + party + ": " + why));
+        return party.isMember() ? request :
+            authorizer.authorize(callers.of(party), request, offset, length, refusalsOfSender);
     }
 
     private boolean mayAdminister(final String what)

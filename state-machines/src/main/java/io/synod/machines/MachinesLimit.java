@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Caller;
 import io.synod.StateLimit;
 
 /** The limits of several state machines, each for its own commands. They share the heap. */
@@ -83,6 +84,29 @@ final class MachinesLimit implements StateLimit
         final DirectBuffer refusal = upToDate(limit).refusalOf(
             buffer, offset + MachineName.PREFIX_LENGTH, length - MachineName.PREFIX_LENGTH);
         return refusal == null ? null : address(machine.name, refusal);
+    }
+
+    @Override
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        final HostedMachine machine = find(request, offset, length);
+        final StateLimit limit = machine == null ? main : machine.limit();
+        if (limit == null)
+        {
+            return StateLimit.super.authorize(caller, request, offset, length, refusals);
+        }
+        if (machine == null)
+        {
+            return limit.authorize(caller, request, offset, length, refusals);
+        }
+        final DirectBuffer allowed = limit.authorize(caller, request,
+            offset + MachineName.PREFIX_LENGTH, length - MachineName.PREFIX_LENGTH, refusals);
+        return allowed == null || allowed == request ? allowed : address(machine.name, allowed);
     }
 
     @Override
