@@ -39,6 +39,7 @@
     </scm>
 
     <modules>
+        <module>tools/testkit</module>
         <module>codecs</module>
         <module>paxos-core</module>
         <module>log-store</module>
@@ -132,6 +133,11 @@
         <dependencies>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-testkit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-codecs</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -144,8 +150,6 @@
                 <groupId>io.synod</groupId>
                 <artifactId>synod-paxos-core</artifactId>
                 <version>${project.version}</version>
-                <!-- Each module says the scope itself: one that stands here would also cut it out of what tools gets
-                     by way of the simulator. -->
                 <type>test-jar</type>
             </dependency>
             <dependency>
@@ -162,12 +166,6 @@
                 <groupId>io.synod</groupId>
                 <artifactId>synod-log-store</artifactId>
                 <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.synod</groupId>
-                <artifactId>synod-log-store</artifactId>
-                <version>${project.version}</version>
-                <type>test-jar</type>
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>

@@ -24,13 +24,6 @@
             <artifactId>synod-paxos-core</artifactId>
         </dependency>
         <dependency>
-            <!-- The ports in memory that allocate nothing. -->
-            <groupId>io.synod</groupId>
-            <artifactId>synod-paxos-core</artifactId>
-            <type>test-jar</type>
-            <scope>compile</scope>
-        </dependency>
-        <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-log-store</artifactId>
         </dependency>
@@ -78,6 +71,16 @@
             <!-- What XChart writes SVG with, and does not bring. -->
             <groupId>de.erichseifert.vectorgraphics2d</groupId>
             <artifactId>VectorGraphics2D</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-testkit</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-paxos-core</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
         </dependency>
     </dependencies>
 

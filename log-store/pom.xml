@@ -35,6 +35,11 @@
             <artifactId>jcstress-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -50,24 +55,6 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
-            </plugin>
-            <plugin>
-                <artifactId>maven-jar-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- Disks in memory that forget, for the simulator. -->
-                        <id>fixtures</id>
-                        <goals>
-                            <goal>test-jar</goal>
-                        </goals>
-                        <configuration>
-                            <includes>
-                                <include>io/synod/journal/testkit/**</include>
-                                <include>io/synod/snapshot/testkit/**</include>
-                            </includes>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
         </plugins>
     </build>

@@ -22,6 +22,11 @@
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -36,6 +41,8 @@
                             <goal>test-jar</goal>
                         </goals>
                         <configuration>
+                            <!-- Also when tests are not compiled: Maven resolves this jar for the other modules. -->
+                            <skip>false</skip>
                             <includes>
                                 <include>io/synod/testkit/**</include>
                             </includes>

@@ -51,6 +51,16 @@
             <version>${sbe.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-testkit</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-paxos-core</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

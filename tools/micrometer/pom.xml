@@ -37,10 +37,8 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- Finds free ports. -->
             <groupId>io.synod</groupId>
-            <artifactId>synod-paxos-core</artifactId>
-            <type>test-jar</type>
+            <artifactId>synod-testkit</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-import io.synod.testkit.RingCluster;
+import io.synod.memory.RingCluster;
 
 /**
  * What a slot costs the three members together, from the offer of its one command of 100 bytes until all three know it

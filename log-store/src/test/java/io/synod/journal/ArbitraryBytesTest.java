@@ -9,7 +9,7 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-import io.synod.journal.testkit.Replayed;
+import io.synod.testkit.Replayed;
 
 /**
  * The process that {@link SigkillTest} kills. It appends to a journal, and prints the records that it may vouch for.

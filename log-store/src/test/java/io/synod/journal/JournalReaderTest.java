@@ -3,7 +3,7 @@ package io.synod.journal;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
 import io.synod.port.AcceptorState;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.synod.journal.testkit.BlockStorage;
-import io.synod.journal.testkit.Replayed;
+import io.synod.journal.memory.BlockStorage;
+import io.synod.memory.MemoryJournal;
 import io.synod.port.Journal;
 import io.synod.protocol.Entry;
-import io.synod.testkit.MemoryJournal;
+import io.synod.testkit.Replayed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

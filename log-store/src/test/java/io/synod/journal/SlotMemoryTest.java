@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -6,9 +6,9 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.journal.testkit.BlockStorage;
-import io.synod.journal.testkit.Replayed;
+import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
+import io.synod.testkit.Replayed;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;

@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.snapshot.testkit.SnapshotDisk;
+import io.synod.snapshot.memory.SnapshotDisk;
 import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.journal.StorageFault;
-import io.synod.snapshot.testkit.SnapshotDisk;
+import io.synod.snapshot.memory.SnapshotDisk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -5,12 +5,12 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Role;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.MemoryRecord;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.aeron.Sleeper;

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.synod.memory.Memberships;
 import io.synod.port.Inbox;
 import io.synod.quorum.Membership;
 import io.synod.session.LogState;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.Memberships;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

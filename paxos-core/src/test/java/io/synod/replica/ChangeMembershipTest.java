@@ -7,13 +7,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.Memberships;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.Memberships;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

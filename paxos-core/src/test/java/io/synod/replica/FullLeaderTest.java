@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
 import io.synod.role.Timing;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.MemoryRecord;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

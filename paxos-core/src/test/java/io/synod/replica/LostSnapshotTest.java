@@ -3,6 +3,7 @@ package io.synod.replica;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.Slot;
@@ -11,7 +12,6 @@ import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.session.LogState;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

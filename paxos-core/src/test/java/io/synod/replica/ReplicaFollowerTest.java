@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
@@ -15,7 +16,6 @@ import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.role.Limits;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

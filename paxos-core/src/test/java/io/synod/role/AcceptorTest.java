@@ -3,6 +3,7 @@ package io.synod.role;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -10,7 +11,6 @@ import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.Slot;
 import io.synod.role.Acceptor.Fit;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
-import io.synod.testkit.MemoryJournal;
 
 /** All that an acceptor and its journal know, in words, to be compared. */
 final class AcceptorText

@@ -5,12 +5,12 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Slot;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -3,6 +3,7 @@ package io.synod.role;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.InvariantViolation;
@@ -11,7 +12,6 @@ import io.synod.quorum.Membership;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -4,13 +4,13 @@ package io.synod.role;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.Memberships;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Heartbeat;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
-import io.synod.testkit.Memberships;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

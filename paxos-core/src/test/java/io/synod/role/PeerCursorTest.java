@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.PromisePart;
@@ -14,7 +15,6 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

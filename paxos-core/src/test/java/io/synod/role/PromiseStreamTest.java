@@ -3,10 +3,10 @@ package io.synod.role;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -7,6 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
@@ -20,7 +21,6 @@ import io.synod.quorum.Quorum;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 import io.synod.testkit.Entries;
-import io.synod.testkit.MemoryJournal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
+import io.synod.memory.Memberships;
+import io.synod.memory.MemoryJournal;
 import io.synod.port.Inbox;
 import io.synod.port.Outbox;
 import io.synod.protocol.Entry;

@@ -6,13 +6,13 @@ import org.agrona.collections.Long2LongHashMap;
 
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.KeepAliveDecoder;
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.simulator.check.Violation;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * Checks that a leader lets a session expire only if it has led for the timeout, and has heard nothing of the session

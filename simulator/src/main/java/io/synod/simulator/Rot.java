@@ -5,9 +5,9 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.journal.RecordDescriptor;
-import io.synod.journal.testkit.BlockStorage;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
+import io.synod.journal.memory.BlockStorage;
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 
 /** Damages records on a disk where the journal can know that they were durable. */
 record Rot(BlockStorage storage, int segmentLength, SimRandom random)

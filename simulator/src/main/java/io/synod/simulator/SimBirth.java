@@ -3,10 +3,10 @@ package io.synod.simulator;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.memory.Memberships;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
-import io.synod.testkit.Memberships;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
 

@@ -14,13 +14,13 @@ import io.synod.journal.Incarnation;
 import io.synod.journal.JournalConfig;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * One machine's disk with the production journal on it, forced after every step with a delay. Forces can be slow, or

@@ -6,13 +6,13 @@ import java.util.function.LongUnaryOperator;
 import org.agrona.MutableDirectBuffer;
 
 import io.synod.journal.MappedJournal;
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.RecordHandler;
 import io.synod.protocol.Entry;
 import io.synod.simulator.check.Violation;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * The production journal on a simulated disk, and beside it a simple one in memory that never forgets: after every call

@@ -7,6 +7,7 @@ import java.util.Queue;
 import org.agrona.DirectBuffer;
 
 import io.synod.journal.StorageFault;
+import io.synod.memory.MemoryRecord;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Role;
@@ -18,7 +19,6 @@ import io.synod.replica.ReplicaView;
 import io.synod.session.LogState;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
-import io.synod.testkit.MemoryRecord;
 import io.synod.transport.DigestAdapter;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;

@@ -3,12 +3,12 @@ package io.synod.simulator;
 
 import java.util.Optional;
 
+import io.synod.memory.Memberships;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.replica.ReplicaView;
-import io.synod.testkit.Memberships;
 
 /**
  * Changes the membership: adds, promotes, demotes and removes members, and replaces machines that have lost their

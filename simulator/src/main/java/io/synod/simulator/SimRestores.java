@@ -10,10 +10,10 @@ import org.agrona.DirectBuffer;
 
 import io.synod.backup.BackupReader;
 import io.synod.backup.BackupSummary;
+import io.synod.memory.Memberships;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
-import io.synod.testkit.Memberships;
 
 /** Takes backups of the cluster, and lets new members go on from them. */
 final class SimRestores

@@ -10,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.feed.EntryReader;
 import io.synod.journal.Durability;
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.BackupSender;
@@ -25,8 +26,7 @@ import io.synod.session.SavedPositions;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
-import io.synod.snapshot.testkit.SnapshotDisk;
-import io.synod.testkit.MemoryRecord;
+import io.synod.snapshot.memory.SnapshotDisk;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;

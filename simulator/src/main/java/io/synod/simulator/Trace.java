@@ -5,13 +5,13 @@ import java.util.function.Consumer;
 
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Role;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * What happened, as a number that two equal runs share, and on wish as one JSON line a step. {@code "t"} is virtual

@@ -8,12 +8,12 @@ import io.synod.journal.Incarnation;
 import io.synod.journal.JournalConfig;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
-import io.synod.journal.testkit.BlockStorage;
-import io.synod.journal.testkit.Replayed;
+import io.synod.journal.memory.BlockStorage;
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.simulator.check.Violation;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
+import io.synod.testkit.Replayed;
 
 /**
  * One journal's lives on a disk that does all a disk can do: whatever was vouched for is there in the next life, or the

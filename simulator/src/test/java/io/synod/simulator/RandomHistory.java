@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
@@ -22,7 +23,6 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * What a textbook sees of a cluster: what was asked for, what each member delivered in each of its lives, who led, and

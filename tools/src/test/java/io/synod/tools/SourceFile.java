@@ -36,9 +36,10 @@ record SourceFile(String path, String text, String code)
         return isJava() && path.contains("/src/test/java/");
     }
 
+    /** The protocol itself, without the ports in memory that only the simulator and the benchmarks use. */
     boolean isCoreMain()
     {
-        return path.startsWith("paxos-core/src/main/java/");
+        return path.startsWith("paxos-core/src/main/java/") && !path.contains("/io/synod/memory/");
     }
 
     String fileName()

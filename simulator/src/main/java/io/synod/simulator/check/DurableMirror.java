@@ -6,8 +6,8 @@ import java.util.Map;
 
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * One member's durable state, read off its durable records by rules written down a second time, and simply: what it has

@@ -3,14 +3,14 @@ package io.synod.simulator.check;
 
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 /** Watches one member, over all its lives. */
 public final class MemberChecker

@@ -11,11 +11,11 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * The total order as clients see it, from the first member that decides each slot: sequences dense, each request once,

@@ -7,9 +7,9 @@ import java.util.Map;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.SavedPositions;
-import io.synod.testkit.MemoryRecord;
 
 /** The positions of named subscriptions, by rules of its own: the same at the same slot on every member (I15). */
 public final class PositionChecker

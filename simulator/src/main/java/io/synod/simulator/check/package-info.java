@@ -9,6 +9,6 @@
  *   slots decided, commands        --&gt; ChosenLog, OrderChecker
  * </pre>
  *
- * May import: testkit, replica, role, session, port, quorum, protocol.
+ * May import: memory, replica, role, session, port, quorum, protocol.
  */
 package io.synod.simulator.check;

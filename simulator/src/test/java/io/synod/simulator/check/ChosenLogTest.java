@@ -3,9 +3,9 @@ package io.synod.simulator.check;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.Memberships;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
-import io.synod.testkit.Memberships;
 
 import static io.synod.simulator.check.Records.B1;
 import static io.synod.simulator.check.Records.B2;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.quorum.Membership;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * What must hold between members, checked from their facts: I1, I4, I5, I7 and I9 by {@link ChosenLog}, I12 and I13 by

@@ -4,13 +4,13 @@ package io.synod.simulator.check;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 /**
  * Watches one member, over all its lives, without knowing the others: checks what concerns it alone (I2, I3, I6, I9,

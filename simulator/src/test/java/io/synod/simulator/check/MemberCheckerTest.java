@@ -6,14 +6,14 @@ import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 import static io.synod.simulator.check.Records.B1;
 import static io.synod.simulator.check.Records.B2;

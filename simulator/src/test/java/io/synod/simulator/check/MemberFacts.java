@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-import io.synod.testkit.MemoryRecord;
+import io.synod.memory.MemoryRecord;
 
 /**
  * All that one member ever did that others must agree with. Facts are never taken back, so what must hold between

@@ -3,10 +3,10 @@ package io.synod.simulator.check;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
-import io.synod.testkit.MemoryRecord;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -5,12 +5,12 @@ import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.port.Inbox;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.simulator.check.LocalChecker;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 /** One member, running: the real core on a journal in memory, from the end of the prelude on. */
 final class LiveMember

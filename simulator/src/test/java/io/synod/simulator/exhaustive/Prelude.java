@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.synod.memory.MemoryJournal;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
 import io.synod.simulator.check.LocalChecker;
 import io.synod.testkit.DirectCluster;
-import io.synod.testkit.MemoryJournal;
 
 /**
  * What has happened before the search begins, so that it spends its states on what matters: member 0 has led, its no-op

@@ -21,13 +21,13 @@ import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.journal.MappedJournal;
-import io.synod.journal.testkit.BlockStorage;
+import io.synod.journal.memory.BlockStorage;
+import io.synod.memory.MemoryJournal;
 import io.synod.replica.Replica;
 import io.synod.server.ClientService;
 import io.synod.simulator.DiskTorture;
 import io.synod.simulator.MemoryCompiler;
 import io.synod.simulator.SimRun;
-import io.synod.testkit.MemoryJournal;
 import io.synod.transport.PeerAdapter;
 
 /**

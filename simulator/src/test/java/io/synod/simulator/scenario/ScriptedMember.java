@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
+import io.synod.memory.MemoryJournal;
+import io.synod.memory.MemoryRecord;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.PromisePart;
@@ -16,8 +18,6 @@ import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
-import io.synod.testkit.MemoryJournal;
-import io.synod.testkit.MemoryRecord;
 
 /** A member whose disk and life a script holds in its hands. Whatever a checker finds is a line of the story. */
 final class ScriptedMember

@@ -2,6 +2,6 @@
 /**
  * Disks in memory that simulate failures of real ones, for the tests of the journal and for the simulator.
  *
- * May import: journal, port.
+ * May import: journal.
  */
-package io.synod.journal.testkit;
+package io.synod.journal.memory;

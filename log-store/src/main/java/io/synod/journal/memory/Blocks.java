@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.journal.testkit;
+package io.synod.journal.memory;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.journal.Storage;
 import io.synod.journal.StorageFault;
 
-import static io.synod.journal.testkit.BlockStorage.BLOCK_LENGTH;
+import static io.synod.journal.memory.BlockStorage.BLOCK_LENGTH;
 
 /** A file of a {@link BlockStorage}, with the contents that programs see and those that are on the disk. */
 final class Blocks implements Storage.NewFile

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.snapshot.testkit;
+package io.synod.snapshot.memory;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -4,4 +4,4 @@
  *
  * May import: snapshot.
  */
-package io.synod.snapshot.testkit;
+package io.synod.snapshot.memory;

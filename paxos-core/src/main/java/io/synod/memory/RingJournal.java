@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.testkit;
+package io.synod.memory;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.journal.testkit;
+package io.synod.journal.memory;
 
 import java.nio.ByteBuffer;
 

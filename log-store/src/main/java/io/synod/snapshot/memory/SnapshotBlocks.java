@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.snapshot.testkit;
+package io.synod.snapshot.memory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import io.synod.snapshot.SnapshotDiskFull;
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
-import static io.synod.snapshot.testkit.SnapshotDisk.BLOCK_LENGTH;
+import static io.synod.snapshot.memory.SnapshotDisk.BLOCK_LENGTH;
 
 /** A file of a {@link SnapshotDisk}, with the bytes that programs see and those that are on the disk. */
 final class SnapshotBlocks implements SnapshotFile
