@@ -14,11 +14,13 @@
          copes with a peer that never answers it.
       6. A new bit of a set carries sinceVersion too: off where it is missing, ignored by older readers.
       7. The bytes of each message are pinned by golden files. A change of them is an incompatible release.
+
+    Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
                    id="101"
-                   version="2"
+                   version="3"
                    semanticVersion="0.1"
                    description="What members say to each other"
                    byteOrder="littleEndian"

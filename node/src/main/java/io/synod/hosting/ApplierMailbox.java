@@ -15,8 +15,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
-import io.synod.Caller;
-import io.synod.StateLimit;
 import io.synod.machine.ReplySink;
 import io.synod.transport.StateDigests;
 import io.synod.transport.aeron.Sleeper;
@@ -81,9 +79,7 @@ public final class ApplierMailbox implements ReplySink
     private ControlledMessageHandler host = (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
     /** Whether the replica's thread applies commands now. */
     private boolean isOnReplica;
-    private StateLimit limit;
-    /** The command that the limit is asked about, and nothing behind it. */
-    private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
+    private final HostedLimit limit = new HostedLimit(this::report);
     private final Sleeper applier = new Sleeper();
     private final Sleeper replica;
     /** Whether there are answers of which the replica's thread was not told. */
@@ -167,14 +163,10 @@ public final class ApplierMailbox implements ReplySink
         host = newHost;
     }
 
-    /**
-     * Sets what keeps the state within the heap. Call this before there are threads.
-     *
-     * @param newLimit null if the machine has none.
-     */
-    public void limit(final StateLimit newLimit)
+    /** The state machine's limit, as the replica's thread uses it. */
+    public HostedLimit limit()
     {
-        limit = newLimit;
+        return limit;
     }
 
     // Called by the applier's thread, or by whoever applies commands in its place.
@@ -368,59 +360,6 @@ public final class ApplierMailbox implements ReplySink
     boolean applyShort(final long decided)
     {
         return shortWork.test(decided);
-    }
-
-    /**
-     * What is appended in the place of a command that the state has no room for.
-     *
-     * @return null for the command itself, also if that cannot be read.
-     */
-    public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
-    {
-        try
-        {
-            if (limit == null)
-            {
-                return null;
-            }
-            offered.wrap(buffer, 0, offset + length);
-            return limit.refusalOf(offered, offset, length);
-        }
-        catch (final RuntimeException ex)
-        {
-            report(ex);
-            return null;
-        }
-    }
-
-    /** See {@link StateLimit#authorize}; null also if the request cannot be read. */
-    public DirectBuffer authorize(
-        final Caller caller,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length,
-        final Consumer<String> refusals)
-    {
-        if (limit == null)
-        {
-            if (caller.prefix().isEmpty())
-            {
-                return buffer;
-            }
-            refusals.accept("the members host no state machine whose keys have prefixes");
-            return null;
-        }
-        try
-        {
-            offered.wrap(buffer, 0, offset + length);
-            final DirectBuffer allowed = limit.authorize(caller, offered, offset, length, refusals);
-            return allowed == offered ? buffer : allowed;
-        }
-        catch (final RuntimeException ex)
-        {
-            report(ex);
-            return null;
-        }
     }
 
     int readToReplica(final ControlledMessageHandler handler)

@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.backup.RestoreMark;
 import io.synod.hosting.ApplierMailbox;
+import io.synod.hosting.HostedLimit;
 import io.synod.hosting.MachineHost;
 import io.synod.journal.MappedJournal;
 import io.synod.protocol.Ballot;
@@ -55,6 +56,7 @@ final class ReplicaState
     private final ClientService service;
     private final MachineHost host;
     private final ApplierMailbox mailbox;
+    private final HostedLimit limit;
     private final Sleeper feeder;
     private final LogKeeper keeper;
     private final AtomicLong released;
@@ -83,6 +85,7 @@ final class ReplicaState
         journal = member.journal;
         metrics = member.metrics;
         this.mailbox = mailbox;
+        limit = mailbox == null ? HostedLimit.none() : mailbox.limit();
         links = member.links;
         feeder = links.feeder;
         group = begun.newGroup();
@@ -101,7 +104,7 @@ final class ReplicaState
         service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);
         service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
-            service, this::ownerOf, mailbox == null ? RightsCheck.WITHOUT_MACHINE : mailbox::authorize));
+            service, this::ownerOf, limit::authorize));
         changedOptions = member::takeChanged;
         final LiveOptions options = member.options();
         service.limits(options.clients());
@@ -117,6 +120,11 @@ final class ReplicaState
     private long ownerOf(final long sessionId)
     {
         return sessionId > replica.decidedThrough() ? RightsCheck.UNDECIDED : replica.sessions().ownerOf(sessionId);
+    }
+
+    private int clusterVersion()
+    {
+        return peerAdapter.lowestVersion(group.membership().members());
     }
 
     Role role()
@@ -180,6 +188,7 @@ final class ReplicaState
         }
         keeper.release(released.get());
         membership.work(nowNs);
+        limit.onClusterVersion(clusterVersion());
         final int hosted = host == null ? 0 : host.work(nowNs);
         final int done = hosted + replica.doWork(nowNs, timeNs);
         final int passed = host == null ? 0 : host.passQueries(nowNs);
@@ -358,7 +367,7 @@ final class ReplicaState
         @Override
         public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
         {
-            return mailbox == null ? null : mailbox.refusalOf(buffer, offset, length);
+            return limit.refusalOf(buffer, offset, length);
         }
 
         @Override

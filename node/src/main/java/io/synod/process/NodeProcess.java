@@ -111,7 +111,7 @@ public final class NodeProcess implements AutoCloseable
         if (machine != null && machine.limit() != null)
         {
             machine.limit().onStart(memberId, HeapCheck.heapBeside(config.member().replica().limits()));
-            mailbox.limit(machine.limit());
+            mailbox.limit().use(machine.limit());
         }
         duty = member.newDuty(mailbox);
         final EpochNanoClock wallClock =

@@ -19,17 +19,6 @@ import io.synod.transport.keys.Party.Right;
  */
 public final class RightsCheck implements RequestInbox
 {
-    /** Nobody knows the keys in a request. */
-    public static final Authorizer WITHOUT_MACHINE = (caller, request, offset, length, refusals) ->
-    {
-        if (caller.prefix().isEmpty())
-        {
-            return request;
-        }
-        refusals.accept("the members host no state machine");
-        return null;
-    };
-
     /** Owner of a session that this member has not decided yet: nobody may use it here. */
     public static final long UNDECIDED = -1;
 

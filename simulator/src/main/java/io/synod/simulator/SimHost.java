@@ -4,6 +4,7 @@ package io.synod.simulator;
 import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
 import io.synod.hosting.ApplierAgent;
 import io.synod.hosting.ApplierMailbox;
@@ -59,7 +60,8 @@ final class SimHost implements MemberServices
         // The machine's own exceptions are known to whoever watches it.
         mailbox = new ApplierMailbox(problem -> {}, new Sleeper(),
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
-        mailbox.limit(machine.limit());
+        mailbox.limit().use(machine.limit());
+        mailbox.limit().onClusterVersion(FrameHeaderDecoder.SCHEMA_VERSION);
         applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, SimHost::diverged,
             replica.memberId(), options.limits().rememberedRequests(), SkipList.empty(), store, clock::localNs);
         applier.onStart();
@@ -135,7 +137,7 @@ final class SimHost implements MemberServices
     @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
-        return mailbox.refusalOf(buffer, offset, length);
+        return mailbox.limit().refusalOf(buffer, offset, length);
     }
 
     @Override

@@ -39,6 +39,15 @@ final class MachinesLimit implements StateLimit
         }
     }
 
+    @Override
+    public void onClusterVersion(final int version)
+    {
+        for (final StateLimit limit : all)
+        {
+            limit.onClusterVersion(version);
+        }
+    }
+
     /** Lets a limit know how much heap the other machines take. */
     private StateLimit upToDate(final StateLimit limit)
     {

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.port.Inbox;
+import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 
 /**
@@ -19,6 +20,8 @@ public final class PeerAdapter extends CountedFrames
     private final MessageReader reader;
     /** Members whose last frame was of version 0 of the schema. */
     private long first;
+    /** By member id, the schema version of its last frame; 0 until there was one. */
+    private final int[] versions = new int[Ballot.MAX_MEMBER_ID + 1];
 
     /** Creates an adapter for one member of one group. */
     public PeerAdapter(final PeerIdentity identity, final Inbox inbox)
@@ -26,6 +29,7 @@ public final class PeerAdapter extends CountedFrames
         this.identity = identity;
         check = new FrameCheck(identity, PeerFormats.CORE);
         reader = new MessageReader(identity.memberId(), inbox);
+        versions[identity.memberId()] = FrameHeaderDecoder.SCHEMA_VERSION;
     }
 
     /**
@@ -54,6 +58,7 @@ public final class PeerAdapter extends CountedFrames
         if (refusal == FrameError.NONE)
         {
             final int from = check.senderId();
+            versions[from] = check.layout().version();
             first = check.layout().version() == 0 ? MemberSet.with(first, from) : MemberSet.without(first, from);
             // Version 0 knows only the first membership: its votes would count in the wrong quorums.
             refusal = identity.epoch() > 1 && check.layout().version() == 0 ?
@@ -69,5 +74,16 @@ public final class PeerAdapter extends CountedFrames
     public long speakersOfFirstVersion()
     {
         return first;
+    }
+
+    /** The lowest schema version in a {@link MemberSet}; 0 if one of those members has not been heard yet. */
+    public int lowestVersion(final long members)
+    {
+        int lowest = FrameHeaderDecoder.SCHEMA_VERSION;
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            lowest = Math.min(lowest, versions[id]);
+        }
+        return lowest;
     }
 }

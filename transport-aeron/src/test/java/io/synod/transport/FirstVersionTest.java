@@ -41,6 +41,26 @@ class FirstVersionTest
         isReadAsToday(message, "version1");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion2IsReadAsToday(final Message message) throws IOException
+    {
+        isReadAsToday(message, "version2");
+    }
+
+    @Test
+    void theLowestVersionIsZeroUntilEveryPeerWasHeard() throws IOException
+    {
+        final long both = 1L << Frames.SENDER | 1L << Frames.RECEIVER;
+        assertEquals(3, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
+        assertEquals(0, adapter.lowestVersion(both));
+        Frames.deliver(adapter, Message.HEARTBEAT.frame());
+        assertEquals(3, adapter.lowestVersion(both));
+        assertEquals(0, adapter.lowestVersion(both | 1L << 63));
+        Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, "version2"));
+        assertEquals(2, adapter.lowestVersion(both));
+    }
+
     private void isReadAsToday(final Message message, final String folder) throws IOException
     {
         final byte[] frame = GoldenFile.read(message, folder);

@@ -27,7 +27,7 @@ class SnapshotFramesTest
 {
     private static final int SPOILT_FRAMES = 1_000_000;
     private static final long SEED = Long.getLong("mutation.seed", 20_260_103L);
-    private static final int NEW_VERSION = 3;
+    private static final int NEW_VERSION = 4;
     private static final int BLOCK = 48;
     private static final int REQUEST_LENGTH = 28;
     private static final int PIECE_LENGTH = 68;

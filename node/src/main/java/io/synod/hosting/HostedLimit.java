@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.hosting;
+
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Caller;
+import io.synod.StateLimit;
+
+/**
+ * Calls the hosted machine's {@link StateLimit} on the replica's thread. Exceptions of the limit are reported and do
+ * not stop the member, because a client's request can cause them.
+ */
+public final class HostedLimit
+{
+    private final Consumer<Throwable> reports;
+    /** Ends with the request that the limit is asked about, so that it cannot read the next one. */
+    private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
+    /** Null if there is no machine, or it has no limit. */
+    private StateLimit limit;
+    private int clusterVersion;
+
+    HostedLimit(final Consumer<Throwable> reports)
+    {
+        this.reports = reports;
+    }
+
+    /** For a member without a state machine. */
+    public static HostedLimit none()
+    {
+        return new HostedLimit(null);
+    }
+
+    /** Sets the machine's limit, or null if it has none. Call this before the member's threads start. */
+    public void use(final StateLimit newLimit)
+    {
+        limit = newLimit;
+    }
+
+    /** Calls {@link StateLimit#onClusterVersion} if the version has changed. */
+    public void onClusterVersion(final int version)
+    {
+        if (limit != null && version != clusterVersion)
+        {
+            clusterVersion = version;
+            try
+            {
+                limit.onClusterVersion(version);
+            }
+            catch (final RuntimeException ex)
+            {
+                reports.accept(ex);
+            }
+        }
+    }
+
+    /** See {@link StateLimit#refusalOf}; null also if the limit throws. */
+    public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (limit == null)
+        {
+            return null;
+        }
+        try
+        {
+            offered.wrap(buffer, 0, offset + length);
+            return limit.refusalOf(offered, offset, length);
+        }
+        catch (final RuntimeException ex)
+        {
+            reports.accept(ex);
+            return null;
+        }
+    }
+
+    /** See {@link StateLimit#authorize}; null also if the limit throws. */
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        if (limit == null)
+        {
+            if (caller.prefix().isEmpty())
+            {
+                return buffer;
+            }
+            refusals.accept("its credentials have a prefix, but the members host no state machine that supports one");
+            return null;
+        }
+        try
+        {
+            offered.wrap(buffer, 0, offset + length);
+            final DirectBuffer allowed = limit.authorize(caller, offered, offset, length, refusals);
+            return allowed == offered ? buffer : allowed;
+        }
+        catch (final RuntimeException ex)
+        {
+            reports.accept(ex);
+            return null;
+        }
+    }
+}
