@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 import io.synod.client.ClientTimes;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
@@ -54,9 +55,7 @@ public record ClientConfig(
      */
     public static ClientConfig defaults(final String members)
     {
-        return new ClientConfig(
-            MemberAddresses.parse(members), NodeConfig.DEFAULT_CLUSTER_NAME, "127.0.0.1", ClientTimes.defaults(),
-            1 << 20, TransportConfig.defaults());
+        return OptionViews.client(OptionValues.DEFAULTS.with(NodeOptions.MEMBERS, MemberAddresses.parse(members)));
     }
 
     /**
@@ -80,7 +79,7 @@ public record ClientConfig(
      */
     public static ClientConfig load(final Properties properties)
     {
-        return NodeProperties.client(properties);
+        return OptionViews.client(OptionValues.parse(properties, NodeOptions.ofClient()));
     }
 
     public ClientConfig withClusterName(final String newClusterName)

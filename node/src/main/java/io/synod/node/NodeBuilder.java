@@ -3,193 +3,213 @@ package io.synod.node;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.journal.Durability;
+import io.synod.options.Option;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 
 /**
- * Configures a node and starts it: {@link SynodNode#builder}. What is not set has its default. The methods set what
- * programs set most; {@link #option} sets every option that a file of options may have, by its name there.
+ * Configures and starts a node; see {@link SynodNode#builder}. Options that are not set have their defaults. The common
+ * options have methods, and {@link #option} sets any option of {@code docs/reference/options.md} by name.
  * <p>
- * Values are checked together by {@link #start} or {@link #setup}, which throw a {@link ConfigException} whose message
- * says how to correct the option.
+ * {@link #start} and {@link #setup} validate all values together, and throw a {@link ConfigException} whose message
+ * explains how to correct an invalid one.
  */
 public final class NodeBuilder
 {
-    private final Properties options = new Properties();
+    /** The last setting of each option, by name. Settings are validated when they are applied. */
+    private final Map<String, UnaryOperator<OptionValues>> settings = new LinkedHashMap<>();
     private ReplicatedStateMachine machine;
 
     NodeBuilder(final int memberId, final String members, final Path dataDirectory)
     {
-        option("memberId", Integer.toString(memberId));
-        option("members", members);
-        option("dataDirectory", Objects.requireNonNull(dataDirectory, "dataDirectory must not be null").toString());
+        set(NodeOptions.MEMBER_ID, memberId);
+        option(NodeOptions.MEMBERS.name(), members);
+        option(NodeOptions.DATA_DIRECTORY.name(),
+            Objects.requireNonNull(dataDirectory, "dataDirectory must not be null").toString());
     }
 
-    /** Sets an option as a file of options does: {@code option("limits.maxSessions", "4k")}. */
+    /** Sets an option with the syntax of an options file: {@code option("limits.maxSessions", "4k")}. */
     public NodeBuilder option(final String name, final String value)
     {
         Objects.requireNonNull(name, "name must not be null");
         Objects.requireNonNull(value, "value must not be null");
-        options.setProperty(name, value);
+        settings.put(name, values -> values.withText(OptionValues.find(name, NodeOptions.ofMember()), name, value));
         return this;
     }
 
-    private NodeBuilder option(final String name, final Duration value)
+    private <T> NodeBuilder set(final Option<T> option, final T value)
     {
         Objects.requireNonNull(value, "value must not be null");
-        return option(name, TimeUnit.NANOSECONDS.convert(value) + "ns");
+        settings.put(option.name(), values -> values.with(option, value));
+        return this;
     }
 
-    private NodeBuilder option(final String name, final Enum<?> value)
+    private NodeBuilder setDuration(final Option<Long> option, final Duration value)
     {
-        Objects.requireNonNull(value, "value must not be null");
-        return option(name, value.name().toLowerCase(Locale.ROOT));
+        return set(option, TimeUnit.NANOSECONDS.convert(Objects.requireNonNull(value, "value must not be null")));
     }
 
-    /** Hosts a state machine. It must be a new one, used only by this node. */
+    /** Hosts a state machine. It must be a new instance, used only by this node. */
     public NodeBuilder stateMachine(final ReplicatedStateMachine newMachine)
     {
         machine = Objects.requireNonNull(newMachine, "machine must not be null");
         return this;
     }
 
-    /** Keeps clusters apart: the same on every member and client. */
+    /** Sets the name that separates clusters on one network. It must be the same on every member and client. */
     public NodeBuilder clusterName(final String name)
     {
-        return option("clusterName", name);
+        return option(NodeOptions.CLUSTER_NAME.name(), name);
     }
 
-    /** Sets what a member does with a command before it counts for the quorum. */
+    /** Sets whether a member waits for fsync before it acknowledges a command. By default it does. */
     public NodeBuilder durability(final Durability durability)
     {
-        return option("durability", durability);
+        return set(NodeOptions.DURABILITY, durability);
     }
 
     /** Sets how the threads of the node wait for work. */
     public NodeBuilder idleMode(final IdleMode idleMode)
     {
-        return option("idleMode", idleMode);
+        return set(NodeOptions.IDLE_MODE, idleMode);
     }
 
-    /** Sets how reluctant this member is to lead: 0, the default, to 8. */
+    /** Sets the election priority, from 0 (the default) to 8. Lower numbers are preferred as leader. */
     public NodeBuilder priority(final int priority)
     {
-        return option("priority", Integer.toString(priority));
+        return set(NodeOptions.PRIORITY, priority);
     }
 
-    /** Sets how often a leader says that it is there. Timeouts that are not set follow from it. */
+    /** Sets the time between heartbeats. Timeouts that are not set scale with it. */
     public NodeBuilder heartbeatInterval(final Duration interval)
     {
-        return option("timing.heartbeatInterval", interval);
+        return setDuration(NodeOptions.HEARTBEAT_INTERVAL, interval);
     }
 
-    /** Sets the silence of a leader after which others try to lead. */
+    /** Sets how long a leader can be silent before the other members elect a new one. */
     public NodeBuilder leaderTimeout(final Duration timeout)
     {
-        return option("timing.leaderTimeout", timeout);
+        return setDuration(NodeOptions.LEADER_TIMEOUT, timeout);
     }
 
-    /** Sets the silence of a client after which its session expires. */
+    /** Sets how long a client can be silent before its session expires. */
     public NodeBuilder sessionTimeout(final Duration timeout)
     {
-        return option("sessionTimeout", timeout);
+        return setDuration(NodeOptions.SESSION_TIMEOUT, timeout);
     }
 
     /**
-     * Lets a leader answer linearizable queries for a while without asking a majority:
+     * Lets a leader answer linearizable queries for a while without asking a majority; see
      * {@link NodeSetup#withReadLease(Duration)}.
      */
     public NodeBuilder readLease(final Duration lease)
     {
-        return option("readLease", lease);
+        return setDuration(NodeOptions.READ_LEASE, lease);
     }
 
-    /** Sets how many clients may be connected at once. */
+    /** Sets how many client processes can be connected at once. */
     public NodeBuilder maxConnections(final int connections)
     {
-        return option("maxConnections", Integer.toString(connections));
+        return set(NodeOptions.MAX_CONNECTIONS, connections);
     }
 
-    /** Sets the length of the longest command in bytes. */
+    /** Sets the size of the largest command in bytes. */
     public NodeBuilder maxCommandLength(final int length)
     {
-        return option("limits.maxCommandLength", Integer.toString(length));
+        return set(NodeOptions.MAX_COMMAND_LENGTH, length);
     }
 
-    /** Seals each datagram with the keys of a file, so that nobody else can reach the member. */
+    /** Encrypts and authenticates all UDP traffic with a key file. Clients without credentials are rejected. */
     public NodeBuilder keys(final Path file)
     {
-        return option("keys", Objects.requireNonNull(file, "file must not be null").toString());
+        return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
-    /** Serves a page, metrics and probes over HTTP, as in {@code 127.0.0.1:9190}: {@link NodeSetup#withHttp}. */
+    /** Serves the status page, metrics and probes, as at {@code 127.0.0.1:9190}; see {@link NodeSetup#withHttp}. */
     public NodeBuilder http(final String address)
     {
-        return option("http", address);
+        return option(NodeOptions.HTTP.name(), address);
     }
 
     /**
-     * Listens at another address than the one in {@code members}, as in a container or behind NAT:
+     * Lets browsers open the status page under further host names; {@code *} allows any. IP addresses, names without a
+     * dot and the names in {@code members} and {@link #http} are always allowed.
+     */
+    public NodeBuilder httpHosts(final String... names)
+    {
+        return set(NodeOptions.HTTP_HOSTS, List.of(names));
+    }
+
+    /**
+     * Binds a UDP address that differs from the one in {@code members}, as in a container or behind NAT; see
      * {@link NodeSetup#withListen}.
      */
     public NodeBuilder listen(final String address)
     {
-        return option("listen", address);
+        return option(NodeOptions.LISTEN.name(), address);
     }
 
-    /** Keeps about so many bytes of the log, instead of all. */
+    /** Keeps at least this many bytes of the newest log, and deletes older commands. */
     public NodeBuilder retainBytes(final long bytes)
     {
-        return option("retention.bytes", Long.toString(bytes));
+        return set(NodeOptions.RETENTION_BYTES, bytes);
     }
 
-    /** Keeps the log for so long, instead of for good. */
+    /** Keeps commands for at least this long, and deletes older ones. */
     public NodeBuilder retainAge(final Duration age)
     {
-        return option("retention.age", age);
+        return setDuration(NodeOptions.RETENTION_AGE, age);
     }
 
-    /** Asks a cluster that exists to admit this node, if its directory is empty: {@link NodeSetup#withJoining}. */
+    /** Asks an existing cluster to admit this node if its directory is empty; see {@link NodeSetup#withJoining}. */
     public NodeBuilder join()
     {
-        return option("join", "true");
+        return set(NodeOptions.JOIN, true);
     }
 
-    /** Takes its old place by itself after it has lost its directory: {@link NodeSetup#withAutoReplace}. */
+    /** Rejoins the cluster automatically after the loss of its directory; see {@link NodeSetup#withAutoReplace}. */
     public NodeBuilder autoReplace()
     {
-        return option("autoReplace", "true");
+        return set(NodeOptions.AUTO_REPLACE, true);
     }
 
-    /** Lets a majority form the cluster at its very first start: {@link NodeSetup#withStartByMajority}. */
+    /** Lets a majority of the members form a new cluster; see {@link NodeSetup#withStartByMajority}. */
     public NodeBuilder startByMajority()
     {
-        return option("startByMajority", "true");
+        return set(NodeOptions.START_BY_MAJORITY, true);
     }
 
     /**
-     * Checks the options, without starting a node.
+     * Validates the options without starting a node.
      *
-     * @throws ConfigException if one is wrong or unknown.
+     * @throws ConfigException if an option is invalid or unknown.
      */
     public NodeSetup setup()
     {
-        return NodeSetup.load(options);
+        OptionValues values = OptionValues.DEFAULTS;
+        for (final UnaryOperator<OptionValues> setting : settings.values())
+        {
+            values = setting.apply(values);
+        }
+        return NodeSetup.of(values);
     }
 
     /**
      * Starts the node.
      *
-     * @return a running node; close it at the end.
-     * @throws ConfigException               if an option is wrong or unknown, the directory belongs to another member,
-     *                                       or the JVM was started without a flag that is needed.
-     * @throws io.synod.journal.StorageFault if the journal is damaged so badly that the member must not take part.
+     * @return a running node, which the caller must close.
+     * @throws ConfigException               if an option is invalid or unknown, the directory belongs to another
+     *                                       member, or the JVM was started without a required flag.
+     * @throws io.synod.journal.StorageFault if the journal is too damaged for the member to take part.
      */
     public SynodNode start()
     {

@@ -10,6 +10,7 @@ import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
 import io.synod.member.MemberConfig;
+import io.synod.options.OptionValues;
 import io.synod.process.ProcessConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -67,8 +68,6 @@ public record NodeConfig(
     private static final int MAX_TERM_LENGTH = 1 << 30;
 
     private static final int GROUP_ID = 0;
-    private static final long DEFAULT_SESSION_TIMEOUT_NS = 10_000_000_000L;
-    private static final int DEFAULT_MAX_CONNECTIONS = 1024;
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -136,20 +135,10 @@ public record NodeConfig(
      */
     public static NodeConfig defaults(final int memberId, final String members, final Path dataDirectory)
     {
-        return new NodeConfig(
-            memberId,
-            MemberAddresses.parse(members),
-            dataDirectory,
-            DEFAULT_CLUSTER_NAME,
-            Timing.defaults(),
-            new Limits(1024, 16L << 20, (1 << 20) + 4096, 1 << 20, 1024, 1024, 256, 1024),
-            0,
-            Durability.FLUSHED,
-            JournalConfig.DEFAULT_SEGMENT_LENGTH,
-            TransportConfig.defaults(),
-            DEFAULT_SESSION_TIMEOUT_NS,
-            DEFAULT_MAX_CONNECTIONS,
-            IdleMode.BACKOFF);
+        return OptionViews.node(OptionValues.DEFAULTS
+            .with(NodeOptions.MEMBERS, MemberAddresses.parse(members))
+            .with(NodeOptions.MEMBER_ID, memberId)
+            .with(NodeOptions.DATA_DIRECTORY, dataDirectory));
     }
 
     /**
@@ -173,7 +162,7 @@ public record NodeConfig(
      */
     public static NodeConfig load(final Properties properties)
     {
-        return NodeProperties.node(properties);
+        return OptionViews.node(OptionValues.parse(properties, NodeOptions.ofConfig()));
     }
 
     public NodeConfig withClusterName(final String newClusterName)
@@ -305,7 +294,7 @@ public record NodeConfig(
     {
         return new ProcessConfig(
             new MemberConfig(memberId, members, setup.listenAddress(), dataDirectory, clientIdentity(),
-                replicaConfig(), journalConfig(), deskConfig(), transport, setup.live(), setup.start,
+                replicaConfig(), journalConfig(), deskConfig(), transport, setup.live(), setup.startRules(),
                 setup.readLease().toNanos()),
             clusterName,
             idleMode::newStrategy,

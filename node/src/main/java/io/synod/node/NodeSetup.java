@@ -3,56 +3,58 @@ package io.synod.node;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.member.LiveOptions;
-import io.synod.member.LogLevel;
 import io.synod.member.StartRules;
+import io.synod.options.Option;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
-import io.synod.server.ClientLimits;
 import io.synod.transport.aeron.ListenAddress;
 
 /**
- * All options of a node: those of a {@link NodeConfig}, and how much of the log is kept. Immutable. Unlike a record it
- * can get more options without breaking programs.
+ * All options of a node, validated and immutable. {@link NodeBuilder#setup} creates one, and {@link SynodNode#reload}
+ * applies one to a running node. {@code docs/reference/options.md} lists the options.
  */
 public final class NodeSetup
 {
     private final NodeConfig config;
+    private final OptionValues values;
     private final LiveOptions live;
-    final StartRules start;
-    private final long readLeaseNs;
-    private final String http;
-    /** Empty for the address in {@code members}. */
-    private final String listen;
+    private final long listeningNs;
 
-    private NodeSetup(
-        final NodeConfig config,
-        final LiveOptions live,
-        final StartRules start,
-        final long readLeaseNs,
-        final String http,
-        final String listen)
+    private NodeSetup(final NodeConfig config, final OptionValues values, final long listeningNs)
     {
-        this.http = http;
-        this.listen = listen;
-        this.readLeaseNs = readLeaseNs;
         this.config = config;
-        this.live = live;
-        this.start = start;
+        this.values = values;
+        this.listeningNs = listeningNs;
+        live = OptionViews.live(values);
+    }
+
+    /** Checks the rules that involve several options. */
+    static NodeSetup of(final OptionValues values)
+    {
+        final NodeSetup setup = new NodeSetup(OptionViews.node(values), values, StartRules.DEFAULT.listenNs());
+        if (!setup.live.clients().isEmpty() && setup.config.transport().keys().isEmpty())
+        {
+            throw new ConfigException("clients.commandsPerSecond and clients.bytesPerSecond need keys, because " +
+                "clients have no names without them: create a key file with 'synod keys new'");
+        }
+        return setup.withReadLease(setup.readLease()).withListen(setup.listen());
     }
 
     /**
-     * Adds the defaults of the newer options to a configuration.
+     * Creates a setup from a configuration. Options that a {@link NodeConfig} lacks have their defaults.
      *
      * @param config of the node.
-     * @return a setup that keeps the whole log, unless a state machine takes snapshots.
+     * @return a setup that keeps the entire log, unless a state machine takes snapshots.
      */
     public static NodeSetup of(final NodeConfig config)
     {
-        return new NodeSetup(config, LiveOptions.DEFAULT, StartRules.DEFAULT, 0, "", "");
+        return new NodeSetup(config, NodeOptions.valuesOf(config), StartRules.DEFAULT.listenNs());
     }
 
     /**
@@ -60,7 +62,7 @@ public final class NodeSetup
      *
      * @param properties the file; must set {@code memberId}, {@code members} and {@code dataDirectory}.
      * @return all options of the node.
-     * @throws ConfigException if an option is wrong or unknown; the message says how to correct it.
+     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static NodeSetup load(final Path properties)
     {
@@ -70,74 +72,104 @@ public final class NodeSetup
     /**
      * Reads options.
      *
-     * @param properties as {@link NodeConfig#load(Properties)} takes them, and {@code retention.bytes} and others.
+     * @param properties with the names and values of an options file.
      * @return all options of the node.
-     * @throws ConfigException if an option is wrong or unknown; the message says how to correct it.
+     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static NodeSetup load(final Properties properties)
     {
-        return NodeProperties.setup(properties);
+        return of(OptionValues.parse(properties, NodeOptions.ofMember()));
+    }
+
+    /** Returns the names of all options that {@link #load(Properties)} and {@link NodeBuilder#option} accept. */
+    public static List<String> optionNames()
+    {
+        return NodeOptions.ofMember().stream().map(Option::name).toList();
+    }
+
+    <T> T get(final Option<T> option)
+    {
+        return values.get(option);
+    }
+
+    <T> NodeSetup with(final Option<T> option, final T value)
+    {
+        return new NodeSetup(config, values.with(option, value), listeningNs);
+    }
+
+    OptionValues values()
+    {
+        return values;
+    }
+
+    /** A copy with the reloadable options of another setup. */
+    NodeSetup reloadedFrom(final NodeSetup newer)
+    {
+        return new NodeSetup(config, values.reloadedFrom(newer.values), listeningNs);
     }
 
     /**
      * Sets how much of the log is kept.
      *
-     * @param newRetention may differ from member to member.
+     * @param newRetention may differ between members.
      * @return a copy.
      */
     public NodeSetup withRetention(final RetentionConfig newRetention)
     {
-        return withLive(live.withRetention(newRetention));
+        return with(NodeOptions.RETENTION_BYTES, newRetention.bytes())
+            .with(NodeOptions.RETENTION_AGE, newRetention.ageNs())
+            .with(NodeOptions.SNAPSHOT_INTERVAL, newRetention.snapshotInterval())
+            .with(NodeOptions.SUBSCRIPTION_BYTES, newRetention.subscriptionBytes());
     }
 
     /**
-     * Sets whether the node asks a cluster that exists to admit it, if its directory is empty. Else it helps to form a
-     * new one.
+     * Sets whether a node with an empty directory asks an existing cluster to admit it. Otherwise it helps to form a
+     * new cluster.
      *
      * @param joins true for a new member, and for one that has lost its directory.
      * @return a copy.
      */
     public NodeSetup withJoining(final boolean joins)
     {
-        return new NodeSetup(config, live, start.withJoining(joins), readLeaseNs, http, listen);
+        return with(NodeOptions.JOIN, joins);
     }
 
     /**
-     * Sets whether the node takes its old place in the cluster by itself after it has lost its directory. Else an
-     * operator says so. Leave it off where a directory can be missing for a while, as on a disk that is mounted late:
-     * the node would come up empty, and its old directory would be of no use any more.
+     * Sets whether a node that has lost its directory rejoins the cluster automatically. Otherwise an operator must
+     * replace it. Leave this off if the directory can be missing temporarily, as on a disk that is mounted late: the
+     * node would start empty, and its old directory would become unusable.
      *
-     * @param replaces true to do without an operator.
+     * @param replaces true to rejoin without an operator.
      * @return a copy.
      */
     public NodeSetup withAutoReplace(final boolean replaces)
     {
-        return new NodeSetup(config, live, start.withAutoReplace(replaces), readLeaseNs, http, listen);
+        return with(NodeOptions.AUTO_REPLACE, replaces);
     }
 
     /**
-     * Sets whether a majority of the members may form the cluster at its very first start. The member with the lowest
-     * id has to be among them, and needs this option; it waits some seconds for the others. Those come when they come,
-     * with empty directories, and are admitted by themselves. Else the first start needs all members.
+     * Sets whether a majority of the members can form a new cluster. Otherwise the first startup needs all members.
+     * The member with the lowest id must be in that majority, and needs this option; it waits a few seconds for the
+     * others. Members that start later, with empty directories, are admitted automatically.
      * <p>
-     * Until all have come once, do not let that first member lose its directory: if those that know the cluster are
-     * away then, it forms another one with the rest.
+     * Until every member has joined once, that first member must not lose its directory: if the members that know the
+     * cluster are down at the time, it forms a second cluster with the rest.
      *
-     * @param isEnough true to start without everybody.
+     * @param isEnough true to start with a majority.
      * @return a copy.
      */
     public NodeSetup withStartByMajority(final boolean isEnough)
     {
-        return new NodeSetup(config, live, start.withMajority(isEnough), readLeaseNs, http, listen);
+        return with(NodeOptions.START_BY_MAJORITY, isEnough);
     }
 
     /**
-     * Lets a leader answer linearizable queries for a while without asking a majority each time that it still leads.
-     * In return a new leader acknowledges nothing for as long. All members need the option; leaders use the least that
-     * any of them has. It counts on clocks that run at almost the same rate, and on machines that are not suspended:
-     * one that stands still together with its clock may give old answers for this time when it goes on.
+     * Lets a leader answer linearizable queries for a while without confirming its leadership with a majority. In
+     * return, a new leader waits equally long before it acknowledges commands. All members need the option; leaders
+     * use the smallest value among them. Leases assume that clocks run at almost the same rate, and that machines are
+     * not suspended: a leader that is paused together with its clock may return stale results when it resumes.
      *
-     * @param lease up to {@code timing.leaderTimeout}; 0, the default, to ask each time.
+     * @param lease up to {@code timing.leaderTimeout}; 0, the default, to confirm every query.
      * @return a copy.
      */
     public NodeSetup withReadLease(final Duration lease)
@@ -149,7 +181,7 @@ public final class NodeSetup
             throw new ConfigException("readLease=" + leaseNs / 1_000_000 + "ms must be in [0ms, " +
                 limitNs / 1_000_000 + "ms], which is timing.leaderTimeout: a new leader waits for as long");
         }
-        return new NodeSetup(config, live, start, leaseNs, http, listen);
+        return with(NodeOptions.READ_LEASE, leaseNs);
     }
 
     /** @deprecated use {@link #withReadLease(Duration)}. */
@@ -159,111 +191,95 @@ public final class NodeSetup
         return withReadLease(Duration.ofNanos(leaseNs));
     }
 
-    /** Zero if a leader asks a majority each time. */
+    /** Returns zero if a leader confirms every query with a majority. */
     public Duration readLease()
     {
-        return Duration.ofNanos(readLeaseNs);
+        return Duration.ofNanos(get(NodeOptions.READ_LEASE));
     }
 
     /** @deprecated use {@link #readLease}. */
     @Deprecated
     public long readLeaseNs()
     {
-        return readLeaseNs;
+        return get(NodeOptions.READ_LEASE);
     }
 
     /**
-     * Sets where the node serves a page for people, {@code /metrics} for Prometheus, {@code /livez} and {@code /readyz}
-     * over HTTP. They show the state of the cluster to everybody who reaches that address.
+     * Sets the HTTP address of the status page, {@code /metrics} for Prometheus, {@code /livez} and {@code /readyz}.
+     * Anyone who can reach that address sees the state of the cluster.
      *
-     * @param address as in {@code 127.0.0.1:9190}; empty, the default, for nowhere.
+     * @param address as in {@code 127.0.0.1:9190}; empty, the default, to serve no HTTP.
      * @return a copy.
      */
     public NodeSetup withHttp(final String address)
     {
-        return new NodeSetup(config, live, start, readLeaseNs, address, listen);
+        return with(NodeOptions.HTTP, address);
     }
 
-    /** Empty if the node serves no HTTP. */
+    /** Returns an empty string if the node serves no HTTP. */
     public String http()
     {
-        return http;
+        return get(NodeOptions.HTTP);
     }
 
     /**
-     * Sets where the node listens if it does not have the address that {@code members} gives to others, as in a
-     * container or behind NAT. Clients in its process, {@link SynodNode#newAppender} and others, get their answers
-     * there too.
+     * Sets the UDP address that the node binds, if it differs from the address in {@code members}, as in a container or
+     * behind NAT. Clients in the node's process, such as {@link SynodNode#newAppender}, receive their responses there
+     * too.
      *
      * @param address as in {@code 10.0.0.1:20110}, or only a host, as in {@code 0.0.0.0}; empty, the default, for the
      *                address in {@code members}.
      * @return a copy.
-     * @throws ConfigException if it is no address.
+     * @throws ConfigException if the address is invalid.
      */
     public NodeSetup withListen(final String address)
     {
-        final NodeSetup changed = new NodeSetup(config, live, start, readLeaseNs, http, address);
+        final NodeSetup changed = with(NodeOptions.LISTEN, address);
         changed.listenAddress();
         return changed;
     }
 
-    /** Empty if the node listens at its address in {@code members}. */
+    /** Returns an empty string if the node binds its address in {@code members}. */
     public String listen()
     {
-        return listen;
+        return get(NodeOptions.LISTEN);
     }
 
-    /** Sets how much clients may append in a second. */
-    NodeSetup withClients(final ClientLimits limits)
-    {
-        if (!limits.isEmpty() && config.transport().keys().isEmpty())
-        {
-            throw new ConfigException("clients.commandsPerSecond and clients.bytesPerSecond need keys: without " +
-                "them clients have no names. 'synod keys new' makes some");
-        }
-        return withLive(live.withClients(limits));
-    }
-
-    NodeSetup withLogLevel(final LogLevel level)
-    {
-        return withLive(live.withLogLevel(level));
-    }
-
-    /** Those options that may change while a node runs. */
+    /** The options that may change while a node runs. */
     LiveOptions live()
     {
         return live;
     }
 
-    NodeSetup withLive(final LiveOptions newLive)
+    StartRules startRules()
     {
-        return new NodeSetup(config, newLive, start, readLeaseNs, http, listen);
+        return new StartRules(isJoining(), isAutoReplace(), isStartedByMajority(), listeningNs);
     }
 
     ListenAddress listenAddress()
     {
-        return ListenAddress.of(config.members().address(config.memberId()), listen);
+        return ListenAddress.of(config.members().address(config.memberId()), listen());
     }
 
     /** For tests: a member that is alone in its list listens for so long before it forms a cluster. */
     NodeSetup withListening(final long listenNs)
     {
-        return new NodeSetup(config, live, start.withListening(listenNs), readLeaseNs, http, listen);
+        return new NodeSetup(config, values, listenNs);
     }
 
     public boolean isAutoReplace()
     {
-        return start.autoReplace();
+        return get(NodeOptions.AUTO_REPLACE);
     }
 
     public boolean isJoining()
     {
-        return start.isJoining();
+        return get(NodeOptions.JOIN);
     }
 
     public boolean isStartedByMajority()
     {
-        return start.startsByMajority();
+        return get(NodeOptions.START_BY_MAJORITY);
     }
 
     public NodeConfig config()

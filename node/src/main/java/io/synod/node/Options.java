@@ -10,23 +10,22 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.synod.options.OptionText;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads options from files and command lines. Refuses what Java would silently misread: a comment behind a value, or a
+ * Reads options from files and command lines. Rejects what Java would silently misread: a comment after a value, or a
  * path that only a shell understands.
  */
 public final class Options
 {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
-    private static final char REPLACEMENT = '\uFFFD';
 
     /** An escaped comment sign follows a backslash, not a blank, so this does not match it. */
     private static final Pattern COMMENT_BEHIND = Pattern.compile("^\\s*[^\\s#!].*?\\s(#|;|//)");
@@ -37,7 +36,6 @@ public final class Options
      */
     private static final Pattern LOST_BACKSLASH =
         Pattern.compile("^\\s*[^\\s#!](?:[^\\\\]|\\\\[^A-Za-z]|\\\\[tnrfu])*\\\\([A-Za-z&&[^tnrfu]])");
-    private static final Pattern VARIABLE = Pattern.compile("\\$[({]|^\\$\\w");
 
     private Options()
     {
@@ -49,7 +47,7 @@ public final class Options
      *
      * @param file the options file.
      * @return the options of the file.
-     * @throws ConfigException if the file cannot be read or a line is wrong; the message says how to correct it.
+     * @throws ConfigException if the file cannot be read or a line is invalid; the message explains how to correct it.
      */
     public static Properties read(final Path file)
     {
@@ -68,11 +66,11 @@ public final class Options
         }
         catch (final NoSuchFileException ex)
         {
-            throw new ConfigException("there is no file of options " + file);
+            throw new ConfigException("there is no options file " + file);
         }
         catch (final IOException | IllegalArgumentException ex)
         {
-            throw new ConfigException("the file of options " + file + " cannot be read: " + ex.getMessage());
+            throw new ConfigException("the options file " + file + " cannot be read: " + ex.getMessage());
         }
     }
 
@@ -81,7 +79,7 @@ public final class Options
         final Matcher comment = COMMENT_BEHIND.matcher(line);
         if (comment.find())
         {
-            throw new ConfigException(where + "a comment needs a line of its own, '" +
+            throw new ConfigException(where + "a comment needs a separate line, '" +
                 line.substring(comment.start(1)) + "' would be part of the value; if it is, write \\" +
                 comment.group(1));
         }
@@ -108,7 +106,7 @@ public final class Options
         if (result.isError() || zero >= 0)
         {
             final String read = zero >= 0 ? text.toString().substring(0, zero) : text.toString();
-            throw new ConfigException("the file of options " + file + " is not " + (isUtf16 ? "UTF-16" : "UTF-8") +
+            throw new ConfigException("the options file " + file + " is not " + (isUtf16 ? "UTF-16" : "UTF-8") +
                 ", line " + (1 + read.chars().filter(c -> c == '\n').count()) + ": save it as UTF-8");
         }
         return text.length() > 0 && text.charAt(0) == BYTE_ORDER_MARK ? text.toString().substring(1) : text.toString();
@@ -129,71 +127,32 @@ public final class Options
      */
     public static Path path(final String name, final String text)
     {
-        checkText(name, text);
-        if (text.startsWith("~"))
-        {
-            throw new ConfigException(name + "=" + text + " begins with ~, which only a shell replaces: write the " +
-                "whole path, or ./" + text + " if the directory is called so");
-        }
-        try
-        {
-            return Path.of(text);
-        }
-        catch (final InvalidPathException ex)
-        {
-            throw new ConfigException(name + "=" + text + " is no path here, " + ex.getReason() + ": " +
-                localeAdvice());
-        }
+        return OptionText.path(name, text);
     }
 
     /**
-     * Reads a time.
+     * Reads a duration.
      *
      * @param name of the option, for the message.
-     * @param text a whole number with {@code ns}, {@code us}, {@code ms}, {@code s} or {@code min} behind it.
+     * @param text a whole number followed by {@code ns}, {@code us}, {@code ms}, {@code s} or {@code min}.
      * @return nanoseconds.
-     * @throws ConfigException if the text is no time.
+     * @throws ConfigException if the text is not a duration.
      */
     public static long duration(final String name, final String text)
     {
-        return PropertyReader.duration(name, text);
+        return OptionText.duration(name, text);
     }
 
     /**
      * Reads a size.
      *
      * @param name of the option, for the message.
-     * @param text a whole number, perhaps with {@code k}, {@code m} or {@code g} behind it.
+     * @param text a whole number, optionally followed by {@code k}, {@code m} or {@code g}.
      * @return bytes.
-     * @throws ConfigException if the text is no size.
+     * @throws ConfigException if the text is not a size.
      */
     public static long size(final String name, final String text)
     {
-        return PropertyReader.size(name, text);
-    }
-
-    /** Refuses variables, which nothing replaces here, and characters that were lost in a wrong encoding. */
-    static void checkText(final String name, final String text)
-    {
-        if (VARIABLE.matcher(text).find())
-        {
-            throw new ConfigException(name + "=" + text + " has a variable, and nothing replaces it: write its value");
-        }
-        if (text.indexOf(REPLACEMENT) >= 0)
-        {
-            throw new ConfigException(name + "=" + text + " has characters that did not arrive whole: " +
-                localeAdvice());
-        }
-        if (text.chars().anyMatch(Character::isISOControl))
-        {
-            throw new ConfigException(name + "=" + text.replaceAll("\\p{Cntrl}", "?") + " has a control character: " +
-                "in a file of options \\t is a tab and \\n a new line; write / or \\\\ in a path");
-        }
-    }
-
-    private static String localeAdvice()
-    {
-        return "the locale of this process knows " + System.getProperty("sun.jnu.encoding") +
-            " only; start it with LC_ALL=C.UTF-8 in its environment";
+        return OptionText.size(name, text);
     }
 }

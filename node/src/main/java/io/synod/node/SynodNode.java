@@ -4,11 +4,8 @@ package io.synod.node;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -30,6 +27,8 @@ import io.synod.client.futures.LogFutures;
 import io.synod.handle.Closing;
 import io.synod.http.MemberPages;
 import io.synod.member.Metric;
+import io.synod.options.Option;
+import io.synod.options.OptionValues.Change;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
@@ -456,36 +455,15 @@ public final class SynodNode extends FutureLog
     public synchronized List<String> reload(final NodeSetup changed)
     {
         handles.refuseIfClosed();
-        final Map<String, String> before = OptionValues.of(setup);
-        final Map<String, String> after = OptionValues.of(changed);
-        final Set<String> changeable = OptionValues.changeable(changed).keySet();
-        final List<String> waiting = new ArrayList<>();
-        process.member().use(changed.live());
-        setup = setup.withLive(changed.live());
-        after.forEach((name, value) ->
+        final List<Change> changes = setup.values().changesTo(changed.values(), NodeOptions.ofMember());
+        setup = setup.reloadedFrom(changed);
+        process.member().use(setup.live());
+        changes.forEach(change -> log(change.option().isReloadable() ? Level.INFO : Level.WARNING, change.message()));
+        if (changes.isEmpty())
         {
-            if (!value.equals(before.get(name)))
-            {
-                final boolean isChanged = changeable.contains(name);
-                log(isChanged ? Level.INFO : Level.WARNING, name + "=" + shown(value) + (isChanged ?
-                    " counts from now on, in place of " : " needs a restart, and until then it is ") +
-                    shown(before.get(name)));
-                if (!isChanged)
-                {
-                    waiting.add(name);
-                }
-            }
-        });
-        if (before.equals(after))
-        {
-            log(Level.INFO, "has read its options anew, and none has changed");
+            log(Level.INFO, "reloaded the member's options, and none has changed");
         }
-        return waiting;
-    }
-
-    private static String shown(final String value)
-    {
-        return value.isEmpty() ? "(not set)" : value;
+        return changes.stream().map(Change::option).filter(option -> !option.isReloadable()).map(Option::name).toList();
     }
 
     private void log(final Level level, final String text)

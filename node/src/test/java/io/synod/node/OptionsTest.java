@@ -51,9 +51,9 @@ final class OptionsTest
     void refusesWhatWouldBecomePartOfAValue() throws IOException
     {
         assertRefusal("a=1\nb=data/0   # fast disk\n", StandardCharsets.UTF_8,
-            ", line 2: a comment needs a line of its own, '# fast disk' would be part of the value");
-        assertRefusal("b=data/0 // fast disk", StandardCharsets.UTF_8, "a comment needs a line of its own");
-        assertRefusal("b=data/0 ; fast disk", StandardCharsets.UTF_8, "a comment needs a line of its own");
+            ", line 2: a comment needs a separate line, '# fast disk' would be part of the value");
+        assertRefusal("b=data/0 // fast disk", StandardCharsets.UTF_8, "a comment needs a separate line");
+        assertRefusal("b=data/0 ; fast disk", StandardCharsets.UTF_8, "a comment needs a separate line");
         assertRefusal("b=C:\\data\\x", StandardCharsets.UTF_8, "the backslash before 'd' would be dropped");
         final Properties escaped = read("  # a # comment\n! another # one\nb=disk \\#1\nc=C:\\\\data\nd=a#b",
             StandardCharsets.UTF_8);
@@ -65,13 +65,13 @@ final class OptionsTest
     @Test
     void refusesValuesThatOnlyAShellUnderstands()
     {
-        assertRefused("dataDirectory", "~/data", "begins with ~, which only a shell replaces: write the whole path");
-        assertRefused("dataDirectory", "${HOME}/data", "has a variable, and nothing replaces it: write its value");
+        assertRefused("dataDirectory", "~/data", "begins with ~, which only a shell expands: write the full path");
+        assertRefused("dataDirectory", "${HOME}/data", "has a variable, which is not expanded: write its value");
         assertRefused("dataDirectory", "$HOME/data", "has a variable");
-        assertRefused("dataDirectory", "\"data/0\"", "is in quotes, which would be part of it: leave them out");
+        assertRefused("dataDirectory", "\"data/0\"", "is in quotes, which would be part of the value: remove them");
         assertRefused("dataDirectory", "C:\temp", "has a control character");
-        assertRefused("dataDirectory", "caf\uFFFD", "has characters that did not arrive whole: the locale of this " +
-            "process knows ");
+        assertRefused("dataDirectory", "caf\uFFFD", "has characters that could not be decoded: the locale of this " +
+            "process supports only ");
         assertRefused("transport.driverDirectory", "~/driver", "begins with ~");
         assertRefused("clusterName", "${CLUSTER}", "has a variable");
         assertRefused("clusterName", "'orders'", "is in quotes");
@@ -93,7 +93,7 @@ final class OptionsTest
     void aDurationNeedsItsUnit()
     {
         assertRefused("timing.heartbeatInterval", "100",
-            "timing.heartbeatInterval=100 must be a duration: a whole number with its unit behind it");
+            "timing.heartbeatInterval=100 must be a duration: a whole number followed by a unit");
         assertRefused("sessionTimeout", "10", "sessionTimeout=10 must be a duration");
         assertRefused("sessionTimeout", "10000", "sessionTimeout=10000 must be a duration");
     }
@@ -112,11 +112,11 @@ final class OptionsTest
     @Test
     void namesWhatAMisspeltOptionWasMeantToBe()
     {
-        assertRefused("timing.hartbeat", "1ms", "is no option, did you mean timing.heartbeatInterval? There are ");
+        assertRefused("timing.hartbeat", "1ms", "did you mean timing.heartbeatInterval? The options are ");
         assertRefused("heartbeatInterval", "1ms", "did you mean timing.heartbeatInterval?");
         assertRefused("dataDir", "x", "did you mean dataDirectory?");
         assertRefused("ClusterName", "x", "did you mean clusterName?");
-        assertRefused("colour", "x", "colour=x is no option; there are ");
+        assertRefused("colour", "x", "unknown option colour. The options are ");
     }
 
     private Properties read(final String text, final Charset charset) throws IOException

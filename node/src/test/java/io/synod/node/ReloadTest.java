@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.journal.Durability;
 import io.synod.member.LogLevel;
+import io.synod.options.Option;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -154,7 +156,7 @@ final class ReloadTest
         {
             LOGGER.setFilter(null);
         }
-        assertTrue(has(lines, "logLevel=" + after + " counts from now on, in place of " + before), lines::toString);
+        assertTrue(has(lines, "logLevel=" + after + " is now in effect, instead of " + before), lines::toString);
         assertEquals(isStartLogged, has(lines, "started, "), lines::toString);
         assertEquals(isStartLogged, has(lines, "shows how the cluster is"), lines::toString);
         assertEquals(isEndLogged, has(lines, "stopping"), lines::toString);
@@ -198,6 +200,11 @@ final class ReloadTest
         }
     }
 
+    private static Map<String, String> textsOf(final NodeSetup setup)
+    {
+        return NodeOptions.ofMember().stream().collect(Collectors.toMap(Option::name, setup.values()::textOf));
+    }
+
     /** What is compared and shown are the names and values of a file. */
     @Test
     void everyValueCanBeReadBack()
@@ -206,7 +213,7 @@ final class ReloadTest
         final NodeSetup setup = builder().option("keys", write("cluster", cluster)).listen("0.0.0.0:7")
             .option("clients.bytesPerSecond", "1m,loop=10k").option("retention.age", "90s").heartbeatInterval(
                 Duration.ofMillis(20)).setup();
-        final Map<String, String> values = OptionValues.of(setup);
+        final Map<String, String> values = textsOf(setup);
         values.forEach((name, value) ->
         {
             if (!value.isEmpty())
@@ -215,7 +222,7 @@ final class ReloadTest
             }
         });
 
-        assertEquals(values, OptionValues.of(NodeSetup.load(properties)));
+        assertEquals(values, textsOf(NodeSetup.load(properties)));
         assertEquals("90s", values.get("retention.age"));
         assertEquals("20ms", values.get("timing.heartbeatInterval"));
         assertEquals("1048576,loop=10240", values.get("clients.bytesPerSecond"));

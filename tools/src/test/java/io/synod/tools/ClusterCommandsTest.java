@@ -189,9 +189,9 @@ final class ClusterCommandsTest
 
     private void readsItsOptionsAnew() throws IOException, InterruptedException
     {
-        hangUpWith("logLevel=error", "logLevel=error counts from now on, in place of info");
+        hangUpWith("logLevel=error", "logLevel=error is now in effect, instead of info");
         hangUpWith("logLevel=loud", "keeps the options that it has: logLevel=loud must be one of");
-        hangUpWith("", "logLevel=info counts from now on, in place of error");
+        hangUpWith("", "logLevel=info is now in effect, instead of error");
     }
 
     private void hangUpWith(final String option, final String line) throws IOException, InterruptedException

@@ -41,9 +41,9 @@ final class UsersMistakesTest
         assertRefusal("memberId=7 must be one of", "node", "--id", "7", "--members", MEMBERS, "--dir", dir);
         assertRefusal("durability=maybe must be one of flushed, written",
             "node", "--id", "0", "--members", MEMBERS, "--dir", dir, "--durability", "maybe");
-        assertRefusal("timing.hartbeat=1ms is no option, did you mean timing.heartbeatInterval? There are clusterName,",
+        assertRefusal("unknown option timing.hartbeat: did you mean timing.heartbeatInterval? The options are ",
             "node", "--id", "0", "--members", MEMBERS, "--dir", dir, "--set", "timing.hartbeat=1ms");
-        assertRefusal("there is no file of options",
+        assertRefusal("there is no options file",
             "node", "--id", "0", "--members", MEMBERS, "--dir", dir, "--config", dir + ".none");
         assertRefusal("must be an address of this machine",
             "node", "--id", "0", "--members", "0=192.0.2.1:20110", "--dir", dir);

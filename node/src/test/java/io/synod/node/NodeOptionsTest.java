@@ -10,17 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-import org.agrona.SystemUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.client.ClientTimes;
 import io.synod.journal.Durability;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
@@ -30,10 +27,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Each component of the records has a property, and each mistake a message that names it. */
-final class NodePropertiesTest
+final class NodeOptionsTest
 {
     private static final String MEMBERS = "0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130";
 
@@ -113,54 +109,39 @@ final class NodePropertiesTest
         }
     }
 
+    /** Reloading compares configurations that applications have built, so each accessor must match its option. */
     @Test
-    void everyPropertyIsInTheManual() throws IOException
+    void aConfigurationHasTheValuesThatItWasLoadedFrom()
     {
-        final String manual = manual();
-        OTHERS.keySet().forEach(name -> assertTrue(manual.contains("| `" + name + "` |"), name));
+        final Properties properties = new Properties();
+        NodeOptions.ofConfig().forEach(option -> properties.setProperty(option.name(), valueOf(option.name())));
+
+        assertEquals(List.of(), NodeSetup.load(properties).values()
+            .changesTo(NodeSetup.of(NodeConfig.load(properties)).values(), NodeOptions.ofMember()));
     }
 
-    /** Giving an option the default that the manual names changes nothing. */
     @Test
-    void theManualNamesTheDefaults() throws IOException
+    void aDeclaredRangeIsEnforcedInFilesAndInTheBuilder()
     {
-        assumeTrue(SystemUtil.isLinux(), "one default is another elsewhere, as the manual says");
-        final Matcher row = Pattern.compile("(?m)^\\| `([a-z]\\S*)` \\| `(\\S+)` \\|").matcher(manual());
-        int rows = 0;
-        while (row.find())
-        {
-            final boolean isOfClient = row.group(1).matches("responseHost|maxCommandLength|times\\..*");
-            final Properties properties = required();
-            if (isOfClient)
-            {
-                properties.keySet().retainAll(Set.of("members"));
-            }
-            final String expected = load(properties, isOfClient);
-            properties.setProperty(row.group(1), row.group(2));
-            assertEquals(expected, load(properties, isOfClient));
-            rows++;
-        }
-        assertTrue(rows >= 35, rows + " rows");
+        assertRefusal("priority", "9", "priority=9 must be in [0, 8]");
+        assertRefusal("sessionTimeout", "99ms", "sessionTimeout=99ms must be >= 100ms");
+        assertRefusal("transport.peerTermLength", "24m", "peerTermLength=24m must be a power of two in [64k, 1g]");
+        final NodeBuilder builder = SynodNode.builder(0, MEMBERS, Path.of("data")).retainBytes(-1);
+        assertEquals("retention.bytes=-1 must be >= 0",
+            assertThrows(ConfigException.class, builder::setup).getMessage());
+        assertEquals(0, builder.option("retention.bytes", "0").setup().retention().bytes(), "the last value wins");
     }
 
-    private static String load(final Properties properties, final boolean isOfClient)
+    @Test
+    void aReloadTakesOnlyTheReloadableOptions()
     {
-        if (isOfClient)
-        {
-            return ClientConfig.load(properties).toString();
-        }
-        final NodeSetup setup = NodeSetup.load(properties);
-        return setup.config() + ", " + setup.retention();
-    }
+        final NodeSetup started = SynodNode.builder(0, MEMBERS, Path.of("data")).retainBytes(1024).priority(1).setup();
+        final NodeSetup changed = SynodNode.builder(0, MEMBERS, Path.of("data")).option("logLevel", "error").setup();
 
-    private static String manual() throws IOException
-    {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("mvnw")))
-        {
-            root = root.getParent();
-        }
-        return Files.readString(root.resolve("docs/OPERATIONS.md"));
+        assertEquals(List.of("logLevel=error is now in effect, instead of info",
+            "retention.bytes=(not set) is now in effect, instead of 1k"),
+            started.values().changesTo(started.reloadedFrom(changed).values(), NodeOptions.ofMember()).stream()
+                .map(OptionValues.Change::message).toList());
     }
 
     /** Not all that read keys think of a transport. */
@@ -246,7 +227,7 @@ final class NodePropertiesTest
     void namesWhatIsWrong() throws IOException
     {
         assertRefusal("timing.hartbeat", "50ms",
-            "timing.hartbeat=50ms is no option, did you mean timing.heartbeatInterval? There are ");
+            "unknown option timing.hartbeat: did you mean timing.heartbeatInterval? The options are ");
         assertRefusal("timing.heartbeatInterval", "50 parsecs", "timing.heartbeatInterval=50 parsecs must be a dur");
         assertRefusal("segmentLength", "64q", "segmentLength=64q must be a number");
         assertRefusal("segmentLength", "64g", "segmentLength=64g must be <= 2147483647");
@@ -269,7 +250,7 @@ final class NodePropertiesTest
         assertTrue(assertThrows(ConfigException.class, () -> NodeConfig.load(new Properties())).getMessage()
             .startsWith("members is missing: give it, as in members=0=127.0.0.1:20110,"));
         assertTrue(assertThrows(ConfigException.class, () -> NodeConfig.load(directory.resolve("none"))).getMessage()
-            .startsWith("there is no file of options "));
+            .startsWith("there is no options file "));
     }
 
     private static void assertRefusal(final String name, final String value, final String part)
@@ -320,7 +301,7 @@ final class NodePropertiesTest
         assertTrue(built.isJoining() && built.isAutoReplace() && built.isStartedByMajority());
         final NodeBuilder wrong = SynodNode.builder(0, MEMBERS, Path.of("data")).option("prority", "3");
         final String message = assertThrows(ConfigException.class, wrong::setup).getMessage();
-        assertTrue(message.startsWith("prority=3 is no option, did you mean priority?"), message);
+        assertTrue(message.startsWith("unknown option prority: did you mean priority?"), message);
     }
 
     @Test

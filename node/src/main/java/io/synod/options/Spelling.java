@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.node;
+package io.synod.options;
 
 import java.util.Locale;
 

@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+import io.synod.client.ClientTimes;
+import io.synod.journal.Durability;
+import io.synod.journal.JournalConfig;
+import io.synod.member.LogLevel;
+import io.synod.options.Option;
+import io.synod.options.OptionType;
+import io.synod.options.OptionValues;
+import io.synod.retention.RetentionConfig;
+import io.synod.role.Timing;
+import io.synod.transport.aeron.DriverMode;
+import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.TransportConfig;
+
+import static io.synod.options.OptionType.BOOLEAN;
+import static io.synod.options.OptionType.COUNT;
+import static io.synod.options.OptionType.DURATION;
+import static io.synod.options.OptionType.LONG_SIZE;
+import static io.synod.options.OptionType.PATH;
+import static io.synod.options.OptionType.PATH_TEXT;
+import static io.synod.options.OptionType.SIZE;
+import static io.synod.options.OptionType.TEXT;
+
+/**
+ * Declares every option of members and clients. Options files, {@link NodeBuilder}, {@link SynodNode#reload} and
+ * {@code docs/reference/options.md} are derived from these declarations.
+ * <p>
+ * To add an option of a member, declare it with {@link #member} and read it with {@link NodeSetup#get}. The components
+ * of {@link NodeConfig} are released, so nothing is added with {@link #config}. {@code OptionsPageTest} regenerates the
+ * manual's page.
+ */
+final class NodeOptions
+{
+    private static final List<Option<?>> OF_MEMBER = new ArrayList<>();
+    private static final List<Option<?>> OF_CLIENT = new ArrayList<>();
+    private static final Map<Option<?>, Component<?>> OF_CONFIG = new LinkedHashMap<>();
+
+    private static final TransportConfig TRANSPORT = TransportConfig.defaults();
+    private static final RetentionConfig RETENTION = RetentionConfig.all();
+    private static final ClientTimes TIMES = ClientTimes.defaults();
+    private static final OptionType<MemberAddresses> ADDRESSES = new OptionType<>(
+        "`id=host:port,...`", (name, text) -> MemberAddresses.parse(text), MemberAddresses::toString);
+
+    static final Option<Integer> MEMBER_ID = config(NodeConfig::memberId, Option.of("memberId", COUNT,
+        "This member's id in `members`.")
+        .required("0").range("0", "63"));
+    static final Option<MemberAddresses> MEMBERS = shared(NodeConfig::members, Option.of("members", ADDRESSES,
+        "All members with their UDP addresses.")
+        .required("0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130"));
+    static final Option<Path> DATA_DIRECTORY = config(NodeConfig::dataDirectory, Option.of("dataDirectory", PATH,
+        "Where this member stores its data. Created if it does not exist.")
+        .required("data/member-0"));
+    static final Option<String> CLUSTER_NAME = shared(NodeConfig::clusterName, Option.of("clusterName", TEXT,
+        "Separates clusters on one network. Must be the same on all members and clients.")
+        .byDefault(NodeConfig.DEFAULT_CLUSTER_NAME));
+    static final Option<String> KEYS = shared(config -> config.transport().keys(), Option.of("keys", PATH_TEXT,
+        "Key file from `synod keys`, unreadable to other users. Encrypts and authenticates all UDP traffic.")
+        .byDefault("system property `synod.keys`, or none", values -> TransportConfig.defaults().keys()));
+    static final Option<String> LISTEN = member(Option.of("listen", OptionType.text("`host` or `host:port`"),
+        "UDP address to bind if it differs from the one in `members`, as in a container or behind NAT.")
+        .byDefault("as in `members`", values -> ""));
+    static final Option<String> HTTP = member(Option.of("http", OptionType.text("`host:port`"),
+        "Serves the status page, metrics and probes.")
+        .byDefault(""));
+    static final Option<List<String>> HTTP_HOSTS = member(Option.of("httpHosts", OptionType.list("`name,...` or `*`"),
+        "Further host names under which the status page can be opened. IP addresses, names without a dot and the " +
+        "names in `members` and `http` always work.")
+        .byDefault(List.of()));
+    static final Option<LogLevel> LOG_LEVEL = member(Option.of("logLevel", OptionType.choice(LogLevel.class),
+        "Lowest level that is logged. Audit lines are `info`.")
+        .byDefault(LogLevel.INFO).reloadable());
+    static final Option<Durability> DURABILITY = config(NodeConfig::durability,
+        Option.of("durability", OptionType.choice(Durability.class),
+        "`flushed` acknowledges a command after fsync, so it survives a power failure. `written` does not wait for " +
+        "fsync: commands survive killed processes, but a member that loses power must be replaced.")
+        .byDefault(Durability.FLUSHED));
+    static final Option<Integer> SEGMENT_LENGTH = config(NodeConfig::segmentLength, Option.of("segmentLength", SIZE,
+        "Size of a journal file. A data directory keeps the value that it was created with.")
+        .byDefault(JournalConfig.DEFAULT_SEGMENT_LENGTH).powerOfTwo("4k", "1g")
+        .constraint("must hold `limits.maxBatchLength`"));
+    static final Option<Boolean> JOIN = member(Option.of("join", BOOLEAN,
+        "With an empty data directory, asks an existing cluster to admit this member.")
+        .byDefault(false));
+    static final Option<Boolean> AUTO_REPLACE = member(Option.of("autoReplace", BOOLEAN,
+        "A member that lost its data directory rejoins without an operator. Leave it off if a disk can be mounted " +
+        "late.")
+        .byDefault(false));
+    static final Option<Boolean> START_BY_MAJORITY = member(Option.of("startByMajority", BOOLEAN,
+        "The member with the lowest id forms a new cluster with a majority, instead of waiting for all members.")
+        .byDefault(false));
+    static final Option<Long> READ_LEASE = member(Option.of("readLease", DURATION,
+        "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +
+        "before it acknowledges commands. Set it on all members. Unsafe where machines can be suspended.")
+        .byDefault(0L).constraint("at most `timing.leaderTimeout`"));
+    static final Option<Integer> PRIORITY = config(NodeConfig::priority, Option.of("priority", COUNT,
+        "Lower numbers are preferred as leader. Each step delays a candidacy by a quarter of `timing.leaderTimeout`.")
+        .byDefault(0).range("0", "8"));
+    static final Option<Long> SESSION_TIMEOUT = config(NodeConfig::sessionTimeoutNs,
+        Option.of("sessionTimeout", DURATION,
+        "A client that is silent this long loses its session.")
+        .byDefault(10_000_000_000L).atLeast("100ms"));
+    static final Option<Integer> MAX_CONNECTIONS = config(NodeConfig::maxConnections, Option.of("maxConnections", COUNT,
+        "Client processes that can be connected at once.")
+        .byDefault(1024).range("1", "65536"));
+    static final Option<IdleMode> IDLE_MODE = config(NodeConfig::idleMode,
+        Option.of("idleMode", OptionType.choice(IdleMode.class),
+        "What idle threads do. `backoff` sleeps. `yield` and `spin` respond sooner, but use a core per thread.")
+        .byDefault(IdleMode.BACKOFF));
+
+    static final Option<Long> HEARTBEAT_INTERVAL = config(config -> config.timing().heartbeatIntervalNs(),
+        Option.of("timing.heartbeatInterval", DURATION,
+        "Time between heartbeats.")
+        .byDefault(Timing.defaults().heartbeatIntervalNs()).atLeast("1ns"));
+    static final Option<Long> LEADER_TIMEOUT = timing(Timing::leaderTimeoutNs, "timing.leaderTimeout",
+        "Members elect a new leader after this much silence.")
+        .constraint("at least 3 heartbeats");
+    static final Option<Long> RETRANSMIT_INTERVAL = timing(Timing::retransmitIntervalNs, "timing.retransmitInterval",
+        "Unanswered messages are sent again after this time.")
+        .atLeast("1ns");
+    static final Option<Long> DISK_STALL_LIMIT = timing(Timing::diskStallLimitNs, "timing.diskStallLimit",
+        "A leader steps down if its disk stalls this long.")
+        .atLeast("1ns");
+    static final Option<Long> HAND_OVER_TIMEOUT = timing(Timing::handOverTimeoutNs, "timing.handOverTimeout",
+        "How long a stopping leader tries to hand over.")
+        .atLeast("1ns");
+
+    static final Option<Integer> MAX_COMMAND_LENGTH = config(config -> config.limits().maxCommandLength(),
+        Option.of("limits.maxCommandLength", SIZE,
+        "Size of the largest command. Set the same value on all members.")
+        .byDefault(1 << 20)
+        .constraint("at most `limits.maxBatchLength` - 24 and `transport.requestTermLength` / 8 - `1k`"));
+    static final Option<Integer> MAX_BATCH_LENGTH = config(config -> config.limits().maxBatchLength(),
+        Option.of("limits.maxBatchLength", SIZE,
+        "Size of the largest log entry, which holds one or more commands.")
+        .byDefault(1028 << 10).constraint("at most `transport.peerTermLength` / 8 - `1k` and `16383k`"));
+    static final Option<Integer> WINDOW_SLOTS = config(config -> config.limits().windowSlots(),
+        Option.of("limits.windowSlots", COUNT,
+        "Entries that can be undecided at once.")
+        .byDefault(1024).powerOfTwo("1", "65536"));
+    static final Option<Long> WINDOW_BYTES = config(config -> config.limits().windowBytes(),
+        Option.of("limits.windowBytes", LONG_SIZE,
+        "Total size of the undecided entries.")
+        .byDefault(16L << 20).constraint("at least `limits.maxBatchLength`"));
+    static final Option<Integer> MAX_SESSIONS = config(config -> config.limits().maxSessions(),
+        Option.of("limits.maxSessions", COUNT,
+        "Concurrent sessions. Each appender has one.")
+        .byDefault(1024).range("1", "1048576"));
+    static final Option<Integer> REMEMBERED_REQUESTS = config(config -> config.limits().rememberedRequests(),
+        Option.of("limits.rememberedRequests", COUNT,
+        "Commands that a session can have in flight. Each takes 16 bytes of heap per session.")
+        .byDefault(1024).powerOfTwo("1", "65536").constraint("at most 268435456 / `limits.maxSessions`"));
+    static final Option<Integer> FETCH_SLOTS = config(config -> config.limits().fetchSlots(),
+        Option.of("limits.fetchSlots", COUNT,
+        "Entries that a member requests at once to fill a gap.")
+        .byDefault(256).range("1", "65536"));
+    static final Option<Integer> DECIDED_MARK_SLOTS = config(config -> config.limits().decidedMarkSlots(),
+        Option.of("limits.decidedMarkSlots", COUNT,
+        "Entries between progress marks in the journal. A higher value writes less, and relearns more at startup.")
+        .byDefault(1024).range("1", "1073741824"));
+
+    static final Option<Map<String, Long>> COMMAND_RATES = member(
+        Option.of("clients.commandsPerSecond", ClientRates.TYPE,
+        "Commands per second for each client name. `5000,billing=50` allows `billing` 50 and every other client 5000.")
+        .byDefault("unlimited", values -> Map.of()).reloadable());
+    static final Option<Map<String, Long>> BYTE_RATES = member(Option.of("clients.bytesPerSecond", ClientRates.TYPE,
+        "Bytes per second for each client name, as in `10m,billing=64k`.")
+        .byDefault("unlimited", values -> Map.of()).reloadable());
+
+    static final Option<Long> RETENTION_BYTES = member(Option.of("retention.bytes", LONG_SIZE,
+        "Keeps at least this much of the newest log.")
+        .byDefault(RETENTION.bytes()).atLeast("0").reloadable());
+    static final Option<Long> RETENTION_AGE = member(Option.of("retention.age", DURATION,
+        "Keeps commands at least this long. With both options, the one that keeps more applies.")
+        .byDefault(RETENTION.ageNs()).atLeast("0s").reloadable());
+    static final Option<Long> SNAPSHOT_INTERVAL = member(Option.of("retention.snapshotInterval", LONG_SIZE,
+        "Log growth between snapshots. Capped at an eighth of the disk and, without a state machine, at half of " +
+        "`retention.bytes`.")
+        .byDefault(RETENTION.snapshotInterval()).atLeast("1").reloadable());
+    static final Option<Long> SUBSCRIPTION_BYTES = member(Option.of("retention.subscriptionBytes", LONG_SIZE,
+        "The most log that is kept for lagging named subscriptions.")
+        .byDefault(RETENTION.subscriptionBytes()).atLeast("0").reloadable());
+
+    static final Option<DriverMode> DRIVER_MODE = transport(TransportConfig::driverMode, "transport.driverMode",
+        OptionType.choice(DriverMode.class),
+        "Where Aeron's media driver runs: on the member's thread, on one extra thread, on three, or in another " +
+        "process (not with `keys`).");
+    static final Option<String> DRIVER_DIRECTORY = transport(TransportConfig::driverDirectory,
+        "transport.driverDirectory", PATH_TEXT,
+        "Directory of the driver's buffers. **It is deleted with its contents** at startup and exit, unless the " +
+        "driver is `external`.")
+        .constraint("separate from `dataDirectory`");
+    static final Option<Integer> PEER_TERM_LENGTH = transport(TransportConfig::peerTermLength,
+        "transport.peerTermLength", SIZE,
+        "Buffer for long messages to each other member.")
+        .powerOfTwo("64k", "1g");
+    static final Option<Integer> REQUEST_TERM_LENGTH = transport(TransportConfig::requestTermLength,
+        "transport.requestTermLength", SIZE,
+        "Buffer for a client's requests to each member.")
+        .powerOfTwo("64k", "1g");
+    static final Option<Integer> ANSWERS_TERM_LENGTH = transport(TransportConfig::answersTermLength,
+        "transport.answersTermLength", SIZE,
+        "Buffer for the responses to each client.")
+        .powerOfTwo("64k", "1g").constraint("at least `256k` on a member");
+    static final Option<Integer> COMMANDS_TERM_LENGTH = transport(TransportConfig::commandsTermLength,
+        "transport.commandsTermLength", SIZE,
+        "Buffer for the commands to each subscribing client.")
+        .powerOfTwo("64k", "1g").constraint("at least `512k` on a member");
+    static final Option<Integer> MTU_LENGTH = transport(TransportConfig::mtuLength, "transport.mtuLength", SIZE,
+        "Size of a datagram to other machines. Use 8960 with jumbo frames.")
+        .range("512", "65504").constraint("a multiple of 32");
+    static final Option<Integer> LOOPBACK_MTU_LENGTH = transport(TransportConfig::loopbackMtuLength,
+        "transport.loopbackMtuLength", SIZE,
+        "Size of a datagram within one machine.")
+        .byDefault("`32k` on Linux, else `8k`", values -> TRANSPORT.loopbackMtuLength())
+        .range("512", "65504").constraint("a multiple of 32");
+    static final Option<Integer> SOCKET_BUFFER_LENGTH = transport(TransportConfig::socketBufferLength,
+        "transport.socketBufferLength", SIZE,
+        "Kernel socket buffer. Linux caps it at `net.core.rmem_max`.")
+        .range("512", "1g");
+    static final Option<Integer> RECEIVER_WINDOW_LENGTH = transport(TransportConfig::receiverWindowLength,
+        "transport.receiverWindowLength", SIZE,
+        "How far a sender can be ahead of its receiver.")
+        .constraint("at least both MTUs, at most `transport.socketBufferLength` and `transport.peerTermLength` / 2");
+
+    static final Option<String> RESPONSE_HOST = client(Option.of("responseHost", OptionType.text("`host`"),
+        "Address at which members reach this client. The `synod` commands detect it.")
+        .byDefault("127.0.0.1"));
+    static final Option<Integer> CLIENT_COMMAND_LENGTH = client(Option.of("maxCommandLength", SIZE,
+        "Size of the largest command, until the client learns the leader's limit.")
+        .byDefault(1 << 20).atLeast("0"));
+    static final Option<Long> CONNECT_INTERVAL = client(Option.of("times.connectInterval", DURATION,
+        "Time between connection attempts.")
+        .byDefault(TIMES.connectIntervalNs()).atLeast("1ns"));
+    static final Option<Long> KEEP_ALIVE_INTERVAL = client(Option.of("times.keepAliveInterval", DURATION,
+        "Time between keep-alives.")
+        .byDefault(TIMES.keepAliveIntervalNs()).atLeast("1ns"));
+    static final Option<Long> MEMBER_TIMEOUT = client(Option.of("times.memberTimeout", DURATION,
+        "A member that is silent this long is considered down.")
+        .byDefault(TIMES.memberTimeoutNs()).constraint("at least 2 keep-alive intervals"));
+    static final Option<Long> RETRY_INTERVAL = client(Option.of("times.retryInterval", DURATION,
+        "Unanswered requests are sent again after this time.")
+        .byDefault(TIMES.retryIntervalNs()).atLeast("1ns"));
+
+    /** Where a {@link NodeConfig} has the value of an option. */
+    private record Component<T>(Option<T> option, Function<NodeConfig, T> accessor)
+    {
+        OptionValues addTo(final OptionValues values, final NodeConfig config)
+        {
+            return values.with(option, accessor.apply(config));
+        }
+    }
+
+    private NodeOptions()
+    {
+    }
+
+    private static <T> Option<T> member(final Option<T> option)
+    {
+        OF_MEMBER.add(option);
+        return option;
+    }
+
+    private static <T> Option<T> client(final Option<T> option)
+    {
+        OF_CLIENT.add(option);
+        return option;
+    }
+
+    private static <T> Option<T> config(final Function<NodeConfig, T> accessor, final Option<T> option)
+    {
+        OF_CONFIG.put(option, new Component<>(option, accessor));
+        return member(option);
+    }
+
+    private static <T> Option<T> shared(final Function<NodeConfig, T> accessor, final Option<T> option)
+    {
+        return client(config(accessor, option));
+    }
+
+    /** A time whose default scales with the heartbeat interval. */
+    private static Option<Long> timing(final ToLongFunction<Timing> time, final String name, final String description)
+    {
+        final long heartbeats = time.applyAsLong(Timing.ofHeartbeat(1));
+        return config(config -> time.applyAsLong(config.timing()), Option.of(name, DURATION, description).byDefault(
+            heartbeats + (heartbeats == 1 ? " heartbeat" : " heartbeats"),
+            values -> time.applyAsLong(Timing.ofHeartbeat(values.get(HEARTBEAT_INTERVAL)))));
+    }
+
+    private static <T> Option<T> transport(
+        final Function<TransportConfig, T> accessor, final String name, final OptionType<T> type, final String text)
+    {
+        return shared(config -> accessor.apply(config.transport()),
+            Option.of(name, type, text).byDefault(accessor.apply(TRANSPORT)));
+    }
+
+    /** All options of a member, in the order of the manual. */
+    static List<Option<?>> ofMember()
+    {
+        return List.copyOf(OF_MEMBER);
+    }
+
+    static List<Option<?>> ofClient()
+    {
+        return List.copyOf(OF_CLIENT);
+    }
+
+    /** The options that a {@link NodeConfig} has components for. */
+    static List<Option<?>> ofConfig()
+    {
+        return List.copyOf(OF_CONFIG.keySet());
+    }
+
+    /** The values in a configuration that an application has built. */
+    static OptionValues valuesOf(final NodeConfig config)
+    {
+        OptionValues values = OptionValues.DEFAULTS;
+        for (final Component<?> component : OF_CONFIG.values())
+        {
+            values = component.addTo(values, config);
+        }
+        return values;
+    }
+}

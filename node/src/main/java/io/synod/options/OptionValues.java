@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.options;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+
+import io.synod.protocol.ConfigException;
+
+/** Values of options. An option that is not set has its default. Immutable. */
+public final class OptionValues
+{
+    /** No option is set. */
+    public static final OptionValues DEFAULTS = new OptionValues(Map.of());
+
+    /** The label is the name under which the user set the value: that of the option, or a command-line flag. */
+    private record Setting(String label, Object value)
+    {
+    }
+
+    /** An option that has different values in two sets. The values are formatted for a log. */
+    public record Change(Option<?> option, String before, String after)
+    {
+        /** What a running member logs about it. */
+        public String message()
+        {
+            return option.name() + "=" + after +
+                (option.isReloadable() ? " is now in effect, instead of " : " needs a restart; until then it is ") +
+                before;
+        }
+    }
+
+    private final Map<Option<?>, Setting> settings;
+
+    private OptionValues(final Map<Option<?>, Setting> settings)
+    {
+        this.settings = settings;
+    }
+
+    /**
+     * Parses an options file.
+     *
+     * @throws ConfigException if a value is invalid, or a name is not among the known options.
+     */
+    public static OptionValues parse(final Properties properties, final Collection<Option<?>> known)
+    {
+        OptionValues values = DEFAULTS;
+        for (final String name : new TreeSet<>(properties.stringPropertyNames()))
+        {
+            final String text = properties.getProperty(name);
+            values = values.withText(find(name, known), name, text);
+        }
+        return values;
+    }
+
+    /**
+     * Looks up an option.
+     *
+     * @throws ConfigException if there is none with that name.
+     */
+    public static Option<?> find(final String name, final Collection<Option<?>> known)
+    {
+        final Set<String> names = new TreeSet<>();
+        for (final Option<?> option : known)
+        {
+            if (option.name().equals(name))
+            {
+                return option;
+            }
+            names.add(option.name());
+        }
+        throw unknown(name, names);
+    }
+
+    /** The error for a name that is not among the known ones. It omits the value, which may be a secret. */
+    public static ConfigException unknown(final String name, final Collection<String> known)
+    {
+        final Set<String> names = new TreeSet<>(known);
+        final String nearest = Spelling.nearest(name, names);
+        return new ConfigException("unknown option " + name +
+            (nearest == null ? "." : ": did you mean " + nearest + "?") + " The options are " +
+            String.join(", ", names));
+    }
+
+    /**
+     * The value of an option, or its default.
+     *
+     * @throws ConfigException if the option is required and not set.
+     */
+    @SuppressWarnings("unchecked") // Only with() stores a value, and it takes one of the option's type.
+    public <T> T get(final Option<T> option)
+    {
+        final Setting setting = settings.get(option);
+        return setting == null ? option.defaultAmong(this) : (T)setting.value();
+    }
+
+    public boolean isSet(final Option<?> option)
+    {
+        return settings.containsKey(option);
+    }
+
+    /** The name under which the user set an option, for error messages. */
+    public String labelOf(final Option<?> option)
+    {
+        return isSet(option) ? settings.get(option).label() : option.name();
+    }
+
+    /** The value of an option as it is written in an options file. */
+    public <T> String textOf(final Option<T> option)
+    {
+        return option.format(get(option));
+    }
+
+    /**
+     * Returns a copy with one more value.
+     *
+     * @throws ConfigException if the value is outside the option's range.
+     */
+    public <T> OptionValues with(final Option<T> option, final T value)
+    {
+        return with(option, option.name(), value);
+    }
+
+    /** As {@link #with(Option, Object)}, for a value that was given under another name, such as a flag. */
+    public <T> OptionValues with(final Option<T> option, final String label, final T value)
+    {
+        option.checkRange(label, value);
+        final Map<Option<?>, Setting> changed = new HashMap<>(settings);
+        changed.put(option, new Setting(label, value));
+        return new OptionValues(changed);
+    }
+
+    /** As {@link #with(Option, String, Object)}, for a value that is still to be parsed. */
+    public <T> OptionValues withText(final Option<T> option, final String label, final String text)
+    {
+        return with(option, label, option.parse(label, text));
+    }
+
+    /** Returns a copy in which the reloadable options have the values of another set. */
+    public OptionValues reloadedFrom(final OptionValues newer)
+    {
+        final Map<Option<?>, Setting> changed = new HashMap<>(newer.settings);
+        changed.keySet().removeIf(option -> !option.isReloadable());
+        settings.forEach((option, setting) ->
+        {
+            if (!option.isReloadable())
+            {
+                changed.put(option, setting);
+            }
+        });
+        return new OptionValues(changed);
+    }
+
+    /** Those of the options that have a different value in another set, sorted by name. */
+    public List<Change> changesTo(final OptionValues newer, final Collection<Option<?>> options)
+    {
+        final List<Change> changes = new ArrayList<>();
+        for (final Option<?> option : options)
+        {
+            if (!textOf(option).equals(newer.textOf(option)))
+            {
+                changes.add(new Change(option, show(option), newer.show(option)));
+            }
+        }
+        changes.sort(Comparator.comparing(change -> change.option().name()));
+        return changes;
+    }
+
+    private <T> String show(final Option<T> option)
+    {
+        return option.show(get(option));
+    }
+}
