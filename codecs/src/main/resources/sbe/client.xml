@@ -302,6 +302,12 @@
         <data name="cause" id="4" type="body" description="What the member has seen; ASCII"/>
     </sbe:message>
 
+    <sbe:message name="KeyStatus" id="39" description="Before a Status, if the member has a key file">
+        <field name="nonce" id="1" type="int64" description="Of the query"/>
+        <field name="fingerprint" id="2" type="int64" description="Of the key file in use; any value"/>
+        <field name="unknownSecretPeers" id="3" type="int64" description="Bits of the peers that seem to use a secret that it lacks"/>
+    </sbe:message>
+
     <sbe:message name="Commands" id="41" description="A part of an entry of the order, for a subscription">
         <field name="subscriptionId" id="1" type="int64" description="Which"/>
         <field name="firstSequence" id="2" type="Sequence" description="Of the entry's first command"/>

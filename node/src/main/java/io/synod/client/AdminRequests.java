@@ -9,6 +9,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
@@ -60,6 +61,7 @@ public final class AdminRequests
     {
         private String addresses = "";
         private LogStatus log;
+        private KeyStatus keys;
         private final List<Alarm> alarms = new ArrayList<>();
     }
 
@@ -198,6 +200,11 @@ public final class AdminRequests
         partsOf(memberId, repliedNonce).log = log;
     }
 
+    void onKeyStatus(final int memberId, final long repliedNonce, final KeyStatus keys)
+    {
+        partsOf(memberId, repliedNonce).keys = keys;
+    }
+
     void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
     {
         final List<Alarm> alarms = partsOf(memberId, repliedNonce).alarms;
@@ -211,6 +218,7 @@ public final class AdminRequests
         final StatusParts before = partsOf(memberId, repliedNonce);
         status.members = before.addresses;
         status.log = before.log;
+        status.keys = before.keys;
         status.alarms = new ArrayList<>(before.alarms);
         final ClusterMembers cluster = members.clusterOf(memberId);
         if (cluster != null)

@@ -11,6 +11,7 @@ import io.synod.Appender;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
@@ -463,6 +464,12 @@ public final class ClientCore extends MemberCore
     public void onLogStatus(final int memberId, final long nonce, final LogStatus log)
     {
         admin.onLogStatus(memberId, nonce, log);
+    }
+
+    @Override
+    public void onKeyStatus(final int memberId, final long nonce, final KeyStatus keys)
+    {
+        admin.onKeyStatus(memberId, nonce, keys);
     }
 
     @Override

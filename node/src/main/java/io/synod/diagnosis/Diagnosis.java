@@ -49,6 +49,7 @@ public final class Diagnosis
             lookAtLeadership();
         }
         now.stream().filter(answer -> answer.status() == null).forEach(this::lookAtSilence);
+        new KeyDiagnosis(now).look(symptoms);
         new LinkDiagnosis(now, lists, symptoms).look();
         for (int i = 0; i < now.size(); i++)
         {
@@ -161,10 +162,19 @@ public final class Diagnosis
             symptoms.add(sure);
             return;
         }
-        if (answer.isThere() && isRefused())
+        final Symptom unknownSecret = new KeyDiagnosis(now).ofSilent(answer, who);
+        if (unknownSecret != null)
         {
-            return;
+            symptoms.add(unknownSecret);
         }
+        else if (!answer.isThere() || !isRefused())
+        {
+            guessAtSilence(answer, who);
+        }
+    }
+
+    private void guessAtSilence(final MemberAnswer answer, final String who)
+    {
         final String differences = roster.isHeard(answer) ? lists.differencesFrom(answer.address()) :
             answer.isThere() ? lists.differencesAbout(answer.address().memberId()) : null;
         if (differences != null)

@@ -38,7 +38,8 @@ final class MemberDiagnosis
         final long lag = decidedBefore - now.decidedSequence;
         for (final Alarm alarm : now.alarms)
         {
-            final boolean isSaidByAnother = alarm.kind() == AlarmKind.LOW_ROOM && StatusWords.isDiskFull(now);
+            final boolean isSaidByAnother = alarm.kind() == AlarmKind.UNKNOWN_SECRET ||
+                alarm.kind() == AlarmKind.LOW_ROOM && StatusWords.isDiskFull(now);
             if (alarm.kind() != AlarmKind.ERRORS && !isSaidByAnother)
             {
                 final String hold = alarm.kind() == AlarmKind.DISK_FULL ? logHold() : "";

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
@@ -16,6 +17,7 @@ import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
 import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
 
 /** Formats the numbers of a status. */
 public final class StatusWords
@@ -33,6 +35,7 @@ public final class StatusWords
         {
             out.println("keys: " + perhaps(keys));
         }
+        compareKeyFile(keys, answers, out);
         final boolean isReached = answers.stream().anyMatch(answer ->
             answer.status() != null && !answer.address().isLoopback());
         if (isReached && keys.isEmpty())
@@ -45,6 +48,27 @@ public final class StatusWords
             out.println("open: " + keys + " has the line 'open'; while members have it too, whoever reaches one can " +
                 "change everything");
         }
+    }
+
+    /** Members that agree with each other may still all have missed the operator's last change. */
+    private static void compareKeyFile(
+        final String file, final List<? extends MemberAnswer> answers, final PrintWriter out)
+    {
+        final Map<Long, Long> members = new KeyDiagnosis(answers).membersByFingerprint();
+        final Keys own = members.isEmpty() ? null : KeyFile.readIfNamed(file);
+        if (own != null && own.party().isMember())
+        {
+            members.remove(own.fingerprint());
+            members.forEach((fingerprint, ids) -> out.println("keys: " + file + " has fingerprint " +
+                Keys.fingerprintText(own.fingerprint()) + ", but the key file on " + members(ids) + " has " +
+                Keys.fingerprintText(fingerprint)));
+        }
+    }
+
+    /** As in {@code member 2} or {@code members 0, 1}. */
+    public static String members(final long ids)
+    {
+        return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
     }
 
     /** How keys may explain that no member answers. Members do not tell that to strangers. */

@@ -8,6 +8,7 @@ import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
+import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
@@ -68,6 +69,8 @@ public final class MemberMetrics
         status.members = members;
         status.alarms = alarms.now();
         status.log = logStatus();
+        final long fingerprint = get(Metric.KEYS_FINGERPRINT);
+        status.keys = fingerprint == 0 ? null : new KeyStatus(fingerprint, get(Metric.UNKNOWN_SECRET));
         status.role = (int)get(Metric.ROLE);
         status.promisedBallot = get(Metric.PROMISED_BALLOT);
         status.acceptedThrough = get(Metric.ACCEPTED_THROUGH);

@@ -50,7 +50,9 @@ public enum Metric
     ELECTIONS_HANDED_OVER("electionsHandedOver: won because the last leader handed over", Unit.TOTAL),
     ELECTIONS_NO_LEADER("electionsNoLeader: won while no last leader was known", Unit.TOTAL),
     CAUGHT_UP("caughtUp: 1 as soon as it has what its leader had, and votes if it is to vote"),
-    HELD_CLIENTS("heldClients: that wait because they append more than their limits allow");
+    HELD_CLIENTS("heldClients: that wait because they append more than their limits allow"),
+    KEYS_FINGERPRINT("keysFingerprint: Identifies the contents of the key file in use; 0 without one."),
+    UNKNOWN_SECRET("unknownSecret: 1 for each silent peer that seems to use an unknown secret.", Unit.MEMBERS);
 
     /** What a metric counts, and what that is called by Prometheus' rules. */
     public enum Unit

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -11,13 +14,15 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.aeron.ProbeResponder;
+import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.UnknownSecrets;
 
 /**
  * Finds out in which direction a link is cut. Aeron sends nothing to a member that does not acknowledge, so neither of
  * the two hears the other. But each sends probes to peers that it does not hear: a member that gets a peer's probes,
- * and no reply to its own, knows that what it sends is lost.
+ * and no reply to its own, knows that what it sends is lost. Also notices a silent peer that uses an unknown secret.
  */
 final class LinkWatch
 {
@@ -31,25 +36,25 @@ final class LinkWatch
     private final MemberMetrics metrics;
     private final Supplier<Keys> keys;
     private final ProbeResponder probes;
+    private final UnknownSecrets unknownSecrets;
     private final CallQueue calls;
     private long lookedNs;
     /** What was lost at the last attempt: a member that has just started is late to reply. */
     private String lostBefore = "";
 
-    /** {@code keys} supplies the cluster's current keys, or null if it has none. */
     LinkWatch(
         final int memberId,
         final MemberAddresses members,
-        final Supplier<Keys> keys,
+        final TransportDriver driver,
         final MemberMetrics metrics,
-        final ProbeResponder probes,
         final CallQueue calls)
     {
         this.memberId = memberId;
         this.members = members;
-        this.keys = keys;
         this.metrics = metrics;
-        this.probes = probes;
+        keys = driver::keys;
+        probes = driver.probes();
+        unknownSecrets = driver.unknownSecrets();
         this.calls = calls;
         lookedNs = System.nanoTime();
     }
@@ -63,6 +68,7 @@ final class LinkWatch
             if (silent == MemberSet.EMPTY)
             {
                 metrics.alarms().clear(AlarmKind.LINK_ONE_WAY);
+                reportUnknownSecrets(MemberSet.EMPTY);
             }
             else
             {
@@ -74,15 +80,18 @@ final class LinkWatch
     private void ask(final long silent)
     {
         final StringJoiner lost = new StringJoiner(", ");
+        long unanswered = MemberSet.EMPTY;
         for (int peer = MemberSet.first(silent); peer != MemberSet.NOBODY; peer = MemberSet.next(silent, peer))
         {
             final boolean isSilent =
                 Probe.ask(members.address(peer), keys.get(), memberId, TIMEOUT_MS).reach() == Probe.Reach.SILENT;
+            unanswered = isSilent ? MemberSet.with(unanswered, peer) : unanswered;
             if (isSilent && probes.wasAskedBy(peer, RECENT_NS))
             {
                 lost.add(Integer.toString(peer));
             }
         }
+        reportUnknownSecrets(unanswered & ~metrics.get(Metric.HEARS));
         final boolean isSure = lost.length() > 0 && lost.toString().equals(lostBefore);
         lostBefore = lost.toString();
         if (!isSure)
@@ -93,6 +102,32 @@ final class LinkWatch
         {
             metrics.alarms().raise(AlarmKind.LINK_ONE_WAY,
                 "what it sends to member " + lost + " is lost, and what comes from there arrives");
+        }
+    }
+
+    /** Checks whether the hosts of peers that ignore probes send datagrams with a secret that this member lacks. */
+    private void reportUnknownSecrets(final long peers)
+    {
+        final StringJoiner cause = new StringJoiner(", ", "", ", which this member's key file does not have");
+        long found = MemberSet.EMPTY;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            final InetAddress host = new InetSocketAddress(members.address(peer).host(), 0).getAddress();
+            final OptionalInt secretId = unknownSecrets.usedBy(host, System.nanoTime() - 2 * INTERVAL_NS);
+            if (secretId.isPresent())
+            {
+                found = MemberSet.with(found, peer);
+                cause.add(String.format("the host of member %d uses secret %08x", peer, secretId.getAsInt()));
+            }
+        }
+        metrics.set(Metric.UNKNOWN_SECRET, found);
+        if (found == MemberSet.EMPTY)
+        {
+            metrics.alarms().clear(AlarmKind.UNKNOWN_SECRET);
+        }
+        else
+        {
+            metrics.alarms().raise(AlarmKind.UNKNOWN_SECRET, cause.toString());
         }
     }
 

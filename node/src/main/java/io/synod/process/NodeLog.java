@@ -111,6 +111,11 @@ final class NodeLog
             "--keys changes that, see SECURITY.md"));
     }
 
+    void onKeyFile(final String event)
+    {
+        write(Level.INFO, event);
+    }
+
     /** The last changes of the leader, the newest first. For any thread. */
     List<LeaderChange> leaderChanges()
     {

@@ -118,6 +118,12 @@ public final class NodeProcess implements AutoCloseable
             new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS);
         final DutyCycle cycle = new DutyCycle(driver, duty, clock, wallClock, "synod-replica-" + memberId);
         observer = newObserver(new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime()));
+        if (driver.keyFile() != null)
+        {
+            final KeyFileReport keyFile = new KeyFileReport(driver::keyFile, member.metrics(), log::onKeyFile);
+            keyFile.run();
+            observer.onLook(keyFile);
+        }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));
         if (machine != null)
@@ -169,7 +175,7 @@ public final class NodeProcess implements AutoCloseable
             log.onOpen(own.told().isLoopback() ? own.endpoint() : own.told().endpoint(), driver.keys() != null);
         }
         return new NodeObserver(memberId, member.metrics(), this::endingFault, errors, log, stalls,
-            new LinkWatch(memberId, config.member().members(), driver::keys, member.metrics(), driver.probes(),
+            new LinkWatch(memberId, config.member().members(), driver, member.metrics(),
                 new CallQueue("synod-probe-" + memberId, errors)));
     }
 

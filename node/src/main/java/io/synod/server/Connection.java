@@ -77,6 +77,10 @@ final class Connection
         {
             answers.sendLogStatus(nonce, status.log);
         }
+        if (status.keys != null)
+        {
+            answers.sendKeyStatus(nonce, status.keys);
+        }
         status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));
         answers.sendStatus(nonce, status);
     }

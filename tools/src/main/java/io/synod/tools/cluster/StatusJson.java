@@ -14,6 +14,7 @@ import io.synod.node.NodeReport;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.keys.Keys;
 
 /** Prints the status as JSON for programs, one object in each line. */
 final class StatusJson
@@ -81,6 +82,10 @@ final class StatusJson
         json.writeNumberField("faultySlots", status.faultySlots);
         json.writeBooleanField("isJournalFull", status.isJournalFull);
         json.writeBooleanField("hasHole", status.hasHole);
+        if (status.keys != null)
+        {
+            json.writeStringField("keysFingerprint", Keys.fingerprintText(status.keys.fingerprint()));
+        }
         json.writeArrayFieldStart("alarms");
         for (final Alarm alarm : status.alarms)
         {

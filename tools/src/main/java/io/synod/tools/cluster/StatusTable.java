@@ -13,6 +13,7 @@ import io.synod.node.NodeReport;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.keys.Keys;
 
 /** Prints the status as a table for people. */
 final class StatusTable
@@ -85,7 +86,9 @@ final class StatusTable
             case "freeBytes" -> value == LogStatus.UNKNOWN ? "not known" : StatusWords.bytes(value);
             case "diskGrowth" -> StatusWords.growth(report.counter("freeBytes"), value);
             case "logHold" -> StatusWords.hold(value);
-            case "hears", "members" -> value == MemberSet.EMPTY ? "-" : "members " + MemberSet.toString(value);
+            case "keysFingerprint" -> value == 0 ? "-" : Keys.fingerprintText(value);
+            case "hears", "members", "unknownSecret" ->
+                value == MemberSet.EMPTY ? "-" : "members " + MemberSet.toString(value);
             default -> StatusWords.number(value);
         }));
         for (final NodeReport.Problem problem : report.errors())

@@ -7,13 +7,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 import org.agrona.ErrorHandler;
 
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
 
-/** Reads the file of keys again when it has changed, on a thread of its own, because a disk may not answer. */
+/** Reloads the key file when it changes. Uses a dedicated thread, because the disk may stall. */
 final class KeyWatch implements AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -22,9 +24,7 @@ final class KeyWatch implements AutoCloseable
     private final SealedSockets sockets;
     private final ErrorHandler errorHandler;
     private final Thread thread = new Daemon("synod-keys").newThread(this::run);
-    private String seen;
-    /** Why the file was refused last; null if it was read. New permissions can mend it without changing its state. */
-    private String refusal;
+    private volatile KeyFileState state;
     private volatile boolean isClosed;
 
     KeyWatch(final Path file, final SealedSockets sockets, final ErrorHandler errorHandler)
@@ -32,43 +32,66 @@ final class KeyWatch implements AutoCloseable
         this.file = file;
         this.sockets = sockets;
         this.errorHandler = errorHandler;
-        seen = state();
+        state = new KeyFileState(sockets.keys(), null);
         thread.start();
+    }
+
+    KeyFileState state()
+    {
+        return state;
     }
 
     private void run()
     {
+        // The file may have changed since it was first read, while the media driver was starting.
+        String seen = version();
+        load(keys -> keys.fingerprint() != state.keys().fingerprint());
+        LockSupport.parkNanos(INTERVAL_NS);
         while (!isClosed)
         {
-            LockSupport.parkNanos(INTERVAL_NS);
-            final String now = state();
-            if (!now.equals(seen) || refusal != null)
+            final String now = version();
+            // New permissions can repair a rejected file without changing its version.
+            if (!now.equals(seen) || state.problem() != null)
             {
                 seen = now;
-                read();
+                load(keys -> true);
             }
+            LockSupport.parkNanos(INTERVAL_NS);
         }
     }
 
-    private void read()
+    private void load(final Predicate<Keys> isWanted)
     {
         try
         {
-            sockets.replace(KeyFile.read(file));
-            refusal = null;
+            final Keys keys = KeyFile.read(file);
+            if (state.keys().party().isMember() && !keys.party().isMember())
+            {
+                reject("keys=" + file + " now holds a client's credentials: restore the cluster's key file");
+            }
+            else if (isWanted.test(keys))
+            {
+                sockets.replace(keys);
+                state = new KeyFileState(keys, null);
+            }
         }
         catch (final ConfigException ex)
         {
-            if (!ex.getMessage().equals(refusal))
-            {
-                refusal = ex.getMessage();
-                errorHandler.onError(new IllegalStateException(refusal + "; what it held before still counts"));
-            }
+            reject(ex.getMessage());
+        }
+    }
+
+    private void reject(final String problem)
+    {
+        if (!problem.equals(state.problem()) && !isClosed)
+        {
+            state = new KeyFileState(state.keys(), problem);
+            errorHandler.onError(new IllegalStateException(problem + "; the previous contents remain in use"));
         }
     }
 
     /** A text that differs after each change of the file. */
-    private String state()
+    private String version()
     {
         try
         {

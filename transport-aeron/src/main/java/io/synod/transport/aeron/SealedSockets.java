@@ -14,6 +14,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Session;
 import io.synod.transport.keys.Sessions;
+import io.synod.transport.keys.UnknownSecrets;
 
 /**
  * The sockets of a media driver, if there are keys: each datagram is sealed as late and opened as early as possible, so
@@ -164,6 +165,11 @@ final class SealedSockets
     Keys keys()
     {
         return sessions.keys();
+    }
+
+    UnknownSecrets unknownSecrets()
+    {
+        return sessions.unknownSecrets();
     }
 
     long refused()

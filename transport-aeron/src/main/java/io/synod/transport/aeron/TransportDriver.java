@@ -18,6 +18,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.UnknownSecrets;
 
 /**
  * A client of a media driver, and the driver itself if it is started here. All channels are created with one of these,
@@ -265,6 +266,18 @@ public final class TransportDriver implements AutoCloseable
     public Keys keys()
     {
         return sealed == null ? null : sealed.keys();
+    }
+
+    /** The result of the last attempt to load the key file; null without a key file. Takes no lock. */
+    public KeyFileState keyFile()
+    {
+        return keyWatch == null ? null : keyWatch.state();
+    }
+
+    /** The hosts that have claimed to be members with a secret that is not known here. */
+    public UnknownSecrets unknownSecrets()
+    {
+        return sealed == null ? new UnknownSecrets() : sealed.unknownSecrets();
     }
 
     /** The address from which the last datagram came that the keys did not open; null if there is none. */

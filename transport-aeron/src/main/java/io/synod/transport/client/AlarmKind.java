@@ -57,7 +57,19 @@ public enum AlarmKind
     LINK_ONE_WAY(
         "is not heard",
         "its link works in one direction, and so counts as cut: neither of the two can lead the other",
-        "look at firewalls and routes from its machine to the other one, for UDP");
+        "look at firewalls and routes from its machine to the other one, for UDP"),
+
+    /** The key file has changed and cannot be loaded. */
+    KEY_FILE(
+        "cannot reload its key file",
+        "it keeps using the previous contents, so new secrets and withdrawals do not take effect on this member",
+        "fix the file; the member retries every second"),
+
+    /** A silent peer seems to use a secret that is not in this member's key file. */
+    UNKNOWN_SECRET(
+        "shares no secret with a peer",
+        "members without a common secret cannot communicate",
+        "copy the current key file to every member");
 
     private static final AlarmKind[] ALL = values();
 

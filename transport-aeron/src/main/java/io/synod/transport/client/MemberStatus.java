@@ -68,6 +68,9 @@ public final class MemberStatus
     /** What the member keeps of the log; null if it was not sent. */
     public LogStatus log;
 
+    /** The state of the member's key file; null if it has none, or its release is older than 0.1.0. */
+    public KeyStatus keys;
+
     /** What the member knows to be wrong with itself. */
     public List<Alarm> alarms = new ArrayList<>();
 

@@ -13,6 +13,7 @@ import io.synod.codecs.client.AnswerPartEncoder;
 import io.synod.codecs.client.AnswersLostEncoder;
 import io.synod.codecs.client.ClusterMembersEncoder;
 import io.synod.codecs.client.ExpectedEncoder;
+import io.synod.codecs.client.KeyStatusEncoder;
 import io.synod.codecs.client.LogStatusEncoder;
 import io.synod.codecs.client.MachineAnswerEncoder;
 import io.synod.codecs.client.MemberChangedEncoder;
@@ -53,6 +54,7 @@ public final class ReplyEncoder implements ReplyOutbox
     private final StatusEncoder statusEncoder = new StatusEncoder();
     private final MemberListEncoder memberList = new MemberListEncoder();
     private final LogStatusEncoder logStatus = new LogStatusEncoder();
+    private final KeyStatusEncoder keyStatus = new KeyStatusEncoder();
     private final AlarmEncoder alarmEncoder = new AlarmEncoder();
     private final SnapshotTakenEncoder snapshotTaken = new SnapshotTakenEncoder();
     private final MemberChangedEncoder memberChanged = new MemberChangedEncoder();
@@ -231,6 +233,16 @@ public final class ReplyEncoder implements ReplyOutbox
             .missedSnapshots(status.missedSnapshots())
             .snapshotOutcome(status.snapshotOutcome().ordinal());
         return head.send(LogStatusEncoder.TEMPLATE_ID, LogStatusEncoder.BLOCK_LENGTH, logStatus.limit());
+    }
+
+    @Override
+    public boolean sendKeyStatus(final long nonce, final KeyStatus status)
+    {
+        keyStatus.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .fingerprint(status.fingerprint())
+            .unknownSecretPeers(status.unknownSecretPeers());
+        return head.send(KeyStatusEncoder.TEMPLATE_ID, KeyStatusEncoder.BLOCK_LENGTH, keyStatus.limit());
     }
 
     @Override

@@ -75,6 +75,11 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
+    default void onKeyStatus(final int memberId, final long nonce, final KeyStatus status)
+    {
+        // Only clients that send such a request need this.
+    }
+
     default void onAlarm(final int memberId, final long nonce, final Alarm alarm)
     {
         // Only clients that send such a request need this.

@@ -48,6 +48,13 @@ public interface ReplyOutbox
         return true;
     }
 
+    /** Sends the state of this member's key file. Its status follows. */
+    default boolean sendKeyStatus(final long nonce, final KeyStatus status)
+    {
+        // Only implementations that send over a network need this.
+        return true;
+    }
+
     /** Sends what this member keeps of the log. Its status follows. */
     default boolean sendLogStatus(final long nonce, final LogStatus status)
     {

@@ -9,6 +9,7 @@ import io.synod.codecs.client.AnswerPartDecoder;
 import io.synod.codecs.client.AnswersLostDecoder;
 import io.synod.codecs.client.ClusterMembersDecoder;
 import io.synod.codecs.client.ExpectedDecoder;
+import io.synod.codecs.client.KeyStatusDecoder;
 import io.synod.codecs.client.LogStatusDecoder;
 import io.synod.codecs.client.MachineAnswerDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
@@ -41,6 +42,7 @@ final class ReplyReader
     private final SnapshotTakenDecoder snapshotTaken = new SnapshotTakenDecoder();
     private final MemberChangedDecoder memberChanged = new MemberChangedDecoder();
     private final ClusterMembersDecoder clusterMembers = new ClusterMembersDecoder();
+    private final KeyStatusDecoder keyStatus = new KeyStatusDecoder();
     private final AlarmDecoder alarm = new AlarmDecoder();
     private final AnswerPartDecoder answerPart = new AnswerPartDecoder();
     private final AnswersLostDecoder answersLost = new AnswersLostDecoder();
@@ -73,6 +75,7 @@ final class ReplyReader
             case StatusDecoder.TEMPLATE_ID -> onStatus(buffer, block, layout, memberId);
             case MemberListDecoder.TEMPLATE_ID -> onMemberList(buffer, offset, layout, memberId);
             case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
+            case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);
             case SnapshotTakenDecoder.TEMPLATE_ID -> onSnapshotTaken(buffer, block, layout, memberId);
             case SavedPositionDecoder.TEMPLATE_ID -> onSavedPosition(buffer, offset, layout, memberId);
@@ -363,6 +366,15 @@ final class ReplyReader
         inbox.onClusterMembers(memberId, new ClusterMembers(
             clusterMembers.epoch(), clusterMembers.voters(), clusterMembers.learners(),
             buffer.getStringWithoutLengthAscii(from, layout.bodyLength())));
+        return FrameError.NONE;
+    }
+
+    private FrameError onKeyStatus(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    {
+        keyStatus.wrap(buffer, block, layout.blockLength(), layout.version());
+        inbox.onKeyStatus(
+            memberId, keyStatus.nonce(), new KeyStatus(keyStatus.fingerprint(), keyStatus.unknownSecretPeers()));
         return FrameError.NONE;
     }
 

@@ -3,6 +3,7 @@ package io.synod.transport.keys;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -71,6 +72,10 @@ public final class KeyFile
         catch (final NoSuchFileException ex)
         {
             throw wrong(file, "is not there; synod keys new makes one");
+        }
+        catch (final AccessDeniedException ex)
+        {
+            throw wrong(file, DeniedAccess.explain(file, System.getProperty("user.name")));
         }
         catch (final IOException ex)
         {

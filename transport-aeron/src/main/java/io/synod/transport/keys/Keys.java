@@ -2,6 +2,7 @@
 package io.synod.transport.keys;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,6 +93,28 @@ public final class Keys
     public boolean isOpen()
     {
         return isOpen;
+    }
+
+    /**
+     * Identifies the secrets, their order, the limits of clients and whether the cluster is open. It is derived from a
+     * secret by a one-way function, so it reveals neither a secret nor a client's name.
+     *
+     * @return a positive number of at most 48 bits, which a Prometheus sample holds exactly.
+     */
+    public long fingerprint()
+    {
+        // Members of different releases compare this value, so the input must not change for existing key files.
+        final StringBuilder contents = new StringBuilder().append(secretIds).append(isOpen ? " open" : "");
+        limits.forEach((name, rights) -> contents.append('\n').append(name).append(' ').append(Right.list(rights)));
+        final byte[] digest = Hkdf.derive(
+            secrets.get(secretId(0)), "fingerprint", contents.toString().getBytes(StandardCharsets.UTF_8));
+        return Math.max(1, ByteBuffer.wrap(digest).getLong() >>> Short.SIZE);
+    }
+
+    /** Formats a {@link #fingerprint()} as 12 hexadecimal digits. */
+    public static String fingerprintText(final long fingerprint)
+    {
+        return String.format("%012x", fingerprint);
     }
 
     /** The secret to greet with: all in turn, because the other side may have only one of them. */

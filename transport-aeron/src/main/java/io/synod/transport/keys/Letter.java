@@ -4,6 +4,7 @@ package io.synod.transport.keys;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.OptionalInt;
 
 /**
  * A datagram that needs nothing before it: sealed with a key that is derived from its party's and from random bytes in
@@ -53,6 +54,14 @@ final class Letter
     private static byte[] keyOf(final byte[] partyKey, final byte[] salt)
     {
         return Hkdf.derive(partyKey, "letter", salt);
+    }
+
+    /** The id of the secret that a datagram names, if it claims to be a letter from a member. Checks nothing else. */
+    static OptionalInt secretIdOfMember(final ByteBuffer datagram)
+    {
+        final boolean isFromMember = datagram.remaining() >= FIXED_LENGTH && datagram.getInt(0) == MAGIC &&
+            datagram.get(Integer.BYTES) == TYPE && datagram.get(FIXED_LENGTH - 1) == 0;
+        return isFromMember ? OptionalInt.of(datagram.getInt(FIXED_LENGTH - 1 - Integer.BYTES)) : OptionalInt.empty();
     }
 
     /** Null if it is not authentic, has no content, or is of a secret that these keys do not have. */

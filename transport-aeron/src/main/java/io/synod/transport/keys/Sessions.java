@@ -61,6 +61,7 @@ public final class Sessions
     private final Map<InetSocketAddress, Session> heard = new HashMap<>();
     private final byte[] in = new byte[MAX_LENGTH];
     private final byte[] out = new byte[MAX_LENGTH];
+    private final UnknownSecrets unknownSecrets = new UnknownSecrets();
     private long refused;
     /** Who has sent the last one of them; null if there is none. */
     private InetSocketAddress refusedFrom;
@@ -213,6 +214,7 @@ public final class Sessions
         final Letter.Opened letter = Letter.open(keys, ByteBuffer.wrap(in, 0, length));
         if (letter == null)
         {
+            unknownSecrets.onRejected(keys, ByteBuffer.wrap(in, 0, length), from.getAddress(), nowNs);
             return refuse(from);
         }
         switch (letter.content().get())
@@ -384,6 +386,12 @@ public final class Sessions
     public synchronized boolean isOver(final Session session)
     {
         return session == NO_KEYS ? !keys.isOpen() : session(session.id()) == null;
+    }
+
+    /** The hosts that have claimed to be members with a secret that is not known here. */
+    public UnknownSecrets unknownSecrets()
+    {
+        return unknownSecrets;
     }
 
     /** How many datagrams were not authentic, had come before, or belong to no session. */

@@ -50,6 +50,7 @@ enum ClientMessage
     STATUS_ALONE,
     MEMBER_LIST,
     LOG_STATUS,
+    KEY_STATUS,
     ALARM,
     SNAPSHOT_TAKEN,
     SNAPSHOT_TAKEN_NOT,
@@ -111,6 +112,7 @@ enum ClientMessage
             case STATUS_ALONE -> to.answers().sendStatus(NONCE, status(0));
             case MEMBER_LIST -> to.answers().sendMemberList(NONCE, "0=a:20110,1=[::1]:20110");
             case LOG_STATUS -> to.answers().sendLogStatus(NONCE, logStatus());
+            case KEY_STATUS -> to.answers().sendKeyStatus(NONCE, new KeyStatus(0x1234_5678_9ABCL, 0b100));
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));

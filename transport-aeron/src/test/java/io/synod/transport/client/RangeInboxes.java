@@ -321,6 +321,12 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onKeyStatus(final int memberId, final long nonce, final KeyStatus status)
+    {
+        from(memberId);
+    }
+
+    @Override
     public void onLogStatus(final int memberId, final long nonce, final LogStatus status)
     {
         from(memberId);

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.process;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.synod.member.MemberMetrics;
+import io.synod.member.Metric;
+import io.synod.transport.aeron.KeyFileState;
+import io.synod.transport.client.AlarmKind;
+import io.synod.transport.keys.Keys;
+
+/** Publishes the state of the key file as a metric and an alarm, and logs each reload. */
+final class KeyFileReport implements Runnable
+{
+    private final Supplier<KeyFileState> states;
+    private final MemberMetrics metrics;
+    private final Consumer<String> log;
+    private KeyFileState reported;
+
+    KeyFileReport(final Supplier<KeyFileState> states, final MemberMetrics metrics, final Consumer<String> log)
+    {
+        this.states = states;
+        this.metrics = metrics;
+        this.log = log;
+    }
+
+    @Override
+    public void run()
+    {
+        final KeyFileState state = states.get();
+        if (state.equals(reported))
+        {
+            return;
+        }
+        if (reported == null || !state.keys().equals(reported.keys()))
+        {
+            final long fingerprint = state.keys().fingerprint();
+            log.accept((reported == null ? "loaded" : "reloaded") + " the key file, fingerprint " +
+                Keys.fingerprintText(fingerprint) +
+                (fingerprint == metrics.get(Metric.KEYS_FINGERPRINT) ? " (unchanged)" : ": " + state.keys()));
+            metrics.set(Metric.KEYS_FINGERPRINT, fingerprint);
+        }
+        if (state.problem() == null)
+        {
+            metrics.alarms().clear(AlarmKind.KEY_FILE);
+        }
+        else
+        {
+            metrics.alarms().raise(AlarmKind.KEY_FILE, state.problem());
+        }
+        reported = state;
+    }
+}
