@@ -116,12 +116,25 @@ public final class SavedPositions
         for (int i = 0; i < all.length; i++)
         {
             final UnsafeBuffer name = all[i].name;
-            if (name.compareTo(after) > 0 && (found == NOT_FOUND || name.compareTo(all[found].name) < 0))
+            if (compare(name, after) > 0 && (found == NOT_FOUND || compare(name, all[found].name) < 0))
             {
                 found = i;
             }
         }
         return found;
+    }
+
+    /** Byte order. {@code DirectBuffer.compareTo} is not: it compares whole words, and is not even transitive. */
+    private static int compare(final DirectBuffer left, final DirectBuffer right)
+    {
+        for (int i = 0, common = Math.min(left.capacity(), right.capacity()); i < common; i++)
+        {
+            if (left.getByte(i) != right.getByte(i))
+            {
+                return Byte.compareUnsigned(left.getByte(i), right.getByte(i));
+            }
+        }
+        return left.capacity() - right.capacity();
     }
 
     /** The bytes of the name at an index below {@link #size}. */

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.session;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +49,23 @@ final class SavedPositionsTest
         assertEquals(1, positions.size());
         positions.onEntry(entry("billing", 1, 5));
         assertEquals(1, positionOf(positions, "billing"));
+    }
+
+    /** Agrona compares eight bytes at a time in the machine's byte order, which is no total order on mixed lengths. */
+    @Test
+    void namesAreListedOnceEachInByteOrder()
+    {
+        final List<String> names = List.of(
+            "Z", "a", "accounts", "accounts-eu", "accountz", "b", "billing", "billing2", "shipping", "~~~~~~~~a");
+        IntStream.range(0, names.size()).forEach(i -> positions.onEntry(entry(names.get(i * 7 % 10), 1, 0)));
+
+        final List<String> listed = new ArrayList<>();
+        for (int i = positions.findNext(new UnsafeBuffer(0, 0));
+            i != SavedPositions.NOT_FOUND && listed.size() <= names.size(); i = positions.findNext(positions.name(i)))
+        {
+            listed.add(positions.name(i).getStringWithoutLengthAscii(0, positions.name(i).capacity()));
+        }
+        assertEquals(names, listed);
     }
 
     @Test
