@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-    What clients and members say to each other. docs/WIRE.md draws it. The rules of how it may change are those of
+    Messages between clients and members: see docs/internals/wire-clients.md. The schema may change by the rules of
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
@@ -23,7 +23,7 @@
         <type name="Release" primitiveType="char" length="32" characterEncoding="US-ASCII"
               description="Zeros behind the text"/>
         <type name="Times" primitiveType="uint32" length="17"
-              description="How often something has taken up to 50 us, 100 us, 250 us, ... since the start, modulo 2^32; docs/WIRE.md has the limits"/>
+              description="How often something has taken up to 50 us, 100 us, 250 us, ... since the start, modulo 2^32; docs/internals/wire-clients.md has the limits"/>
 
         <composite name="clientHeader" description="Stands before each message; 40 bytes; never changes">
             <type name="blockLength" primitiveType="uint16" description="Bytes of the message's block"/>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-    What the members of a cluster say to each other. docs/WIRE.md draws it; the words are those of docs/PROTOCOL.md.
+    Messages between members. See docs/internals/wire.md for the layout, and docs/internals/protocol.md for the terms.
 
     How it may change, so that members of neighbouring releases understand each other during a rolling upgrade:
       1. Ids (schema, template, field) are never given to something else, those of dropped things included.

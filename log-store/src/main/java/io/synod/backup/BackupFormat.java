@@ -13,7 +13,7 @@ import io.synod.snapshot.SnapshotInfo;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The bytes of a backup file; all numbers are little-endian. {@code docs/SNAPSHOTS.md} has the pictures.
+ * The bytes of a backup file; all numbers are little-endian. {@code docs/internals/snapshots.md} has the pictures.
  *
  * <pre>
  *   head | snapshot file, as it is | entry | entry | ... | end

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-/** Where a record must be before the member vouches for it ({@code docs/PROTOCOL.md}, durability). */
+/** Where a record must be before the member vouches for it ({@code docs/internals/protocol.md}, durability). */
 public enum Durability
 {
     /** Forced to the disk: survives a power failure. */

@@ -3,7 +3,7 @@ package io.synod.journal;
 
 /**
  * The identity of a data directory: a random number, drawn when the directory is first used, that never changes. A
- * member whose directory was lost or wiped comes back as another incarnation ({@code docs/PROTOCOL.md} 1).
+ * member whose directory was lost or wiped comes back as another incarnation ({@code docs/internals/protocol.md} 1).
  */
 public record Incarnation(long high, long low)
 {

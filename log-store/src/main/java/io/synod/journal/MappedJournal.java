@@ -15,7 +15,7 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * A member's journal in mapped files ({@code docs/JOURNAL.md}). One thread appends and makes all calls of
+ * A member's journal in mapped files ({@code docs/internals/journal.md}). One thread appends and makes all calls of
  * {@link Journal}. Other threads read, each with its own {@link JournalReader}. The thread of the {@link Syncer} forces
  * records to the disk and creates segments ahead of use.
  * <pre>

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a snapshot file; all numbers are little-endian. {@code docs/SNAPSHOTS.md} has the pictures.
+ * The bytes of a snapshot file; all numbers are little-endian. {@code docs/internals/snapshots.md} has the pictures.
  *
  * <pre>
  *   head | piece | piece | ... | table of sections, a piece too | end

@@ -15,7 +15,7 @@ import io.synod.transport.aeron.MemberAddresses;
  * one with the lowest id, the founder, decides who they are: it writes down all identities when it has heard everybody,
  * or a majority if that is enough. The others take over what it has written, and only then does a member take part. A
  * member whose directory is wiped later has a new identity, and must not vote in its old place ({@code
- * docs/PROTOCOL.md} 1, [OldIdentity]).
+ * docs/internals/protocol.md} 1, [OldIdentity]).
  */
 final class Formation implements Beginning
 {

@@ -30,7 +30,7 @@ import io.synod.transport.client.MemberOrder;
 /**
  * What a member does about its membership: knows who asks to be admitted, proposes what operators want, has learners
  * vote that take a place, and follows each change with its file. The rules are in the core
- * ({@code docs/PROTOCOL.md} 11).
+ * ({@code docs/internals/protocol-membership.md} 11).
  */
 final class MembershipManager implements Admissions, Greetings
 {

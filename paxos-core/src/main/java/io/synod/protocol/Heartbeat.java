@@ -3,7 +3,7 @@ package io.synod.protocol;
 
 /**
  * What each member tells its peers at intervals: which members it hears, which leader it follows, and how far its log
- * reaches. A reusable record. {@code docs/PROTOCOL.md} 6 has the rules.
+ * reaches. A reusable record. {@code docs/internals/protocol.md} 6 has the rules.
  */
 public final class Heartbeat extends LogReach
 {

@@ -11,7 +11,8 @@ import io.synod.protocol.Slot;
 
 /**
  * The membership in force at this member: that of the slot behind the last one that it knows decided. An entry of the
- * log replaces it ({@code docs/PROTOCOL.md} 11). All parts of a replica look here, so that none of them can be behind.
+ * log replaces it ({@code docs/internals/protocol-membership.md} 11). All parts of a replica look here, so that none of
+ * them can be behind.
  */
 public final class Group
 {

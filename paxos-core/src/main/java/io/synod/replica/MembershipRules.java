@@ -12,7 +12,7 @@ import io.synod.role.Pipeline;
 
 /**
  * Whether a leader may propose a new membership. What cannot succeed is refused before it is in the log, because there
- * it would hold up everything behind it ({@code docs/PROTOCOL.md} 11).
+ * it would hold up everything behind it ({@code docs/internals/protocol-membership.md} 11).
  */
 record MembershipRules(ReplicaConfig config, Group group, Step step, Links links)
 {

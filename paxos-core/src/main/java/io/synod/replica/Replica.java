@@ -19,9 +19,9 @@ import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
- * One member of one group: Multi-Paxos as {@code docs/PROTOCOL.md} describes it. Deterministic: what it does follows
- * from its config, its journal and the order of its inputs. All calls come from one thread. None blocks, and none
- * allocates, except in a campaign that recovers more slots than two windows hold.
+ * One member of one group: Multi-Paxos as {@code docs/internals/protocol.md} describes it. Deterministic: what it does
+ * follows from its config, its journal and the order of its inputs. All calls come from one thread. None blocks, and
+ * none allocates, except in a campaign that recovers more slots than two windows hold.
  * <p>
  * Inputs are messages of peers ({@link #inbox}), news of this machine ({@link #onDurable}, {@link #doWork}) and wishes
  * of clients ({@link #offer}, {@link #openSession} and others). An input acts by calls on the two ports before it

@@ -11,8 +11,8 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * What was promised, and the chain of what was accepted ({@code docs/PROTOCOL.md} 2 and 4; phases 1b and 2b of "Paxos
- * Made Simple" 2.2).
+ * What was promised, and the chain of what was accepted ({@code docs/internals/protocol.md} 2 and 4; phases 1b and 2b
+ * of "Paxos Made Simple" 2.2).
  * <pre>
  *    slots    1 ............ decided by others ............ | chainFrom .... acceptedThrough |
  *             each below chainFrom is decided               | each accepted at chainBallot   |

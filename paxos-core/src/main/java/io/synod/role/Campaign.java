@@ -12,8 +12,9 @@ import io.synod.protocol.Verify;
 import io.synod.quorum.Group;
 
 /**
- * Phase 1 of one ballot ({@code docs/PROTOCOL.md} 3; phase 1 of "Paxos Made Simple" 2.2, for all slots at once):
- * collects promises. When a phase-1 quorum of them is whole, it knows the fence and the value of each recovered slot.
+ * Phase 1 of one ballot ({@code docs/internals/protocol.md} 3; phase 1 of "Paxos Made Simple" 2.2, for all slots at
+ * once): collects promises. When a phase-1 quorum of them is whole, it knows the fence and the value of each recovered
+ * slot.
  * <p>
  * The candidate then accepts these values in its own journal, one after the other, and fetches the bodies that it
  * lacks. When the slot {@code fence} is stored, it leads.

@@ -6,9 +6,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Decides whether the leader is alive, and if not, when to campaign ({@code docs/PROTOCOL.md} 6). A member campaigns
- * only when a phase-1 quorum of voters with good links has lost the leader too. Heartbeats say so, which saves a
- * pre-vote. Before a campaign it waits a random time, so that members seldom campaign against each other.
+ * Decides whether the leader is alive, and if not, when to campaign ({@code docs/internals/protocol.md} 6). A member
+ * campaigns only when a phase-1 quorum of voters with good links has lost the leader too. Heartbeats say so, which
+ * saves a pre-vote. Before a campaign it waits a random time, so that members seldom campaign against each other.
  */
 public final class Elector
 {

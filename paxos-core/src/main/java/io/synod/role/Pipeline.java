@@ -7,8 +7,8 @@ import io.synod.quorum.AckTable;
 import io.synod.quorum.Group;
 
 /**
- * Phase 2 of one ballot ({@code docs/PROTOCOL.md} 4): hands out slots while the window has room, and counts the votes
- * of exactly this ballot.
+ * Phase 2 of one ballot ({@code docs/internals/protocol.md} 4): hands out slots while the window has room, and counts
+ * the votes of exactly this ballot.
  */
 public final class Pipeline
 {

@@ -7,8 +7,8 @@ import io.synod.quorum.Group;
 
 /**
  * Lets a leader that was confirmed by a quorum answer reads for a while without asking again. Whoever is elected after
- * that holds back for as long: it proposes and replicates, but decides nothing yet ({@code docs/PROTOCOL.md} 12). So no
- * member has to withhold its vote, and a restart forgets nothing.
+ * that holds back for as long: it proposes and replicates, but decides nothing yet
+ * ({@code docs/internals/protocol-reads.md} 12). So no member has to withhold its vote, and a restart forgets nothing.
  */
 public final class ReadLease
 {

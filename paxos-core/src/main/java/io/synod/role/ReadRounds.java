@@ -7,7 +7,8 @@ import io.synod.quorum.Group;
 /**
  * Lets a leader make sure, without writing anything, that no other one was elected before a read began: a phase-2
  * quorum answers a heartbeat that was sent after it, and has promised nobody else by then. One round serves all reads
- * that wait when it begins, and while a {@link ReadLease} lasts none is needed ({@code docs/PROTOCOL.md} 12).
+ * that wait when it begins, and while a {@link ReadLease} lasts none is needed
+ * ({@code docs/internals/protocol-reads.md} 12).
  */
 public final class ReadRounds
 {

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who leads when journals are full: {@code docs/PROTOCOL.md} 6. */
+/** Who leads when journals are full: {@code docs/internals/protocol.md} 6. */
 final class FullLeaderTest
 {
     private static final long MS = 1_000_000L;

@@ -11,7 +11,7 @@ import io.synod.protocol.EntryKind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The schedule {@code HeldKeepsBallot} of {@code docs/spec}, on real acceptors. */
+/** The schedule {@code HeldKeepsBallot} of {@code docs/internals/spec}, on real acceptors. */
 final class DecidedEntryTest
 {
     private static final long BALLOT_1 = Ballot.pack(1, 0);

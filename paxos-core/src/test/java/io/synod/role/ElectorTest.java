@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The conditions of {@code docs/PROTOCOL.md} 6, one by one, for member 0. */
+/** The conditions of {@code docs/internals/protocol.md} 6, one by one, for member 0. */
 final class ElectorTest
 {
     private static final long TIMEOUT = 1000;

@@ -13,7 +13,10 @@ import io.synod.quorum.Membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The schedule {@code PartialCounts} of {@code docs/spec}: half a promise must not mix its chain into another one. */
+/**
+ * The schedule {@code PartialCounts} of {@code docs/internals/spec}: half a promise must not mix its chain into another
+ * one.
+ */
 final class PartialPromiseTest
 {
     private static final long BALLOT_1 = Ballot.pack(1, 0);

@@ -39,7 +39,7 @@ import io.synod.transport.aeron.SendEndpoint;
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
-    /** All streams from members have this id, and none from a client: see docs/WIRE.md. */
+    /** All streams from members have this id, and none from a client: see docs/internals/wire.md. */
     private static final int PEERS_STREAM_ID = 1;
 
     /** Of this process, which has one member. */

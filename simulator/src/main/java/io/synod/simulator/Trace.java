@@ -16,9 +16,9 @@ import io.synod.replica.ReplicaView;
 /**
  * What happened, as a number that two equal runs share, and on wish as one JSON line a step. {@code "t"} is virtual
  * time in nanoseconds, {@code "m"} the member, {@code "a"} the action: Campaign, Promise, Lead, Propose, Accept,
- * Decide, Learn, Fill and Crash are those of the model in {@code docs/spec}; Durable, SendPromise, SendAccepted, Mark
- * and Start say when state may be spoken of; names in capitals are faults; the first line, Options, names members and
- * quorums. The fields are listed in {@code docs/TESTING.md}.
+ * Decide, Learn, Fill and Crash are those of the model in {@code docs/internals/spec}; Durable, SendPromise,
+ * SendAccepted, Mark and Start say when state may be spoken of; names in capitals are faults; the first line, Options,
+ * names members and quorums. The fields are listed in {@code docs/internals/simulator.md}.
  */
 public final class Trace
 {

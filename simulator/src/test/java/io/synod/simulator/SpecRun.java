@@ -15,10 +15,10 @@ import tlc2.TLC;
 
 import io.synod.testkit.JavaProcess;
 
-/** One configuration of {@code docs/spec}, given to TLC in a JVM of its own. */
+/** One configuration of {@code docs/internals/spec}, given to TLC in a JVM of its own. */
 final class SpecRun
 {
-    static final Path SPEC = root().resolve("docs/spec");
+    static final Path SPEC = root().resolve("docs/internals/spec");
     static final String HEAD = String.format(
         "%-40s %-28s %9s %9s %6s %6s %7s%n", "configuration", "end", "distinct", "left", "depth", "trace", "seconds");
 

@@ -24,8 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /**
  * The model of the protocol holds, and each rule that it breaks on purpose is missed: TLC runs the configurations of
- * {@code docs/spec}, each in a JVM of its own. What a configuration must end in is said by its name: {@code README.md}
- * there.
+ * {@code docs/internals/spec}, each in a JVM of its own. What a configuration must end in is said by its name:
+ * {@code README.md} there.
  */
 class SpecTest
 {

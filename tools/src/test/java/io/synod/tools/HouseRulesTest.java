@@ -97,8 +97,8 @@ class HouseRulesTest
     void catchesPathsOfOneMachineInAnyFile()
     {
         final String root = "/" + "home/";
-        assertCaught("names a path of one machine", "docs/TESTING.md", "see " + root + "me/synod");
-        assertEquals(List.of(), HouseRules.check(SourceFile.of("docs/TESTING.md", "see target" + root + "me")));
+        assertCaught("names a path of one machine", "README.md", "see " + root + "me/synod");
+        assertEquals(List.of(), HouseRules.check(SourceFile.of("README.md", "see target" + root + "me")));
     }
 
     @Test

@@ -38,7 +38,8 @@ public final class GoldenFile
 
         assertTrue(Files.exists(file), () -> "no " + file + ": a new message is pinned with -Dgolden.rewrite=true");
         assertEquals(Files.readString(file), now, () -> message + " changed on the wire. Programs of different" +
-            " releases would not understand each other: append a field instead (docs/WIRE.md). If it is meant," +
+            " releases would not understand each other: append a field instead (docs/internals/wire.md)." +
+            " If it is meant," +
             " rewrite " + file + " with -Dgolden.rewrite=true, and mark it Breaking in CHANGELOG.md");
     }
 

@@ -8,7 +8,7 @@ public final class Violation extends RuntimeException
 
     private final String invariant;
 
-    /** The invariant is named as in {@code docs/PROTOCOL.md} 9. */
+    /** The invariant is named as in {@code docs/internals/protocol-invariants.md} 9. */
     public Violation(final String invariant, final String message)
     {
         super(invariant + ": " + message);

@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in what is vouched for when, and in the acceptor: {@code docs/PROTOCOL.md} 1, 2 and 4. */
+/** Mistakes in what is vouched for when, and in the acceptor: {@code docs/internals/protocol.md} 1, 2 and 4. */
 final class AcceptorMutants
 {
     static final List<Mutant> ALL = List.of(

@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in phase 1 and in quorums: {@code docs/PROTOCOL.md} 1 and 3. */
+/** Mistakes in phase 1 and in quorums: {@code docs/internals/protocol.md} 1 and 3. */
 final class CampaignMutants
 {
     static final List<Mutant> ALL = List.of(

@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes between clients and the log, at either end: {@code docs/PROTOCOL.md} 5. */
+/** Mistakes between clients and the log, at either end: {@code docs/internals/protocol.md} 5. */
 final class ClientMutants
 {
     private static final String DESK = "server/ClientService.java";

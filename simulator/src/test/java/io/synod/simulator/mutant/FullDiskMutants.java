@@ -3,7 +3,9 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes of members whose disks are full: {@code docs/PROTOCOL.md} 10. For {@link FullDisks}. */
+/**
+ * Mistakes of members whose disks are full: {@code docs/internals/protocol-truncation.md} 10. For {@link FullDisks}.
+ */
 final class FullDiskMutants
 {
     static final List<Mutant> ALL = List.of(

@@ -4,10 +4,10 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 /**
- * Mistakes with memberships that change: {@code docs/PROTOCOL.md} 11. For {@link ChangingMembers}. Not here: a vote
- * that another incarnation takes over, which is wrong only while the old one still runs, and an absent voter that is
- * left behind, which takes more changes than a run has ({@code ChangeMembershipTest} for both); and an old membership
- * that replaces a newer one, which the log soon puts right ({@code GroupTest}).
+ * Mistakes with memberships that change: {@code docs/internals/protocol-membership.md} 11. For {@link ChangingMembers}.
+ * Not here: a vote that another incarnation takes over, which is wrong only while the old one still runs, and an absent
+ * voter that is left behind, which takes more changes than a run has ({@code ChangeMembershipTest} for both); and an
+ * old membership that replaces a newer one, which the log soon puts right ({@code GroupTest}).
  */
 final class MembershipMutants
 {

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * that the code guards twice needs one for each guard.
  *
  * @param name  a sentence that says what is broken.
- * @param rule  what it breaks: a section of {@code docs/PROTOCOL.md} and its name there, or an invariant of its section
- *              11; "history" with a number is a bug of other systems that was like it, in {@code docs/TESTING.md}.
+ * @param rule  what it breaks: a section of {@code docs/internals/protocol.md} and its name there, or an invariant of
+ *              its section 9; "history" with a number is a bug of other systems that was like it, in
+ *              {@code docs/internals/known-bugs.md}.
  */
 record Mutant(String name, String rule, List<Edit> edits)
 {

@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in the total order of commands and in the elections: {@code docs/PROTOCOL.md} 5 and 6. */
+/** Mistakes in the total order of commands and in the elections: {@code docs/internals/protocol.md} 5 and 6. */
 final class OrderMutants
 {
     static final List<Mutant> ALL = List.of(

@@ -4,9 +4,9 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 /**
- * Mistakes with reads: {@code docs/PROTOCOL.md} 12. For {@link ReadingSeeds}. Not here: a member confirms that has
- * promised another leader, which is wrong only with quorums of unequal size, if it does not hear the new one
- * ({@code ReadRoundsTest}).
+ * Mistakes with reads: {@code docs/internals/protocol-reads.md} 12. For {@link ReadingSeeds}. Not here: a member
+ * confirms that has promised another leader, which is wrong only with quorums of unequal size, if it does not hear the
+ * new one ({@code ReadRoundsTest}).
  */
 final class ReadMutants
 {

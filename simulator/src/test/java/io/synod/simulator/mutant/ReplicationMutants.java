@@ -3,7 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in phase 2, in what is known decided, and in catching up: {@code docs/PROTOCOL.md} 2 and 4. */
+/** Mistakes in phase 2, in what is known decided, and in catching up: {@code docs/internals/protocol.md} 2 and 4. */
 final class ReplicationMutants
 {
     static final List<Mutant> ALL = List.of(

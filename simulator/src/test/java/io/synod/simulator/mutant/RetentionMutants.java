@@ -4,9 +4,9 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 /**
- * Mistakes with snapshots and truncation: {@code docs/PROTOCOL.md}, and names of rules in {@code docs/spec}. For
- * {@link ShortLogs}. Not here: a snapshot that is asked for from its beginning or of the same peer each time, which
- * only takes longer.
+ * Mistakes with snapshots and truncation: {@code docs/internals/protocol.md}, and names of rules in
+ * {@code docs/internals/spec}. For {@link ShortLogs}. Not here: a snapshot that is asked for from its beginning or of
+ * the same peer each time, which only takes longer.
  */
 final class RetentionMutants
 {

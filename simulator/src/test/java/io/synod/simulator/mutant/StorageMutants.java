@@ -3,7 +3,10 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in the journal: rules of {@code docs/JOURNAL.md}, and bugs of other systems, {@code docs/TESTING.md}. */
+/**
+ * Mistakes in the journal: rules of {@code docs/internals/journal.md}, and bugs of other systems,
+ * {@code docs/internals/known-bugs.md}.
+ */
 final class StorageMutants
 {
     static final List<Mutant> ALL = List.of(

@@ -22,7 +22,7 @@ final class ScenarioMutantTest
 {
     /**
      * A story that notices a mistake in the core. The broken rule is given by its name in the specification or its
-     * number in the history of docs/TESTING.md.
+     * number in the history of docs/internals/known-bugs.md.
      */
     record Broken(String rule, String story, String ending, List<Patch> patches)
     {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A reading of the trace against the rules of {@code docs/spec/Synod.tla}, written from the model and not from the
- * code: what a run did, line by line, has to be something that the model allows.
+ * A reading of the trace against the rules of {@code docs/internals/spec/Synod.tla}, written from the model and not
+ * from the code: what a run did, line by line, has to be something that the model allows.
  *
  * <pre>
  *   line --&gt; TraceLine --&gt; TraceChecker: is the action enabled? --&gt; TracedCluster

@@ -57,7 +57,7 @@ final class StoreMutants
             "puts(txn.steps(true))"));
 
     static final List<Mutant> RESTORED_LOCKS = List.of(
-        Mutant.of("Revisions and leases go on from the backup", "PROTOCOL.md 10, restored", SPACE,
+        Mutant.of("Revisions and leases go on from the backup", "protocol-truncation.md 10, restored", SPACE,
             "now > revision ? now : revision + RESTORED_GAP",
             "now > revision ? revision : revision"),
         Mutant.of("Leases of before a restore are renewed", "STORE.md, after a restore", "store/engine/Leases.java",
@@ -66,7 +66,7 @@ final class StoreMutants
         Mutant.of("Leases of before a restore end at once", "STORE.md, after a restore", "store/engine/Leases.java",
             "clock.nowNs() + lease.ttlNs(), false)",
             "clock.nowNs(), false)"),
-        Mutant.of("The first leader of a restored cluster begins with a no-op", "PROTOCOL.md 10, restored",
+        Mutant.of("The first leader of a restored cluster begins with a no-op", "protocol-truncation.md 10, restored",
             "replica/Leader.java",
             "isBehindBackup() ? EntryKind.RESTORED : EntryKind.NO_OP",
             "EntryKind.NO_OP"));

@@ -1,6 +1,6 @@
 ---------------------------- MODULE SynodMembers ----------------------------
 (***************************************************************************)
-(* Memberships that change (docs/PROTOCOL.md 11), in the manner of         *)
+(* Memberships that change (protocol.md, section 11), in the manner of     *)
 (* Synod.tla: an entry of the log names the next membership; the old       *)
 (* members decide it and all before it, the new ones all behind it.        *)
 (*                                                                         *)
