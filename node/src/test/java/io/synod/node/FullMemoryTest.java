@@ -20,6 +20,7 @@ import io.synod.testkit.JavaProcess;
 
 import static io.synod.testkit.JavaProcess.isDone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -74,6 +75,34 @@ final class FullMemoryTest
         }
         assertEquals(0, member.waitFor());
         assertEquals(List.of(), List.of(temporary.toFile().list()));
+    }
+
+    /** As in a pod, whose shared memory outlives a container that was killed. */
+    @Test
+    void theLeftoversOfAKilledMemberAreRemovedEvenIfTheyFillTheSharedMemory() throws Exception
+    {
+        assumeTrue(isDone("unshare", "-m", "sh", "-c", SMALL_MEMORY, "true"), "needs root");
+        final Path temporary = Files.createDirectory(directory.resolve("tmp"));
+        final String name = "/synod-" + System.getProperty("user.name") + "-1-a";
+        Files.createFile(Files.createDirectory(Path.of(temporary + name)).resolve("lock"));
+        final String left = "/dev/shm" + name;
+        final String afterCrash = "mount -t tmpfs -o size=520m tmpfs /dev/shm && mkdir " + left + " && touch " + left +
+            "/lock && fallocate -l 20M " + left + "/buffer && exec \"$0\" \"$@\"";
+        final Process member = JavaProcess.smallWithin(List.of("unshare", "-m", "sh", "-c", afterCrash),
+            List.of("-Djava.io.tmpdir=" + temporary), NodeChild.class, "0",
+            TestCluster.membersOn(TestCluster.freePorts(1)), directory.resolve("member").toString(), "WRITTEN",
+            Integer.toString(4 << 20), "60").redirectErrorStream(true).start();
+        try
+        {
+            assertTrue(member.inputReader().lines().anyMatch(NodeChild.SEATED::equals), "the member has ended");
+            assertEquals(List.of(), List.of(temporary.toFile().list()));
+            assertFalse(Files.exists(Path.of("/proc/" + member.pid() + "/root" + left)));
+        }
+        finally
+        {
+            member.getOutputStream().close();
+        }
+        assertEquals(0, member.waitFor());
     }
 
     private void fill(final Path memory) throws Exception

@@ -3,6 +3,7 @@ package io.synod.transport.aeron;
 
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
+import org.agrona.BitUtil;
 
 /**
  * Builds all Aeron channels and stream ids. Channels that clients send are never used as they are: only their endpoint
@@ -21,6 +22,8 @@ final class Channels
 
     /** Set in the ids of streams to members in shared memory, and never in those that clients choose. */
     private static final int IPC_REQUESTS_BIT = 1 << 30;
+
+    private static final int SHORT_TERM_LENGTH = 1 << 20;
 
     private Channels()
     {
@@ -86,6 +89,13 @@ final class Channels
     private static StreamTarget ipc(final int termLength, final TransportConfig config, final boolean isSparse)
     {
         return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), isSparse);
+    }
+
+    /** Half of a term may be on its way: as much as the receiver's window, so that it does not wait for more. */
+    static int shortTermLength(final int termLength, final TransportConfig config)
+    {
+        return Math.min(termLength,
+            Math.max(SHORT_TERM_LENGTH, BitUtil.findNextPositivePowerOfTwo(2 * config.receiverWindowLength())));
     }
 
     /** Aeron does not allow datagrams that are longer than the longest message. */

@@ -3,8 +3,7 @@ package io.synod.transport.aeron;
 
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
@@ -29,11 +28,11 @@ public final class ClientChannels implements AutoCloseable
     /** Enough for the longest query. Keep-alives fill a longer one in time, and its memory is never given back. */
     private static final int MAX_PROMPT_TERM_LENGTH = 512 << 10;
 
-    private final OutgoingStream[] streams = new OutgoingStream[Ballot.MAX_MEMBER_ID + 1];
+    private final ElasticStream[] streams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
     private final LinkSink[] links = new LinkSink[Ballot.MAX_MEMBER_ID + 1];
     private final OutgoingStream[] promptStreams = new OutgoingStream[Ballot.MAX_MEMBER_ID + 1];
     private final LinkSink[] promptLinks = new LinkSink[Ballot.MAX_MEMBER_ID + 1];
-    private final OutgoingStream[] members;
+    private final int[] memberIds;
     private final long ipcMembers;
     private final String responseHost;
     private final int repliesStreamId;
@@ -116,8 +115,7 @@ public final class ClientChannels implements AutoCloseable
         udpReplies = udpSubscription(repliesStreamId);
         answers = new FrameSubscriptions(udpReplies, ipcSubscription(repliesStreamId));
         addresses.forEach(member -> addStreams(names, config, member));
-        members = Stream.of(streams, promptStreams).flatMap(Arrays::stream).filter(Objects::nonNull)
-            .toArray(OutgoingStream[]::new);
+        memberIds = IntStream.range(0, streams.length).filter(id -> streams[id] != null).toArray();
     }
 
     private static String responseHostFor(
@@ -156,7 +154,9 @@ public final class ClientChannels implements AutoCloseable
     private void addStreams(final HostNames names, final TransportConfig config, final MemberAddress member)
     {
         final int id = member.memberId();
-        streams[id] = newStream(names, member, target(config, member, config.requestTermLength()));
+        streams[id] = new ElasticStream(
+            termLength -> newStream(names, member, target(config, member, termLength)), aeron.context().nanoClock(),
+            Channels.shortTermLength(config.requestTermLength(), config), config.requestTermLength());
         links[id] = streams[id]::offer;
         promptStreams[id] = newStream(names, member, Channels.whole(
             target(config, member, Math.min(config.requestTermLength(), MAX_PROMPT_TERM_LENGTH))));
@@ -183,12 +183,12 @@ public final class ClientChannels implements AutoCloseable
 
     private OutgoingStream stream(final int memberId)
     {
-        final OutgoingStream stream = memberId < 0 || memberId > Ballot.MAX_MEMBER_ID ? null : streams[memberId];
+        final ElasticStream stream = memberId < 0 || memberId > Ballot.MAX_MEMBER_ID ? null : streams[memberId];
         if (stream == null)
         {
             throw new InvariantViolation("a request for " + memberId + ", which is not a member");
         }
-        return stream;
+        return stream.current();
     }
 
     /**
@@ -220,7 +220,7 @@ public final class ClientChannels implements AutoCloseable
         return stream(memberId).isConnected() && promptStreams[memberId].isConnected();
     }
 
-    /** Returns how many of the offered frames had a result. */
+    /** Returns how many of the frames that were offered to the current stream of commands had a result. */
     public long count(final int memberId, final SendResult result)
     {
         return stream(memberId).count(result);
@@ -266,9 +266,10 @@ public final class ClientChannels implements AutoCloseable
     /** Continues to connect to members. To be called in each duty cycle. */
     public void advance()
     {
-        for (final OutgoingStream member : members)
+        for (final int id : memberIds)
         {
-            member.advance();
+            streams[id].advance();
+            promptStreams[id].advance();
         }
     }
 
@@ -288,7 +289,8 @@ public final class ClientChannels implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(members);
+        CloseHelper.closeAll(streams);
+        CloseHelper.closeAll(promptStreams);
         answers.close();
     }
 }

@@ -3,6 +3,7 @@ package io.synod.transport.aeron;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -70,11 +71,14 @@ final class DriverDirectory
             checkMayBeDeleted(configured);
             return named(configured);
         }
-        final Path base = hasMemory() ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
+        final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         final String prefix = "synod-" + System.getProperty("user.name").replaceAll("[^A-Za-z0-9_]", "_") + "-";
+        // Before the choice, and in both places: leftovers may be the reason why the memory is short.
+        deleteLeftOvers(MEMORY, prefix);
+        deleteLeftOvers(temporary, prefix);
+        final Path base = hasMemory() ? MEMORY : temporary;
         try
         {
-            deleteLeftOvers(base, prefix);
             return chosen(base, prefix);
         }
         catch (final IOException ex)
@@ -289,7 +293,7 @@ final class DriverDirectory
     }
 
     /** Deletes the directories of killed processes, which would otherwise fill up the memory. */
-    private static void deleteLeftOvers(final Path base, final String prefix) throws IOException
+    private static void deleteLeftOvers(final Path base, final String prefix)
     {
         try (DirectoryStream<Path> candidates = Files.newDirectoryStream(base, prefix + "*-*"))
         {
@@ -304,6 +308,10 @@ final class DriverDirectory
                     // Another process is deleting it too.
                 }
             }
+        }
+        catch (final IOException | DirectoryIteratorException ignored)
+        {
+            // This machine has no such directory, or it cannot be listed.
         }
     }
 

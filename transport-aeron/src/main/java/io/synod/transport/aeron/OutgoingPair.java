@@ -4,7 +4,6 @@ package io.synod.transport.aeron;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.Aeron;
-import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -19,7 +18,6 @@ import org.agrona.concurrent.NanoClock;
  */
 final class OutgoingPair implements AutoCloseable
 {
-    private static final int SHORT_TERM_LENGTH = 1 << 20;
     /** After such a silence a receiver that nothing holds up has read everything. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -40,18 +38,11 @@ final class OutgoingPair implements AutoCloseable
         final TransportConfig config,
         final String option)
     {
-        final StreamTarget shortTarget = target.withTermLength(shortTermLength(target.termLength(), config));
+        final StreamTarget shortTarget = target.withTermLength(Channels.shortTermLength(target.termLength(), config));
         maxShortLength = TransportConfig.maxFrameLength(shortTarget.termLength());
         clock = aeron.context().nanoClock();
         shortFrames = new OutgoingStream(aeron, names, shortTarget, streamId, option);
         longFrames = new OutgoingStream(aeron, names, target, streamId, option);
-    }
-
-    /** Half of a term may be on its way: as much as the receiver's window, so that it does not wait for more. */
-    private static int shortTermLength(final int termLength, final TransportConfig config)
-    {
-        return Math.min(termLength,
-            Math.max(SHORT_TERM_LENGTH, BitUtil.findNextPositivePowerOfTwo(2 * config.receiverWindowLength())));
     }
 
     boolean offer(

@@ -133,6 +133,16 @@ final class OutgoingStream implements AutoCloseable
         return publication != null && publication.isConnected();
     }
 
+    int termLength()
+    {
+        return termLength;
+    }
+
+    int maxFrameLength()
+    {
+        return maxFrameLength;
+    }
+
     /** The length of the longest frame that fits into one datagram; 0 while there is no stream. */
     int maxWholeLength()
     {

@@ -30,8 +30,8 @@ import io.synod.protocol.ConfigException;
  *                             MiB. The default of 16 MiB allows frames up to 2 MiB, so that batches of somewhat more
  *                             than 1 MiB fit with their heads.
  * @param requestTermLength    bytes of a term of streams from a client to a member, which limits the length of
- *                             commands. The default of 16 MiB allows frames up to 2 MiB, and needs up to 48 MiB for
- *                             each client on each side. Use less for many clients with short commands.
+ *                             commands. The default of 16 MiB allows frames up to 2 MiB. This is an upper bound: terms
+ *                             are 1 MiB long, and grow only while a client sends frames above 128 KiB.
  * @param answersTermLength    bytes of a term of streams with answers to a client. The default of 256 KiB allows frames
  *                             up to 32 KiB, and needs 772 KiB at the member.
  * @param commandsTermLength   bytes of a term of streams with commands to a client that subscribes. Half of a term may

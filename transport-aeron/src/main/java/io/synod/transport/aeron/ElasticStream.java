@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+import org.agrona.BitUtil;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * A stream whose terms are only as long as its recent frames require. A stream soon occupies all three of its terms at
+ * both ends, so terms for the longest possible command would cost a member 48 MiB for every client.
+ * <p>
+ * Aeron cannot resize a term, so a second stream is opened and takes over once it is connected. Until then a frame that
+ * is too long is refused, as by a full stream. The old stream still delivers what it holds, but new frames may overtake
+ * that: the leader then reports a gap and the client sends again.
+ */
+final class ElasticStream implements AutoCloseable
+{
+    /** The terms shrink after a whole period in which no frame needed them. */
+    static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String OPTION = "requestTermLength";
+    private static final int FRAMES_PER_TERM = 8;
+
+    private final IntFunction<OutgoingStream> opener;
+    private final NanoClock clock;
+    private final int minTermLength;
+    private final int maxTermLength;
+    private final int maxFrameLength;
+    private OutgoingStream current;
+    /** Null unless the stream is being replaced. */
+    private OutgoingStream next;
+    private int longestFrame;
+    private long periodStartNs;
+
+    /** Begins to open a stream with the shortest terms. The opener takes a term length. */
+    ElasticStream(
+        final IntFunction<OutgoingStream> opener,
+        final NanoClock clock,
+        final int minTermLength,
+        final int maxTermLength)
+    {
+        this.opener = opener;
+        this.clock = clock;
+        this.minTermLength = minTermLength;
+        this.maxTermLength = maxTermLength;
+        maxFrameLength = TransportConfig.maxFrameLength(maxTermLength);
+        current = opener.apply(minTermLength);
+    }
+
+    boolean offer(
+        final DirectBuffer head,
+        final int headLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
+    {
+        final int frameLength = headLength + bodyLength;
+        SendResult.checkLength(frameLength, maxFrameLength, OPTION, maxTermLength);
+        longestFrame = Math.max(longestFrame, frameLength);
+        return frameLength <= current.maxFrameLength() && current.offer(head, headLength, body, bodyOffset, bodyLength);
+    }
+
+    /** Continues to open or resize the stream. Must not run during {@link #offer}. */
+    void advance()
+    {
+        current.advance();
+        final int termLength = (next == null ? current : next).termLength();
+        final int needed = BitUtil.findNextPositivePowerOfTwo(Math.max(minTermLength, longestFrame * FRAMES_PER_TERM));
+        if (needed > termLength || termLength > minTermLength && clock.nanoTime() - periodStartNs >= PERIOD_NS)
+        {
+            beginPeriod(needed, termLength);
+        }
+        if (next != null)
+        {
+            next.advance();
+            if (next.isConnected())
+            {
+                current.close();
+                current = next;
+                next = null;
+            }
+        }
+    }
+
+    private void beginPeriod(final int needed, final int termLength)
+    {
+        longestFrame = 0;
+        periodStartNs = clock.nanoTime();
+        if (needed != termLength)
+        {
+            CloseHelper.close(next);
+            next = needed == current.termLength() ? null : opener.apply(needed);
+        }
+    }
+
+    /** The stream that takes frames now. */
+    OutgoingStream current()
+    {
+        return current;
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(current, next);
+    }
+}
