@@ -146,6 +146,12 @@
             <artifactId>gson</artifactId>
         </dependency>
         <dependency>
+            <!-- bcrypt, as etcd hashes passwords. It needs no other part of Spring. -->
+            <groupId>org.springframework.security</groupId>
+            <artifactId>spring-security-crypto</artifactId>
+            <version>7.2.1</version>
+        </dependency>
+        <dependency>
             <!-- For the command alone. -->
             <groupId>io.synod</groupId>
             <artifactId>synod-tools</artifactId>

@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.User;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -25,6 +26,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 
 import io.synod.Consistency;
 import io.synod.store.Refusal;
@@ -49,6 +51,10 @@ final class Access implements ServerInterceptor
     private static final long TRUST_MS = 1_000;
     private static final long TRUST_NS = TimeUnit.MILLISECONDS.toNanos(TRUST_MS);
 
+    /** How long a sign-in waits for the gateway's public key to be stored. */
+    private static final long PUBLISH_SECONDS = 5;
+    private static final int LEASES_AT_ONCE = 32;
+
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> AUTHORIZATION =
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -68,6 +74,7 @@ final class Access implements ServerInterceptor
     private final ClusterView cluster;
     private final LeaderWatch leader;
     private final boolean usesCertificates;
+    private final Tokens tokens = new Tokens();
     private volatile Known known = new Known(Users.NONE, System.nanoTime() - TRUST_NS);
     private CompletableFuture<Known> asking = CompletableFuture.completedFuture(known);
     /** For calls that have come since that was asked; null if there are none. */
@@ -110,7 +117,11 @@ final class Access implements ServerInterceptor
     /** What the client of the call that begins on this thread may do. */
     CompletableFuture<Rights> rights()
     {
-        final Caller caller = caller();
+        return rights(caller());
+    }
+
+    CompletableFuture<Rights> rights(final Caller caller)
+    {
         return current().thenApply(now -> rightsOf(caller, now.users()));
     }
 
@@ -125,7 +136,31 @@ final class Access implements ServerInterceptor
     CompletableFuture<Rights> nearestRights()
     {
         final Caller caller = caller();
-        return nearest().thenApply(users -> rightsOf(caller, users));
+        // A member that lags may not have the key of the gateway that has just issued the token.
+        return nearest().thenApply(users -> rightsOf(caller, users)).exceptionallyCompose(ex ->
+            Status.fromThrowable(ex).getCode() == Status.Code.UNAUTHENTICATED ? rightsNearby(caller) :
+                CompletableFuture.failedFuture(ex));
+    }
+
+    /**
+     * Runs a query that any authenticated client may make, even without a leader. It runs beside the check, so that a
+     * gateway that is cut off waits for the leader only once.
+     */
+    <T> CompletableFuture<T> ifKnown(final Supplier<CompletableFuture<T>> query)
+    {
+        final CompletableFuture<Void> checked = rightsNearby(caller()).thenAccept(Rights::checkKnown);
+        final CompletableFuture<T> answer = query.get();
+        return checked.thenCompose(may -> answer);
+    }
+
+    /** Answers a call for administrators that the gateway does not support. Others get the same refusal as in etcd. */
+    <T> void refuseAsUnsupported(final StreamObserver<T> observer, final String why)
+    {
+        Answers.send(observer, () -> rightsNearby(caller()).thenApply(rights ->
+        {
+            rights.checkAdmin();
+            throw Status.UNIMPLEMENTED.withDescription("synod: " + why).asRuntimeException();
+        }));
     }
 
     private CompletableFuture<Users> nearest()
@@ -145,7 +180,7 @@ final class Access implements ServerInterceptor
     Rights rightsOf(final Caller caller, final Users users)
     {
         return !users.isEnabled ? Rights.ALL : new Rights(users, caller.token() == null ? nameOf(caller.session()) :
-            users.ownerOf(caller.token().replaceFirst("^Bearer ", "")));
+            tokens.ownerOf(users, caller.token().replaceFirst("^Bearer ", "")));
     }
 
     private static String nameOf(final SSLSession session)
@@ -153,12 +188,9 @@ final class Access implements ServerInterceptor
         try
         {
             final Certificate[] chain = session == null ? new Certificate[0] : session.getPeerCertificates();
-            return chain.length == 0 ? "" :
-                new LdapName(((X509Certificate)chain[0]).getSubjectX500Principal().getName()).getRdns().stream()
-                    .filter(part -> "CN".equalsIgnoreCase(part.getType())).findFirst()
-                    .map(part -> part.getValue().toString()).orElse("");
+            return chain.length == 0 ? "" : CommonName.of(((X509Certificate)chain[0]).getSubjectX500Principal());
         }
-        catch (final SSLPeerUnverifiedException | InvalidNameException ex)
+        catch (final SSLPeerUnverifiedException ex)
         {
             return "";
         }
@@ -273,6 +305,25 @@ final class Access implements ServerInterceptor
         });
     }
 
+    /**
+     * Issues a token, and first stores the key by which other gateways verify it. If this gateway cannot write, the
+     * token is valid only here.
+     */
+    CompletableFuture<String> signIn(final Users users, final User user)
+    {
+        final String token = tokens.issue(users, user);
+        return publishKey(users).completeOnTimeout(null, PUBLISH_SECONDS, TimeUnit.SECONDS)
+            .handle((done, ex) -> token);
+    }
+
+    private CompletableFuture<Void> publishKey(final Users users)
+    {
+        final Users next = users.withIssuer(tokens.publicKey());
+        return next == users ? CompletableFuture.completedFuture(null) : store.replaceUsers(next.toBytes())
+            .thenCompose(isDone -> users()).thenCompose(now -> now.isEnabled ? publishKey(now) :
+                CompletableFuture.completedFuture(null));
+    }
+
     /** The first user must not come before all members can keep it. */
     private CompletableFuture<Void> checkMembers(final Known now)
     {
@@ -287,14 +338,32 @@ final class Access implements ServerInterceptor
             });
     }
 
-    /** Keys end with their lease, so a client that ends it or adds to it must be allowed to write all of them. */
+    /** Keys end with their lease, so a client that ends, renews or adds to it must be allowed to write all of them. */
     CompletableFuture<Void> checkLeases(final Rights rights, final Collection<Long> leases)
     {
-        return rights.isRoot ? CompletableFuture.completedFuture(null) :
-            CompletableFuture.allOf(leases.stream().filter(lease -> lease != 0)
-                .map(lease -> keysOf(lease).thenAccept(keys ->
-                    keys.forEach(key -> rights.checkWrite(ByteString.copyFrom(key), ByteString.EMPTY))))
-                .toArray(CompletableFuture<?>[]::new));
+        rights.checkKnown();
+        return rights.isRoot ? CompletableFuture.completedFuture(null) : checkKeys(leases, rights::checkWrite);
+    }
+
+    /** A client that lists leases must be allowed to read all their keys. */
+    CompletableFuture<Void> checkListed(final Rights rights, final List<Long> leases)
+    {
+        CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);
+        for (int from = 0; !rights.isRoot && from < leases.size(); from += LEASES_AT_ONCE)
+        {
+            final List<Long> some = leases.subList(from, Math.min(leases.size(), from + LEASES_AT_ONCE));
+            checked = checked.thenCompose(before -> checkKeys(some, rights::checkRead));
+        }
+        return checked;
+    }
+
+    private CompletableFuture<Void> checkKeys(
+        final Collection<Long> leases, final BiConsumer<ByteString, ByteString> check)
+    {
+        return CompletableFuture.allOf(leases.stream().filter(lease -> lease != 0)
+            .map(lease -> keysOf(lease).thenAccept(keys ->
+                keys.forEach(key -> check.accept(ByteString.copyFrom(key), ByteString.EMPTY))))
+            .toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<List<byte[]>> keysOf(final long lease)

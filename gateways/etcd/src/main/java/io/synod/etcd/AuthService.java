@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.AuthDisableRequest;
 import io.etcd.jetcd.api.AuthDisableResponse;
@@ -56,13 +59,17 @@ final class AuthService extends AuthGrpc.AuthImplBase
     /** Of who is added, where the generated messages lack them. */
     private static final int OPTIONS_FIELD = 3;
     private static final int NO_PASSWORD_FIELD = 1;
+    private static final int ADDED_HASH_FIELD = 4;
+    private static final int CHANGED_HASH_FIELD = 3;
 
     private final Access access;
+    private final Passwords passwords;
     private final Headers headers;
 
-    AuthService(final Access access, final Headers headers)
+    AuthService(final Access access, final Passwords passwords, final Headers headers)
     {
         this.access = access;
+        this.passwords = passwords;
         this.headers = headers;
     }
 
@@ -93,7 +100,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
      */
     private <T> void changeWithPassword(
         final StreamObserver<T> observer,
-        final String password,
+        final Supplier<CompletableFuture<ByteString>> hash,
         final BiFunction<Users, ByteString, Users> change,
         final Function<ResponseHeader, T> answer)
     {
@@ -101,9 +108,18 @@ final class AuthService extends AuthGrpc.AuthImplBase
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
             rights.checkAdmin();
-            return password == null ? CompletableFuture.completedFuture(ByteString.EMPTY) : Passwords.hash(password);
+            return hash.get();
         }).thenCompose(hashed -> access.change(caller, users -> change.apply(users, hashed)))
             .thenApply(users -> answer.apply(headers.now())));
+    }
+
+    /** As in etcd, a password takes precedence over a {@code hashedPassword}, which the generated messages lack. */
+    private CompletableFuture<ByteString> hashOf(final String password, final Message request, final int hashField)
+    {
+        final List<ByteString> given = request.getUnknownFields().getField(hashField).getLengthDelimitedList();
+        final String hashed = given.isEmpty() ? "" : given.get(given.size() - 1).toStringUtf8();
+        return password.isEmpty() && !hashed.isEmpty() ? CompletableFuture.completedFuture(Passwords.parse(hashed)) :
+            passwords.hash(password);
     }
 
     private <T> void tell(final StreamObserver<T> observer, final BiFunction<Users, Rights, T> answer)
@@ -134,15 +150,14 @@ final class AuthService extends AuthGrpc.AuthImplBase
                 throw Status.UNKNOWN.withDescription("auth: authentication failed, password was given for no " +
                     "password user").asRuntimeException();
             }
-            return Passwords.verify(address, request.getPassword(), user.getPassword()).thenApply(isRight ->
+            return passwords.verify(address, request.getPassword(), user.getPassword()).thenCompose(isRight ->
             {
                 if (!isRight)
                 {
                     throw EtcdError.AUTHENTICATION_FAILED.exception();
                 }
-                return AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(users.tokenOf(user))
-                    .build();
-            });
+                return access.signIn(users, user);
+            }).thenApply(token -> AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build());
         }));
     }
 
@@ -161,7 +176,9 @@ final class AuthService extends AuthGrpc.AuthImplBase
     @Override
     public void userAdd(final AuthUserAddRequest request, final StreamObserver<AuthUserAddResponse> observer)
     {
-        changeWithPassword(observer, hasNoPassword(request) ? null : request.getPassword(),
+        changeWithPassword(observer, () -> hasNoPassword(request) ?
+            CompletableFuture.completedFuture(ByteString.EMPTY) :
+            hashOf(request.getPassword(), request, ADDED_HASH_FIELD),
             (users, hashed) -> users.add(request.getName(), hashed),
             header -> AuthUserAddResponse.newBuilder().setHeader(header).build());
     }
@@ -216,7 +233,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     public void userChangePassword(
         final AuthUserChangePasswordRequest request, final StreamObserver<AuthUserChangePasswordResponse> observer)
     {
-        changeWithPassword(observer, request.getPassword(),
+        changeWithPassword(observer, () -> hashOf(request.getPassword(), request, CHANGED_HASH_FIELD),
             (users, hashed) -> users.withPassword(request.getName(), hashed),
             header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
     }

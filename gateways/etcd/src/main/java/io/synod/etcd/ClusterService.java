@@ -15,7 +15,6 @@ import io.etcd.jetcd.api.MemberRemoveRequest;
 import io.etcd.jetcd.api.MemberRemoveResponse;
 import io.etcd.jetcd.api.MemberUpdateRequest;
 import io.etcd.jetcd.api.MemberUpdateResponse;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.protocol.MemberSet;
@@ -27,13 +26,15 @@ import io.synod.transport.client.MemberStatus;
 final class ClusterService extends ClusterGrpc.ClusterImplBase
 {
     private final ClusterView cluster;
+    private final Access access;
     private final Headers headers;
     /** Where clients reach this gateway; null if that is not known. */
     private volatile String ownUrl;
 
-    ClusterService(final ClusterView cluster, final Headers headers)
+    ClusterService(final ClusterView cluster, final Access access, final Headers headers)
     {
         this.cluster = cluster;
+        this.access = access;
         this.headers = headers;
     }
 
@@ -51,7 +52,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
     @Override
     public void memberList(final MemberListRequest request, final StreamObserver<MemberListResponse> observer)
     {
-        Answers.send(observer, () -> cluster.status().thenApply(this::list));
+        Answers.send(observer, () -> access.ifKnown(cluster::status).thenApply(this::list));
     }
 
     private MemberListResponse list(final Optional<MemberStatus> leader)
@@ -89,10 +90,9 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         return "http://" + address.endpoint();
     }
 
-    private static void refuse(final StreamObserver<?> observer, final String command)
+    private void refuse(final StreamObserver<?> observer, final String command)
     {
-        observer.onError(Status.UNIMPLEMENTED.withDescription("synod: members are changed with 'synod member " +
-            command + "'").asRuntimeException());
+        access.refuseAsUnsupported(observer, "members are changed with 'synod member " + command + "'");
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.role.Limits;
 import io.synod.store.Store;
+import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
 
 /**
@@ -79,14 +80,14 @@ public final class EtcdGateway implements AutoCloseable
         final Access access = new Access(store, cluster, leader, config.tls != null && config.tls.needsClients());
         queue = new LockQueue(store, access);
         watches = new WatchService(store, leader, access, headers);
-        members = new ClusterService(cluster, headers);
+        members = new ClusterService(cluster, access, headers);
         final LeaderRule rule = new LeaderRule(cluster);
         services = Stream.of(new LeaseService(store.leaseTable(), access, headers).definition(),
             new KvService(store, new LongValues(store, cluster), access, headers).bindService(),
             watches.bindService(), members.bindService(),
             new LockService(queue, headers).bindService(), new ElectionService(queue, headers).bindService(),
-            new MaintenanceService(log, store, leader, cluster, access, headers).bindService(),
-            new AuthService(access, headers).definition(),
+            new MaintenanceService(log, store, leader, cluster, access, headers).definition(),
+            new AuthService(access, new Passwords(config.passwordCost, Passwords.newThread()), headers).definition(),
             // As etcd's, it says that the process serves, and nothing of the cluster.
             new HealthStatusManager().getHealthService().bindService())
             .map(service -> ServerInterceptors.intercept(service, waitingCalls, rule, access)).toList();
@@ -155,7 +156,8 @@ public final class EtcdGateway implements AutoCloseable
             .addStreamTracerFactory(calls).build().start();
         toLocal = InProcessChannelBuilder.forName(name).directExecutor().build();
         sharedPort = new SharedPort(config.tls == null ? null : config.tls.current(), services, toLocal,
-            MaintenanceService.VERSION, metrics::text, config.origins);
+            MaintenanceService.VERSION, metrics::text, () -> store.capacity().thenApply(StoreCapacity::isFull),
+            config.origins);
         server = NettyServerBuilder.forAddress(config.address, sharedPort.credentials())
             .bossEventLoopGroup(connections.loops()).workerEventLoopGroup(connections.loops())
             .channelType(ConnectionThreads.channelType())
@@ -170,6 +172,11 @@ public final class EtcdGateway implements AutoCloseable
         {
             members.ownUrl((config.tls == null ? "http://" : "https://") + host + ":" + port());
         }
+    }
+
+    List<ServerServiceDefinition> services()
+    {
+        return services;
     }
 
     /**

@@ -19,19 +19,22 @@ public final class GatewayConfig
     final Tls tls;
     final Set<String> origins;
     final long progressNs;
+    final int passwordCost;
 
     private GatewayConfig(
         final InetSocketAddress address,
         final ClusterView cluster,
         final Tls tls,
         final Set<String> origins,
-        final long progressNs)
+        final long progressNs,
+        final int passwordCost)
     {
         this.origins = Set.copyOf(origins);
         this.address = address;
         this.cluster = cluster;
         this.tls = tls;
         this.progressNs = progressNs;
+        this.passwordCost = passwordCost;
     }
 
     /**
@@ -42,7 +45,7 @@ public final class GatewayConfig
      */
     public static GatewayConfig listen(final InetSocketAddress address)
     {
-        return new GatewayConfig(address, null, null, Set.of("*"), PROGRESS_NS);
+        return new GatewayConfig(address, null, null, Set.of("*"), PROGRESS_NS, Passwords.DEFAULT_COST);
     }
 
     /**
@@ -53,7 +56,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withCluster(final ClusterView newCluster)
     {
-        return new GatewayConfig(address, newCluster, tls, origins, progressNs);
+        return new GatewayConfig(address, newCluster, tls, origins, progressNs, passwordCost);
     }
 
     /**
@@ -64,7 +67,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withTls(final Tls newTls)
     {
-        return new GatewayConfig(address, cluster, newTls, origins, progressNs);
+        return new GatewayConfig(address, cluster, newTls, origins, progressNs, passwordCost);
     }
 
     /**
@@ -75,7 +78,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withOrigins(final Set<String> newOrigins)
     {
-        return new GatewayConfig(address, cluster, tls, newOrigins, progressNs);
+        return new GatewayConfig(address, cluster, tls, newOrigins, progressNs, passwordCost);
     }
 
     /**
@@ -84,7 +87,13 @@ public final class GatewayConfig
     public GatewayConfig withProgressInterval(final Duration newInterval)
     {
         return new GatewayConfig(
-            address, cluster, tls, origins, TimeUnit.NANOSECONDS.convert(newInterval));
+            address, cluster, tls, origins, TimeUnit.NANOSECONDS.convert(newInterval), passwordCost);
+    }
+
+    /** Sets bcrypt's cost for new passwords, so that tests can make hashing cheap. */
+    GatewayConfig withPasswordCost(final int newCost)
+    {
+        return new GatewayConfig(address, cluster, tls, origins, progressNs, newCost);
     }
 
     /** @deprecated use {@link #withProgressInterval(Duration)}. */

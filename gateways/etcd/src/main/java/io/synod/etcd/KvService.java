@@ -186,7 +186,7 @@ final class KvService extends KVGrpc.KVImplBase
     {
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
-            rights.checkKnown();
+            rights.checkAdmin();
             return store.status();
         }).thenCompose(status ->
         {

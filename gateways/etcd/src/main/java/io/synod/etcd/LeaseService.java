@@ -58,15 +58,16 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
             rights.checkKnown();
-            return leases.numbers();
+            return leases.numbers().thenCompose(ids -> access.checkListed(rights, ids).thenApply(may -> ids));
         }).thenApply(numbers -> MissingCalls.leases(headers.now(), numbers)));
     }
 
     @Override
     public void leaseGrant(final LeaseGrantRequest request, final StreamObserver<LeaseGrantResponse> observer)
     {
-        Answers.send(observer, () ->
+        Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
+            rights.checkKnown();
             if (request.getTTL() > MAX_TTL)
             {
                 throw EtcdError.LEASE_TTL_TOO_LARGE.exception();
@@ -74,7 +75,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
             final long ttl = Math.max(MIN_TTL, request.getTTL());
             return leases.grant(request.getID(), Duration.ofSeconds(ttl)).thenApply(
                 id -> LeaseGrantResponse.newBuilder().setHeader(headers.now()).setID(id).setTTL(ttl).build());
-        });
+        }));
     }
 
     @Override
@@ -91,7 +92,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
         final LeaseTimeToLiveRequest request, final StreamObserver<LeaseTimeToLiveResponse> observer)
     {
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
-            leases.status(request.getID()).thenApply(lease -> checked(lease, request, rights))).handle((lease, ex) ->
+        {
+            rights.checkKnown();
+            return leases.status(request.getID()).thenApply(lease -> checked(lease, request, rights));
+        }).handle((lease, ex) ->
         {
             final LeaseTimeToLiveResponse.Builder answer =
                 LeaseTimeToLiveResponse.newBuilder().setHeader(headers.now()).setID(request.getID());
@@ -122,7 +126,6 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     {
         if (request.getKeys())
         {
-            rights.checkKnown();
             lease.keys().forEach(key -> rights.checkRead(UnsafeByteOperations.unsafeWrap(key), ByteString.EMPTY));
         }
         return lease;
@@ -141,6 +144,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     private final class KeepAlives implements StreamObserver<LeaseKeepAliveRequest>
     {
         private final SharedObserver<LeaseKeepAliveResponse> answers;
+        private final Access.Caller caller = Access.caller();
         private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
         private KeepAlives(final SharedObserver<LeaseKeepAliveResponse> answers)
@@ -153,7 +157,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
         {
             // Taken before: a lease that ended at a revision is never told to live at a later one.
             final ResponseHeader header = headers.now();
-            last = Answers.inTime(leases.renew(request.getID())).thenCombine(last, (ttl, before) ->
+            final CompletableFuture<Duration> renewed = access.rights(caller)
+                .thenCompose(rights -> access.checkLeases(rights, List.of(request.getID())))
+                .thenCompose(may -> leases.renew(request.getID()));
+            last = Answers.inTime(renewed).thenCombine(last, (ttl, before) ->
             {
                 answers.send(LeaseKeepAliveResponse.newBuilder().setHeader(header).setID(request.getID())
                     .setTTL(ttl.toSeconds()).build());

@@ -107,10 +107,12 @@ final class LockQueue
         });
     }
 
-    private CompletableFuture<Void> checkOwner(final ByteString key, final long lease)
+    /** A change of a place has a condition, which reveals something about its key. */
+    private CompletableFuture<Void> checkHolder(final ByteString key, final long lease)
     {
         return access.rights().thenCompose(rights ->
         {
+            rights.checkRead(key, ByteString.EMPTY);
             rights.checkWrite(key, ByteString.EMPTY);
             return access.checkLeases(rights, Set.of(lease));
         });
@@ -304,14 +306,14 @@ final class LockQueue
     CompletableFuture<TxnResult> set(
         final ByteString key, final long created, final long lease, final ByteString value)
     {
-        return checkOwner(key, lease).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
+        return checkHolder(key, lease).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
             .then(Op.put(key.toByteArray(), value.toByteArray()).withLease(lease))));
     }
 
     /** Gives up a place, if it is still held. */
     CompletableFuture<TxnResult> leave(final ByteString key, final long created)
     {
-        return checkOwner(key, 0).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
+        return checkHolder(key, 0).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
             .then(Op.delete(KeyRange.of(key.toByteArray())))));
     }
 
@@ -329,7 +331,7 @@ final class LockQueue
     /** Unlocks whatever key it is. */
     CompletableFuture<TxnResult> delete(final ByteString key)
     {
-        return checkOwner(key, 0).thenCompose(
+        return access.rights().thenAccept(rights -> rights.checkWrite(key, ByteString.EMPTY)).thenCompose(
             may -> store.commit(Txn.of(Op.delete(KeyRange.of(key.toByteArray())))));
     }
 }

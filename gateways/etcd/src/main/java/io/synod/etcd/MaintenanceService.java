@@ -22,8 +22,10 @@ import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.OrderedLog;
@@ -64,10 +66,20 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
         this.headers = headers;
     }
 
+    /** With Downgrade, which the generated classes lack. */
+    ServerServiceDefinition definition()
+    {
+        final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(MaintenanceGrpc.SERVICE_NAME);
+        bindService().getMethods().forEach(all::addMethod);
+        return all.addMethod(MissingCalls.downgrade(), ServerCalls.asyncUnaryCall((request, observer) ->
+            access.refuseAsUnsupported(observer, "a Synod cluster has no etcd version to downgrade to"))).build();
+    }
+
     @Override
     public void status(final StatusRequest request, final StreamObserver<StatusResponse> observer)
     {
-        Answers.send(observer, () -> leader.capacity().thenCombine(cluster.status(), this::answer));
+        Answers.send(observer, () ->
+            access.ifKnown(() -> leader.capacity().thenCombine(cluster.status(), this::answer)));
     }
 
     private StatusResponse answer(final StoreCapacity capacity, final Optional<MemberStatus> leader)
@@ -150,13 +162,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     {
         if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE)
         {
-            observer.onError(Status.UNIMPLEMENTED.withDescription("synod: an alarm cannot be set. There is one while " +
-                "the members have no heap for more keys").asRuntimeException());
+            access.refuseAsUnsupported(observer, "an alarm cannot be set. The only alarm is NOSPACE, which is " +
+                "raised automatically while the members have no heap for more keys");
             return;
         }
-        Answers.send(observer, () -> store.capacity().thenApply(capacity ->
-            AlarmResponse.newBuilder().addAllAlarms(
-                isAbout(request, AlarmType.NOSPACE) ? alarms(capacity) : List.of()).build()));
+        final boolean isRead = request.getAction() == AlarmRequest.AlarmAction.GET;
+        Answers.send(observer, () -> access.rights().thenAccept(isRead ? Rights::checkKnown : Rights::checkAdmin)
+            .thenCompose(may -> store.capacity()).thenApply(capacity -> AlarmResponse.newBuilder()
+                .addAllAlarms(isAbout(request, AlarmType.NOSPACE) ? alarms(capacity) : List.of()).build()));
     }
 
     private static boolean isAbout(final AlarmRequest request, final AlarmType type)

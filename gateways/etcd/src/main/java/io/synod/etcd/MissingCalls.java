@@ -13,16 +13,18 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 
-/** The calls {@code LeaseLeases} and {@code AuthStatus} with their messages, which the generated classes lack. */
+/** The calls {@code LeaseLeases}, {@code AuthStatus} and {@code Downgrade}, which the generated classes lack. */
 final class MissingCalls
 {
     private static final String LEASES = "LeaseLeases";
     private static final String LEASE = "LeaseStatus";
     private static final String STATUS = "AuthStatus";
+    private static final String DOWNGRADE = "Downgrade";
     private static final String REQUEST = "Request";
     private static final String ANSWER = "Response";
     private static final FileDescriptor FILE = file();
@@ -42,6 +44,8 @@ final class MissingCalls
                 .addField(field("ID", 1, FieldDescriptorProto.Type.TYPE_INT64)))
             .addMessageType(DescriptorProto.newBuilder().setName(LEASES + ANSWER).addField(header)
                 .addField(message("leases", 2, LEASE).setLabel(Label.LABEL_REPEATED)))
+            .addMessageType(DescriptorProto.newBuilder().setName(DOWNGRADE + REQUEST))
+            .addMessageType(DescriptorProto.newBuilder().setName(DOWNGRADE + ANSWER))
             .addMessageType(DescriptorProto.newBuilder().setName(STATUS + REQUEST))
             .addMessageType(DescriptorProto.newBuilder().setName(STATUS + ANSWER).addField(header)
                 .addField(field("enabled", 2, FieldDescriptorProto.Type.TYPE_BOOL))
@@ -75,6 +79,12 @@ final class MissingCalls
     static MethodDescriptor<DynamicMessage, DynamicMessage> authStatus()
     {
         return method(AuthGrpc.SERVICE_NAME, STATUS);
+    }
+
+    /** Its messages have no fields here, because the call is always refused. */
+    static MethodDescriptor<DynamicMessage, DynamicMessage> downgrade()
+    {
+        return method(MaintenanceGrpc.SERVICE_NAME, DOWNGRADE);
     }
 
     private static MethodDescriptor<DynamicMessage, DynamicMessage> method(final String service, final String name)

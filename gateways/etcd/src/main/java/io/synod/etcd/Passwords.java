@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.Arrays;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -14,35 +15,52 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Hashes passwords, which is slow by intent, on a thread of its own: one at a time, so that those who try many take
- * nothing from others. What is stored is the salt and PBKDF2's result.
+ * Hashes and verifies passwords. That is deliberately slow, so it runs on one separate thread, where a flood of
+ * attempts cannot delay other calls.
+ * <p>
+ * Hashes are bcrypt, as in etcd, so that users can be imported and exported. Passwords that are too long for bcrypt,
+ * and all that 0.0.3 stored, have a salt followed by a PBKDF2 hash instead.
  */
 final class Passwords
 {
+    /** The default of etcd. */
+    static final int DEFAULT_COST = 10;
+
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
+    private static final int MAX_BCRYPT_BYTES = 72;
     private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
     private static final int ITERATIONS = 200_000;
     private static final int SALT_LENGTH = 16;
-    private static final int HASH_BITS = 256;
+    private static final int HASH_LENGTH = 32;
     private static final int MAX_WAITING = 64;
     /** So that an address that tries many passwords leaves room for others. */
     private static final int MAX_OF_ONE = 16;
-    private static final Map<String, Integer> WAITING = new ConcurrentHashMap<>();
-    private static final Executor THREAD = newThread();
 
-    private Passwords()
+    private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
+    private final int cost;
+    private final Executor thread;
+
+    /** The cost is bcrypt's: each step doubles the time. */
+    Passwords(final int cost, final Executor thread)
     {
+        this.cost = cost;
+        this.thread = thread;
     }
 
-    private static Executor newThread()
+    /** The thread ends when it is idle, so it need not be closed. */
+    static Executor newThread()
     {
         final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), new Daemon("synod-etcd-passwords"));
@@ -50,11 +68,11 @@ final class Passwords
         return executor;
     }
 
-    private static <T> CompletableFuture<T> later(final Supplier<T> work)
+    private <T> CompletableFuture<T> later(final Supplier<T> work)
     {
         try
         {
-            return CompletableFuture.supplyAsync(work, THREAD);
+            return CompletableFuture.supplyAsync(work, thread);
         }
         catch (final RejectedExecutionException ex)
         {
@@ -67,44 +85,77 @@ final class Passwords
         return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
     }
 
-    static CompletableFuture<ByteString> hash(final String password)
+    CompletableFuture<ByteString> hash(final String password)
     {
         return later(() ->
         {
+            final byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
+            if (bytes.length <= MAX_BCRYPT_BYTES)
+            {
+                return ByteString.copyFromUtf8(BCrypt.hashpw(bytes, BCrypt.gensalt(cost)));
+            }
             final byte[] salt = new byte[SALT_LENGTH];
             new SecureRandom().nextBytes(salt);
-            return ByteString.copyFrom(salt).concat(ByteString.copyFrom(hash(password, salt)));
+            return ByteString.copyFrom(salt).concat(ByteString.copyFrom(pbkdf2(password, salt)));
         });
     }
 
-    /** Checks a password that came from an address. */
-    static CompletableFuture<Boolean> verify(final String from, final String password, final ByteString hashed)
+    /** Decodes and validates the field {@code hashedPassword} of a request. */
+    static ByteString parse(final String hashedPassword)
     {
-        final boolean isTooMany = WAITING.merge(from, 1, Integer::sum) > MAX_OF_ONE;
+        final Status invalid =
+            Status.INVALID_ARGUMENT.withDescription("synod: hashedPassword must be a bcrypt hash, encoded in Base64");
+        try
+        {
+            final ByteString hashed = ByteString.copyFrom(Base64.getDecoder().decode(hashedPassword));
+            if (isPbkdf2(hashed) || BCRYPT.matcher(hashed.toStringUtf8()).matches())
+            {
+                return hashed;
+            }
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw invalid.withCause(ex).asRuntimeException();
+        }
+        throw invalid.asRuntimeException();
+    }
+
+    /** Checks a password that came from an address. */
+    CompletableFuture<Boolean> verify(final String from, final String password, final ByteString hashed)
+    {
+        final boolean isTooMany = waiting.merge(from, 1, Integer::sum) > MAX_OF_ONE;
         final CompletableFuture<Boolean> found = isTooMany ? refused() : later(() -> isRight(password, hashed));
         return found.whenComplete((isRight, ex) ->
-            WAITING.computeIfPresent(from, (address, count) -> count == 1 ? null : count - 1));
+            waiting.computeIfPresent(from, (address, count) -> count == 1 ? null : count - 1));
+    }
+
+    private static boolean isPbkdf2(final ByteString hashed)
+    {
+        return hashed.size() == SALT_LENGTH + HASH_LENGTH;
     }
 
     private static boolean isRight(final String password, final ByteString hashed)
     {
-        final byte[] bytes = hashed.toByteArray();
-        return MessageDigest.isEqual(hash(password, Arrays.copyOf(bytes, SALT_LENGTH)),
-            Arrays.copyOfRange(bytes, SALT_LENGTH, bytes.length));
+        if (!isPbkdf2(hashed))
+        {
+            return BCrypt.checkpw(password.getBytes(StandardCharsets.UTF_8), hashed.toStringUtf8());
+        }
+        return MessageDigest.isEqual(pbkdf2(password, hashed.substring(0, SALT_LENGTH).toByteArray()),
+            hashed.substring(SALT_LENGTH).toByteArray());
     }
 
-    private static byte[] hash(final String password, final byte[] salt)
+    private static byte[] pbkdf2(final String password, final byte[] salt)
     {
         try
         {
             // Some JDKs refuse an empty one.
             final char[] characters = (password + '\n').toCharArray();
             return SecretKeyFactory.getInstance(ALGORITHM)
-                .generateSecret(new PBEKeySpec(characters, salt, ITERATIONS, HASH_BITS)).getEncoded();
+                .generateSecret(new PBEKeySpec(characters, salt, ITERATIONS, HASH_LENGTH * Byte.SIZE)).getEncoded();
         }
         catch (final GeneralSecurityException ex)
         {
-            throw new IllegalStateException("each JDK has " + ALGORITHM, ex);
+            throw new IllegalStateException("this JDK has no " + ALGORITHM, ex);
         }
     }
 }

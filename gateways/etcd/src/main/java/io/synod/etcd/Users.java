@@ -7,20 +7,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.stream.Stream;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Permission;
@@ -35,19 +29,22 @@ final class Users
 {
     /** Who may do everything; and the role that lets others do so. */
     static final String ROOT = "root";
-    static final Users NONE = new Users(0, false, 1, ByteString.EMPTY, new TreeMap<>(), new TreeMap<>());
+    static final Users NONE = new Users(0, false, 1, ByteString.EMPTY, new TreeMap<>(), new TreeMap<>(), List.of());
 
     private static final int FORMAT = 1;
-    private static final int KEY_LENGTH = 32;
+    private static final int EPOCH_LENGTH = 32;
+    private static final int MAX_ISSUERS = 128;
 
     private final long version;
     final boolean isEnabled;
     /** What an etcd counts: changes, but not that they begin to count. */
     final long revision;
-    /** Tokens are made with it. */
-    private final ByteString tokenKey;
+    /** Random, and new each time authentication is enabled. It is not a secret, though 0.0.3 used it as one. */
+    final ByteString epoch;
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;
+    /** Public keys of the gateways that have issued {@link Tokens}, newest first. */
+    private final List<ByteString> issuers;
     /** As the store has it; null until somebody wants to know. */
     private byte[] bytes;
 
@@ -55,16 +52,18 @@ final class Users
         final long version,
         final boolean isEnabled,
         final long revision,
-        final ByteString tokenKey,
+        final ByteString epoch,
         final NavigableMap<String, User> users,
-        final NavigableMap<String, Role> roles)
+        final NavigableMap<String, Role> roles,
+        final List<ByteString> issuers)
     {
         this.version = version;
         this.isEnabled = isEnabled;
         this.revision = revision;
-        this.tokenKey = tokenKey;
+        this.epoch = epoch;
         this.users = users;
         this.roles = roles;
+        this.issuers = issuers;
     }
 
     static Users of(final byte[] bytes)
@@ -84,7 +83,7 @@ final class Users
             }
             final boolean isEnabled = in.readBoolean();
             final long revision = in.readLong();
-            final ByteString tokenKey = ByteString.copyFrom(in.readNBytes(KEY_LENGTH));
+            final ByteString epoch = ByteString.copyFrom(in.readNBytes(EPOCH_LENGTH));
             final NavigableMap<String, User> users = new TreeMap<>();
             for (int left = in.readInt(); left > 0; left--)
             {
@@ -97,7 +96,13 @@ final class Users
                 final Role role = Role.parseDelimitedFrom(in);
                 roles.put(role.getName().toStringUtf8(), role);
             }
-            final Users read = new Users(version, isEnabled, revision, tokenKey, users, roles);
+            // Gateways of 0.0.3 neither read nor write this last part.
+            final List<ByteString> issuers = new ArrayList<>();
+            while (in.available() > 0)
+            {
+                issuers.add(ByteString.copyFrom(in.readNBytes(in.readUnsignedShort())));
+            }
+            final Users read = new Users(version, isEnabled, revision, epoch, users, roles, issuers);
             read.bytes = bytes;
             return read;
         }
@@ -126,7 +131,7 @@ final class Users
             out.writeByte(FORMAT);
             out.writeBoolean(isEnabled);
             out.writeLong(revision);
-            out.write(tokenKey.isEmpty() ? new byte[KEY_LENGTH] : tokenKey.toByteArray());
+            out.write(epoch.isEmpty() ? new byte[EPOCH_LENGTH] : epoch.toByteArray());
             out.writeInt(users.size());
             for (final User user : users.values())
             {
@@ -136,6 +141,11 @@ final class Users
             for (final Role role : roles.values())
             {
                 role.writeDelimitedTo(out);
+            }
+            for (final ByteString issuer : issuers)
+            {
+                out.writeShort(issuer.size());
+                issuer.writeTo(out);
             }
         }
         catch (final IOException ex)
@@ -202,7 +212,7 @@ final class Users
 
     private Users next(final NavigableMap<String, User> newUsers, final NavigableMap<String, Role> newRoles)
     {
-        return new Users(version + 1, isEnabled, revision + 1, tokenKey, newUsers, newRoles);
+        return new Users(version + 1, isEnabled, revision + 1, epoch, newUsers, newRoles, issuers);
     }
 
     private Users with(final User user)
@@ -228,14 +238,14 @@ final class Users
         }
         check(users.containsKey(ROOT), EtcdError.NO_ROOT_USER);
         check(users.get(ROOT).getRolesList().contains(ROOT), EtcdError.NO_ROOT_ROLE);
-        final byte[] key = new byte[KEY_LENGTH];
-        new SecureRandom().nextBytes(key);
-        return new Users(version + 1, true, revision, ByteString.copyFrom(key), users, roles);
+        final byte[] next = new byte[EPOCH_LENGTH];
+        new SecureRandom().nextBytes(next);
+        return new Users(version + 1, true, revision, ByteString.copyFrom(next), users, roles, List.of());
     }
 
     Users disable()
     {
-        return isEnabled ? new Users(version + 1, false, revision + 1, tokenKey, users, roles) : this;
+        return isEnabled ? new Users(version + 1, false, revision + 1, epoch, users, roles, issuers) : this;
     }
 
     /** Adds a user; without a password if that is empty. */
@@ -339,52 +349,15 @@ final class Users
         return permission.getKey().equals(key) && permission.getRangeEnd().equals(end);
     }
 
-    // Tokens.
-
-    /**
-     * What a client shows that has said its password. All gateways know it, until the password changes or the users no
-     * longer count.
-     */
-    String tokenOf(final User user)
+    boolean hasIssuer(final ByteString publicKey)
     {
-        final Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
-        return encoder.encodeToString(user.getName().toByteArray()) + "." + encoder.encodeToString(seal(user));
+        return issuers.contains(publicKey);
     }
 
-    private byte[] seal(final User user)
+    /** Adds the public key of a gateway. If the oldest one is dropped for it, that gateway's clients sign in again. */
+    Users withIssuer(final ByteString publicKey)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(tokenKey.toByteArray(), "HmacSHA256"));
-            mac.update(user.getPassword().toByteArray());
-            return mac.doFinal(user.getName().toByteArray());
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new IllegalStateException("each JDK has HmacSHA256", ex);
-        }
-    }
-
-    /** Whose a token is. */
-    String ownerOf(final String token)
-    {
-        final int dot = token.indexOf('.');
-        try
-        {
-            final String name = dot < 0 ? "" :
-                new String(Base64.getUrlDecoder().decode(token.substring(0, dot)), StandardCharsets.UTF_8);
-            final User user = users.get(name);
-            if (user != null && !user.getPassword().isEmpty() &&
-                MessageDigest.isEqual(seal(user), Base64.getUrlDecoder().decode(token.substring(dot + 1))))
-            {
-                return name;
-            }
-        }
-        catch (final IllegalArgumentException ex)
-        {
-            // Not one of ours.
-        }
-        throw EtcdError.INVALID_TOKEN.exception();
+        return hasIssuer(publicKey) ? this : new Users(version + 1, isEnabled, revision, epoch, users, roles,
+            Stream.concat(Stream.of(publicKey), issuers.stream()).limit(MAX_ISSUERS).toList());
     }
 }

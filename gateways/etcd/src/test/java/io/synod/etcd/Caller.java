@@ -38,6 +38,8 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** Makes calls that are written as text, and writes the answers as text. */
 final class Caller implements AutoCloseable
 {
@@ -82,6 +84,30 @@ final class Caller implements AutoCloseable
         {
             return ex.getStatus().getCode() + ": " + ex.getStatus().getDescription();
         }
+    }
+
+    String tokenOf(final String user)
+    {
+        final String answer = login(user);
+        assertTrue(answer.startsWith("token: "), answer);
+        return answer.substring("token: ".length());
+    }
+
+    /** Makes calls that must succeed. */
+    void callAll(final String... calls) throws Exception
+    {
+        for (final String call : calls)
+        {
+            final String answer = call(call);
+            assertTrue(answer.startsWith("header"), call + ": " + answer);
+        }
+    }
+
+    /** Adds the user {@code root:top} and enables authentication. */
+    void enableWithRoot() throws Exception
+    {
+        callAll("Auth/UserAdd name: 'root' password: 'top'", "Auth/UserGrantRole user: 'root' role: 'root'",
+            "Auth/AuthEnable");
     }
 
     private Channel services()

@@ -62,6 +62,9 @@ class FullStoreTest
             final String status = caller.call("Maintenance/Status");
             assertTrue(status.contains("errors: \"memberID:1 alarm:NOSPACE \""), status);
             assertEquals("503 {\"health\":\"false\"}", health(gateway.port()));
+            caller.enableWithRoot();
+            assertEquals("503 {\"health\":\"false\"}", health(gateway.port()), "a probe has no user");
+            caller.callAll("root:top Auth/AuthDisable");
 
             final String deleted = caller.call("KV/DeleteRange key: \"key\" range_end: \"kez\"");
             assertTrue(deleted.contains("deleted: "), deleted);

@@ -70,6 +70,8 @@ class MetricsTest
         return metrics.stream().filter(line -> !line.startsWith("# HELP"))
             // An etcd counts calls of these only when there was one.
             .filter(line -> !line.contains("v3lockpb") && !line.contains("v3electionpb"))
+            // Debian's etcd is older than this call.
+            .filter(line -> !line.contains("\"Downgrade\""))
             .map(line -> line.startsWith("#") ? line : line.substring(0, line.lastIndexOf(' ')))
             .collect(Collectors.toSet());
     }

@@ -157,6 +157,9 @@ class SecureGatewayTest
             caller.call("root:top Auth/RoleGrantPermission name: \"zero\" perm { permType: WRITE key: \"\\000\" }");
             assertEquals(Status.Code.OK, put(strict.port(), known));
             assertEquals(Status.Code.INVALID_ARGUMENT, put(other.port(), known), "the user name is empty");
+            assertEquals(Status.Code.OK, put(strict.port(), certificate("known,CN=Users,DC=corp", authority)));
+            // In this notation the last name of the certificate comes first.
+            assertEquals(Status.Code.PERMISSION_DENIED, put(strict.port(), certificate("alice,CN=root", authority)));
             caller.call("root:top Auth/AuthDisable");
             assertEquals(Status.Code.OK, put(other.port(), known));
         }

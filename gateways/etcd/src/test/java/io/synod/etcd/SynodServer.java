@@ -14,6 +14,9 @@ import io.synod.store.StoreMachine;
 /** A cluster of one member, with a gateway. */
 final class SynodServer implements AutoCloseable
 {
+    /** Of bcrypt, so that tests spend no time on hashing. */
+    static final int LOWEST_COST = 4;
+
     private final SynodNode node;
     private final EtcdGateway gateway;
 
@@ -32,7 +35,8 @@ final class SynodServer implements AutoCloseable
 
     private static EtcdGateway gatewayOf(final SynodNode node) throws IOException
     {
-        return EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), node);
+        return EtcdGateway.start(GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .withPasswordCost(LOWEST_COST), node);
     }
 
     /** Close it before this. */
@@ -45,6 +49,11 @@ final class SynodServer implements AutoCloseable
     EtcdGateway anotherGateway(final GatewayConfig config) throws IOException
     {
         return EtcdGateway.start(config, node);
+    }
+
+    EtcdGateway gateway()
+    {
+        return gateway;
     }
 
     SynodNode node()

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Users and their rights, as etcd's clients set them. */
@@ -49,23 +48,9 @@ class UsersTest
         }
     }
 
-    private static void callAll(final Caller caller, final String... calls) throws Exception
-    {
-        for (final String call : calls)
-        {
-            final String answer = caller.call(call);
-            assertTrue(answer.startsWith("header"), call + ": " + answer);
-        }
-    }
-
     private static ByteSequence bytes(final String text)
     {
         return ByteSequence.from(text, StandardCharsets.UTF_8);
-    }
-
-    private static String tokenOf(final Caller caller, final String user)
-    {
-        return caller.login(user).replaceFirst("token: ", "");
     }
 
     /** Tokens end when users no longer count. Clients sign in again by themselves. */
@@ -76,13 +61,13 @@ class UsersTest
             Client client = Client.builder().endpoints("http://127.0.0.1:" + synod.port())
                 .user(bytes("root")).password(bytes("top")).build())
         {
-            callAll(caller, "Auth/UserAdd name: \"root\" password: \"top\"",
+            caller.callAll("Auth/UserAdd name: \"root\" password: \"top\"",
                 "Auth/UserGrantRole user: \"root\" role: \"root\"");
             for (int i = 0; i < 2; i++)
             {
-                callAll(caller, "Auth/AuthEnable");
+                caller.callAll("Auth/AuthEnable");
                 client.getKVClient().put(bytes("a"), bytes("1")).get(20, TimeUnit.SECONDS);
-                callAll(caller, "root:top Auth/AuthDisable");
+                caller.callAll("root:top Auth/AuthDisable");
             }
         }
     }
@@ -101,32 +86,32 @@ class UsersTest
         try (SynodServer synod = SynodServer.start(directory); EtcdGateway other = synod.anotherGateway();
             Caller here = new Caller(synod.port()); Caller there = new Caller(other.port()))
         {
-            callAll(there, "KV/Put key: \"a\" value: \"1\"");
-            callAll(here, "Auth/UserAdd name: \"root\" password: \"top\"",
+            there.callAll("KV/Put key: \"a\" value: \"1\"");
+            here.callAll("Auth/UserAdd name: \"root\" password: \"top\"",
                 "Auth/UserGrantRole user: \"root\" role: \"root\"",
                 "Auth/UserAdd name: \"ann\" password: \"a\"", "Auth/RoleAdd name: \"a\"",
                 "Auth/UserGrantRole user: \"ann\" role: \"a\"");
-            callAll(there, "KV/Put key: \"a\" value: \"2\"");
-            callAll(here, "Auth/AuthEnable");
+            there.callAll("KV/Put key: \"a\" value: \"2\"");
+            here.callAll("Auth/AuthEnable");
             assertEquals("INVALID_ARGUMENT: etcdserver: user name is empty",
                 there.call("KV/Put key: \"a\" value: \"3\""));
 
-            final String root = tokenOf(here, "root:top");
-            final String token = tokenOf(here, "ann:a");
+            final String root = here.tokenOf("root:top");
+            final String token = here.tokenOf("ann:a");
             assertEquals(200, statusOfRange(synod.port(), root));
             assertEquals(403, statusOfRange(synod.port(), token));
             assertEquals(401, statusOfRange(synod.port(), "wrong"));
             for (int i = 0; i < (Boolean.getBoolean("synod.long") ? 50 : 3); i++)
             {
-                callAll(here, root + " Auth/RoleGrantPermission name: \"a\" perm { permType: READWRITE key: \"a\" }");
-                callAll(there, token + " KV/Put key: \"a\" value: \"4\"");
-                callAll(here, root + " Auth/RoleRevokePermission role: \"a\" key: \"a\"");
+                here.callAll(root + " Auth/RoleGrantPermission name: \"a\" perm { permType: READWRITE key: \"a\" }");
+                there.callAll(token + " KV/Put key: \"a\" value: \"4\"");
+                here.callAll(root + " Auth/RoleRevokePermission role: \"a\" key: \"a\"");
                 assertEquals(DENIED, there.call(token + " KV/Put key: \"a\" value: \"5\""));
             }
             assertEquals("watch_id: -1 created: true canceled: true cancel_reason: \"rpc error: code = " +
                 "InvalidArgument desc = etcdserver: user name is empty\"",
                 there.call("Watch 1: create_request { key: \"a\" }").replaceFirst("header \\{.*?\\} ", ""));
-            callAll(here, root + " Auth/UserChangePassword name: \"ann\" password: \"b\"");
+            here.callAll(root + " Auth/UserChangePassword name: \"ann\" password: \"b\"");
             assertEquals("UNAUTHENTICATED: etcdserver: invalid auth token", there.call(token + " KV/Range key: \"a\""));
         }
     }

@@ -5,15 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Channel;
@@ -45,9 +41,11 @@ final class HealthChecks
 
     private final Channel services;
     private final Channel withLeader;
+    private final Supplier<CompletableFuture<Boolean>> isFull;
 
-    HealthChecks(final Channel services)
+    HealthChecks(final Channel services, final Supplier<CompletableFuture<Boolean>> isFull)
     {
+        this.isFull = isFull;
         this.services = services;
         withLeader = ClientInterceptors.intercept(services, needsLeader());
     }
@@ -71,7 +69,8 @@ final class HealthChecks
         if ("/health".equals(request.path()))
         {
             final boolean isLocal = request.parameters().getOrDefault("serializable", List.of()).contains("true");
-            return read(isLocal).thenCombine(checkAlarms(isLocal, excluded), Boolean::logicalAnd)
+            return read(isLocal)
+                .thenCompose(isRead -> isRead ? checkAlarms(excluded) : CompletableFuture.completedFuture(false))
                 .thenApply(isGood -> new Health(isGood, true, "{\"health\":\"" + isGood + "\"}"));
         }
         final int end = request.path().indexOf('/', 1);
@@ -96,34 +95,26 @@ final class HealthChecks
             new Health(found.isGood, false, found.isGood ? (isVerbose ? found.text : "") + "ok\n" : found.text));
     }
 
-    /** Tries to read, from this member alone or with a leader. */
-    private CompletableFuture<Boolean> read(final boolean isLocal)
-    {
-        return check(answer -> KVGrpc.newStub(isLocal ? services : withLeader)
-            .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
-            .range(RangeRequest.newBuilder().setKey(ANY_KEY).setSerializable(isLocal).build(), answer),
-            (final RangeResponse found) -> true);
-    }
-
-    private CompletableFuture<Boolean> checkAlarms(final boolean isLocal, final List<String> excluded)
+    private CompletableFuture<Boolean> checkAlarms(final List<String> excluded)
     {
         // Without a leader nobody knows, and whoever does not want to know must not wait for one.
         return excluded.contains(AlarmType.NOSPACE.name()) ? CompletableFuture.completedFuture(true) :
-            check(answer -> MaintenanceGrpc.newStub(isLocal ? services : withLeader)
-                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS).alarm(AlarmRequest.getDefaultInstance(), answer),
-                (final AlarmResponse found) -> found.getAlarmsCount() == 0);
+            isFull.get().handle((hasAlarm, ex) -> ex == null && !hasAlarm)
+                .completeOnTimeout(false, SECONDS, TimeUnit.SECONDS);
     }
 
-    private static <T> CompletableFuture<Boolean> check(
-        final Consumer<StreamObserver<T>> call, final Predicate<T> isGood)
+    /** Tries to read, from this member alone or with a leader. */
+    private CompletableFuture<Boolean> read(final boolean isLocal)
     {
         final CompletableFuture<Boolean> answered = new CompletableFuture<>();
-        call.accept(new StreamObserver<>()
+        final RangeRequest request = RangeRequest.newBuilder().setKey(ANY_KEY).setSerializable(isLocal).build();
+        final KVGrpc.KVStub keys = KVGrpc.newStub(isLocal ? services : withLeader);
+        keys.withDeadlineAfter(SECONDS, TimeUnit.SECONDS).range(request, new StreamObserver<>()
         {
             @Override
-            public void onNext(final T answer)
+            public void onNext(final RangeResponse answer)
             {
-                answered.complete(isGood.test(answer));
+                answered.complete(true);
             }
 
             @Override

@@ -12,6 +12,8 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.etcd.jetcd.api.AlarmType;
+import io.etcd.jetcd.api.AuthUserAddRequest;
+import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchResponse;
@@ -21,6 +23,7 @@ final class MissingFields
 {
     private static final FieldDescriptorProto.Type NUMBER = FieldDescriptorProto.Type.TYPE_INT64;
     private static final FieldDescriptorProto.Type BOOL = FieldDescriptorProto.Type.TYPE_BOOL;
+    private static final FieldDescriptorProto.Type TEXT = FieldDescriptorProto.Type.TYPE_STRING;
     private static final FileDescriptor GENERATED = Compare.getDescriptor().getFile();
     private static final FileDescriptor FILE = file();
 
@@ -46,6 +49,12 @@ final class MissingFields
                 field("fragment", 8, BOOL).build()));
         file.getMessageTypeBuilder(WatchResponse.getDescriptor().getIndex())
             .addField(field("fragment", 7, BOOL));
+        file.addMessageTypeBuilder().setName("UserAddOptions").addField(field("no_password", 1, BOOL));
+        file.getMessageTypeBuilder(AuthUserAddRequest.getDescriptor().getIndex())
+            .addField(field("options", 3, FieldDescriptorProto.Type.TYPE_MESSAGE).setTypeName("UserAddOptions"))
+            .addField(field("hashedPassword", 4, TEXT));
+        file.getMessageTypeBuilder(AuthUserChangePasswordRequest.getDescriptor().getIndex())
+            .addField(field("hashedPassword", 3, TEXT));
         addWord(file.getEnumTypeBuilder(AlarmType.getDescriptor().getIndex()), "CORRUPT", 2);
         try
         {

@@ -36,6 +36,16 @@ final class Routes
         ElectionGrpc.SERVICE_NAME, List.of(new Place("/v3/election/", "")),
         LockGrpc.SERVICE_NAME, List.of(new Place("/v3/lock/", "")));
 
+    /** Paths of etcd that do not follow that rule, each with the path that the rule gives. */
+    private static final Map<String, String> IRREGULAR = Map.of(
+        "/v3/kv/compaction", "/v3/kv/compact",
+        "/v3/maintenance/transfer-leadership", "/v3/maintenance/moveleader",
+        "/v3/auth/user/changepw", "/v3/auth/user/changepassword",
+        "/v3/auth/user/grant", "/v3/auth/user/grantrole",
+        "/v3/auth/user/revoke", "/v3/auth/user/revokerole",
+        "/v3/auth/role/grant", "/v3/auth/role/grantpermission",
+        "/v3/auth/role/revoke", "/v3/auth/role/revokepermission");
+
     private final Map<String, MethodDescriptor<Message, Message>> methods = new HashMap<>();
 
     Routes(final List<ServerServiceDefinition> services)
@@ -48,8 +58,7 @@ final class Routes
             }
         }
         methods.put("/v3/auth/authenticate", typed(AuthGrpc.getAuthenticateMethod()));
-        methods.put("/v3/kv/compaction", methods.get("/v3/kv/compact"));
-        methods.put("/v3/maintenance/transfer-leadership", methods.get("/v3/maintenance/moveleader"));
+        IRREGULAR.forEach((path, derived) -> methods.put(path, methods.get(derived)));
         methods.put("/v3/watch", typed(WatchGrpc.getWatchMethod()));
     }
 

@@ -52,6 +52,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
      * @param services which answer the calls that come over HTTP.
      * @param version  of etcd, as {@code /version} tells it.
      * @param metrics  what {@code /metrics} tells.
+     * @param isFull   whether the store has the alarm {@code NOSPACE}, which {@code /health} reports without a user.
      * @param origins  of web pages that may use them; {@code *} stands for all.
      */
     public SharedPort(
@@ -60,6 +61,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         final Channel channel,
         final String version,
         final Supplier<CompletableFuture<String>> metrics,
+        final Supplier<CompletableFuture<Boolean>> isFull,
         final Set<String> origins)
     {
         this.origins = origins;
@@ -68,7 +70,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         this.tls = tls;
         this.channel = channel;
         routes = new Routes(services);
-        health = new HealthChecks(channel);
+        health = new HealthChecks(channel, isFull);
     }
 
     /** The credentials that make a gRPC server listen this way. */
