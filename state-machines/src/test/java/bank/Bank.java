@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** Ten accounts with 100 each. A command moves money, and is answered with what is left; a query asks for that. */
+/** Ten accounts with 100 each. A command moves money and returns the payer's balance; a query reads one. */
 public class Bank implements ReplicatedStateMachine
 {
     public static final int ACCOUNTS = 10;
@@ -84,10 +84,10 @@ public class Bank implements ReplicatedStateMachine
     public Snapshot snapshot()                                        // between two commands
     {
         final long[] copy = balances.clone();
-        return out ->                                                 // on another thread, while commands go on
+        return out ->                                                 // on another thread, while commands continue
         {
             final DataOutputStream data = new DataOutputStream(out);
-            data.writeByte(1);                                        // the version, for later releases
+            data.writeByte(1);                                        // format version
             for (final long balance : copy)
             {
                 data.writeLong(balance);

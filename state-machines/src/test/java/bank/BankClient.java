@@ -8,7 +8,7 @@ import io.synod.OrderedLog;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 
-/** Moves money and looks: BankClient MEMBERS. */
+/** Transfers money and reads a balance. Usage: BankClient MEMBERS. */
 public final class BankClient
 {
     private BankClient()

@@ -20,7 +20,7 @@ class BankClusterTest
 {
     private final long[] expected = new long[Bank.ACCOUNTS];
 
-    /** What the bank must answer. */
+    /** The expected response. */
     private long transfer(final int from, final int to, final int amount)
     {
         if (amount > expected[from])
@@ -45,7 +45,7 @@ class BankClusterTest
             {
                 if (i == 1_000)
                 {
-                    cluster.kill(cluster.awaitLeader());          // while hundreds of transfers are under way
+                    cluster.kill(cluster.awaitLeader());          // while hundreds of transfers are in flight
                 }
                 final int from = random.nextInt(Bank.ACCOUNTS);
                 final int to = random.nextInt(Bank.ACCOUNTS);

@@ -4,10 +4,9 @@ package bank;
 import java.nio.file.Path;
 
 import io.synod.node.AtExit;
-import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 
-/** A member with a bank: BankMember ID MEMBERS DIRECTORY. */
+/** Runs a member that hosts the bank. Usage: BankMember ID MEMBERS DIRECTORY. */
 public final class BankMember
 {
     private BankMember()
@@ -16,11 +15,11 @@ public final class BankMember
 
     public static void main(final String[] args) throws Exception
     {
-        final NodeConfig config = NodeConfig.defaults(Integer.parseInt(args[0]), args[1], Path.of(args[2]));
-        try (SynodNode node = SynodNode.launch(config, new Bank()))
+        final int id = Integer.parseInt(args[0]);
+        try (SynodNode node = SynodNode.builder(id, args[1], Path.of(args[2])).stateMachine(new Bank()).start())
         {
-            AtExit.close(node);                                         // after SIGTERM and Ctrl-C too
-            System.out.println("member " + node.config().memberId() + " runs until Enter is pressed");
+            AtExit.close(node);                                         // also close on SIGTERM and Ctrl-C
+            System.out.println("member " + id + " runs until Enter is pressed");
             System.in.read();
         }
     }

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.ClientConfig;
 import io.synod.processes.FreePorts;
 import io.synod.simulation.ProgramHost;
 import io.synod.simulation.Seeds;
@@ -52,16 +51,6 @@ class BankProgramsTest
     void aSeatIsFreeAgainWhenItsTimeIsOver()
     {
         Simulation.of(Seat::new).programs(2, () -> BankProgramsTest::reserve).run(Seeds.first(3));
-    }
-
-    @Test
-    void aClientSaysWhereTheMembersReachIt()
-    {
-        final String members = "0=10.0.0.1:20110";
-        // begin elsewhere
-        final ClientConfig config = ClientConfig.defaults(members).withResponseHost("10.0.0.7");
-        // end elsewhere
-        assertEquals("10.0.0.7", config.responseHost());
     }
 
     @Test

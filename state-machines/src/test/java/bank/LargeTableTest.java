@@ -17,7 +17,6 @@ import io.synod.OrderedLog;
 import io.synod.map.LargeMap;
 import io.synod.map.MapFullException;
 import io.synod.map.MapMachine;
-import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 
@@ -46,9 +45,9 @@ class LargeTableTest
     @Test
     void aClientUsesTheTable() throws Exception
     {
-        final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("data"));
+        final String members = FreePorts.members(1);
         // begin tableMember
-        final SynodNode node = SynodNode.launch(config, new MapMachine());
+        final SynodNode node = SynodNode.builder(0, members, directory).stateMachine(new MapMachine()).start();
         // end tableMember
         try (node)
         {

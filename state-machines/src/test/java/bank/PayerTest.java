@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class PayerTest
 {
-    /** Pays from an account of its own, 10 by 10, until the bank refuses. */
+    /** Pays 10 at a time from this client's account until the bank rejects a transfer. */
     private static CompletableFuture<Void> pay(final ProgramHost host)
     {
         final int account = host.number();
@@ -30,7 +30,7 @@ class PayerTest
     }
 
     @Test
-    void whoeverPaysUntilTheBankRefusesHasNothingLeft()
+    void aRejectedPayerHasNothingLeft()
     {
         Simulation.of(Bank::new).programs(3, () -> PayerTest::pay).run(Seeds.first(10));
     }

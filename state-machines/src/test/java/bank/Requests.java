@@ -5,7 +5,7 @@ import java.util.Random;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The bytes of commands, queries and answers. */
+/** Encodes commands and queries, and decodes responses. */
 public final class Requests
 {
     private Requests()

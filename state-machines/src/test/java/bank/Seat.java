@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** A seat that is reserved for ten seconds. A command asks for it, and is answered with 1 if its client has it now. */
+/** A seat that can be reserved for ten seconds. A command returns 1 if its client now holds the seat. */
 public class Seat implements ReplicatedStateMachine
 {
     private static final long END_OF_RESERVATION = 1;

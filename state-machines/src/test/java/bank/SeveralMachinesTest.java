@@ -12,7 +12,6 @@ import io.synod.OrderedLog;
 import io.synod.machines.MachineLog;
 import io.synod.machines.MachineName;
 import io.synod.machines.StateMachines;
-import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.simulation.Seeds;
@@ -29,10 +28,11 @@ class SeveralMachinesTest
     @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void eachHasItsOwnClients() throws Exception
     {
-        final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("data"));
+        final String members = FreePorts.members(1);
         // begin member
-        final SynodNode node = SynodNode.launch(
-            config, new StateMachines().add("giro", new Bank()).add("savings", new Bank()));
+        final SynodNode node = SynodNode.builder(0, members, directory)
+            .stateMachine(new StateMachines().add("checking", new Bank()).add("savings", new Bank()))
+            .start();
         // end member
         try (node)
         {
@@ -42,7 +42,7 @@ class SeveralMachinesTest
             final byte[] left = savings.submit(Requests.transfer(0, 1, 30)).get();
             // end client
             assertEquals(70, Requests.number(left));
-            final byte[] other = MachineLog.of(log, "giro").submit(Requests.transfer(0, 1, 0)).get();
+            final byte[] other = MachineLog.of(log, "checking").submit(Requests.transfer(0, 1, 0)).get();
             assertEquals(100, Requests.number(other));
         }
     }
@@ -51,10 +51,10 @@ class SeveralMachinesTest
     @Test
     void twoBanksShareALog()
     {
-        final MachineName giro = MachineName.of("giro");
+        final MachineName checking = MachineName.of("checking");
         final MachineName savings = MachineName.of("savings");
-        Simulation.of(() -> new StateMachines().add("giro", new Bank()).add("savings", new Bank()))
-            .clients(3, random -> giro.address(Requests.randomTransfer(random)))
+        Simulation.of(() -> new StateMachines().add("checking", new Bank()).add("savings", new Bank()))
+            .clients(3, random -> checking.address(Requests.randomTransfer(random)))
             .clients(3, random -> savings.address(Requests.randomTransfer(random)))
             .run(Seeds.first(5));
     }

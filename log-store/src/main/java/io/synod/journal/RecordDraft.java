@@ -10,8 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The record that is being built at the journal's tail. It is built in a buffer of its own, and then written to the
  * file. To build it in the mapped file would save a copy, but the first store into each page is a page fault, and
- * so is the first one after each time that the system has written the page out: a quarter of the throughput ({@code
- * docs/PERFORMANCE.md}).
+ * so is the first one after each time that the system has written the page out: a quarter of the throughput.
  */
 final class RecordDraft implements AutoCloseable
 {

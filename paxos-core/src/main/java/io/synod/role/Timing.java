@@ -37,7 +37,7 @@ public record Timing(
     /**
      * Times for shared machines: 60 ms between heartbeats, and a leader timeout of 300 ms. A leader that gets no
      * processor for up to 240 ms stays the leader, and one that is killed is replaced in less than half a second
-     * (docs/PERFORMANCE.md, "Fail-over").
+     * (docs/reference/performance.md, "Failover").
      *
      * @return the defaults.
      */

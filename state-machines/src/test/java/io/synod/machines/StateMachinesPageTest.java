@@ -19,12 +19,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The code on the page about state machines is that of the package {@code bank} of these tests: whole files, without
- * their licence and without the parts between {@code // begin name} and {@code // end name}, which stand by themselves.
+ * The code on the pages about state machines is the package {@code bank} of these tests: whole files, without their
+ * licence and without the parts between {@code // begin name} and {@code // end name}, which are shown separately.
  */
 class StateMachinesPageTest
 {
-    private static final Path PAGE = Path.of("..", "docs", "STATE-MACHINES.md");
+    private static final Path PAGE = Path.of("..", "docs", "programming", "state-machines.md");
+    private static final Path ADVANCED = PAGE.resolveSibling("advanced-state-machines.md");
+    private static final Path SIMULATION = PAGE.resolveSibling("simulation.md");
     private static final Path SOURCES = Path.of("src", "test", "java", "bank");
     private static final Pattern PART = Pattern.compile("(?ms)^ *// begin (\\w+)\n(.*?)^ *// end \\1\n");
     private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
@@ -66,10 +68,11 @@ class StateMachinesPageTest
                 compiled.addAll(codeIn(file));
             }
         }
-        final Set<String> shown = findAll(CODE, 1, Files.readString(PAGE)).stream().map(String::strip)
+        final String pages = Files.readString(PAGE) + Files.readString(ADVANCED) + Files.readString(SIMULATION);
+        final Set<String> shown = findAll(CODE, 1, pages).stream().map(String::strip)
             .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(String.join("\n-----\n", compiled), String.join("\n-----\n", shown),
-            "change both: " + PAGE + " and " + SOURCES);
+            "change both: the pages in " + PAGE.getParent() + " and " + SOURCES);
     }
 
     @Test
@@ -85,6 +88,7 @@ class StateMachinesPageTest
             assertTrue(page.contains(wanted), () -> PAGE + " lacks " + wanted);
         }
     }
+
     @Test
     void whatALargeTableNeedsIsSaidEverywhere() throws IOException
     {
@@ -92,7 +96,7 @@ class StateMachinesPageTest
             findAll(Pattern.compile("<chronicle.map.version>([^<]*)"), 1, Files.readString(Path.of("..", "pom.xml"))));
         needs.addAll(findAll(Pattern.compile("--add-opens [^ <$]+"), 0, Files.readString(Path.of("pom.xml"))));
         assertEquals(6, needs.size(), needs::toString);
-        for (final Path told : List.of(PAGE, Path.of("src", "main", "java", "io", "synod", "map", "MapMachine.java")))
+        for (final Path told : List.of(ADVANCED, Path.of("src/main/java/io/synod/map/MapMachine.java")))
         {
             final String text = Files.readString(told);
             needs.forEach(need -> assertTrue(text.contains(need), () -> told + " lacks " + need));

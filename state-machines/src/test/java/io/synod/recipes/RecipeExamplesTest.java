@@ -73,7 +73,7 @@ class RecipeExamplesTest
     {
         // begin names
         final UniqueNames users = UniqueNames.of(store, "users");
-        final boolean isMine = users.claim("anna", "account 17");           // for ever
+        final boolean isMine = users.claim("anna", "account 17");           // permanent
         final UniqueNames workers = UniqueNames.of(store, "workers");
         try (HeldName worker = workers.hold("worker-1", "host-a").orElseThrow())
         {
@@ -96,7 +96,7 @@ class RecipeExamplesTest
         // begin barrier
         final DistributedBarrier loaded = DistributedBarrier.of(store, "loaded", parties);
         work(myPart);
-        loaded.await();                                                     // all have done their parts now
+        loaded.await();                                                     // all parties have arrived
         // end barrier
     }
 
@@ -109,7 +109,7 @@ class RecipeExamplesTest
         try (ClaimedElement mail = mails.claim())
         {
             work(mail.text());
-            mail.done();                                                    // without this, others get it again
+            mail.done();                                                    // otherwise it is redelivered
         }
         // end queue
         assertTrue(mails.take(Duration.ZERO).isEmpty());
@@ -137,9 +137,9 @@ class RecipeExamplesTest
         final Path copy = directory.resolve("billing.properties");
         try (LiveConfig config = LiveConfig.of(store, "billing", copy))
         {
-            config.awaitConnected(Duration.ofSeconds(5));                   // goes on with the copy if that fails
+            config.awaitConnected(Duration.ofSeconds(5));                   // falls back to the file
             config.listen(texts -> limit = Integer.parseInt(texts.getOrDefault("limit", "100")));
-            config.set("limit", "250");                                     // all programs hear of it
+            config.set("limit", "250");                                     // notifies all listeners
         }
         // end config
         assertTrue(limit == 100 || limit == 250);

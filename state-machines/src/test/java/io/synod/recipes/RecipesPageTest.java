@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * The code on the pages about recipes and the store is what stands in the tests of their packages between
+ * The code on the pages about the log, errors, the store and recipes is the code in their tests between
  * {@code // begin name} and {@code // end name}.
  */
 class RecipesPageTest
 {
-    private static final Path PAGES = Path.of("..", "docs");
-    private static final Path PACKAGES = Path.of("src", "test", "java", "io", "synod");
+    private static final Path PAGES = Path.of("..", "docs", "programming");
+    private static final Path SOURCES = Path.of("src", "test", "java");
     private static final Pattern PART = Pattern.compile("(?ms)^ *// begin (\\w+)\n(.*?)^ *// end \\1\n");
     private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
 
@@ -40,12 +40,14 @@ class RecipesPageTest
     }
 
     @ParameterizedTest
-    @CsvSource({"RECIPES.md, recipes", "STORE.md, store"})
+    @CsvSource({
+        "recipes.md, io/synod/recipes", "store.md, io/synod/store", "log.md, examples/LogExamplesTest.java",
+        "errors.md, examples/RetryExampleTest.java"})
     void theCodeOnThePageIsWhatIsCompiledAndRunHere(final String name, final String sources) throws IOException
     {
         final Path page = PAGES.resolve(name);
         final Set<String> compiled;
-        try (Stream<Path> files = Files.list(PACKAGES.resolve(sources)).filter(Files::isRegularFile))
+        try (Stream<Path> files = Files.walk(SOURCES.resolve(sources), 1).filter(Files::isRegularFile))
         {
             compiled = files.flatMap(file -> findAll(PART, 2, file)).collect(Collectors.toCollection(TreeSet::new));
         }

@@ -45,9 +45,10 @@ final class ArtifactsTest
     }
 
     @Test
-    void theReadmeNamesTheVersionOfThisBuild() throws IOException
+    void theManualNamesTheVersionOfThisBuild() throws IOException
     {
         final String version = find("<revision>(.*)</revision>", "pom.xml").get(0);
-        assertEquals(List.of(version, version), find("(?:<version>|synod-node:)([^<\"]*)", "README.md"));
+        assertEquals(
+            List.of(version, version), find("(?:<version>|synod-node:)([^<\"]*)", "docs/getting-started.md"));
     }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
-/** The table of docs/PERFORMANCE.md. */
+/** The table of docs/reference/performance.md. */
 @Command(
     name = "compare", mixinStandardHelpOptions = true,
     description = "All of it in one table: latency, open loops, throughput, processor time, fail-over. " +

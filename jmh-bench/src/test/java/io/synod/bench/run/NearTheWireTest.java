@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /**
  * Short runs beside the bare Aeron round: fails when Synod has lost a third of its rate, or its median takes a third
  * longer, in each of three. Only ratios count, so that a slower machine does not matter. Only in the long form.
- * {@code docs/PERFORMANCE.md} has the figures of long runs.
+ * {@code docs/reference/performance.md} has the figures of long runs.
  */
 final class NearTheWireTest
 {

@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * A whole cluster and its client at full speed, all without a garbage collector and with small heaps: who allocates for
  * each command fails here. The leader may allocate a little: the JDK makes an address for each datagram that comes from
- * another sender than the one before ({@code docs/PERFORMANCE.md}).
+ * another sender than the one before ({@code docs/internals/benchmarks.md}).
  */
 @Tag("once")
 final class NoGarbageTest
