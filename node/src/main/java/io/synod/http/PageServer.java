@@ -2,74 +2,97 @@
 package io.synod.http;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
-import java.util.concurrent.SynchronousQueue;
+import java.nio.channels.ServerSocketChannel;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
 
 import io.synod.transport.aeron.Daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** An HTTP server for pages that only show things: it takes no other requests. */
+/**
+ * A read-only HTTP server: it accepts only GET and HEAD. The JDK's server is not used, because it holds a thread for
+ * each incomplete request, and its limits are system properties that affect the whole application.
+ */
 public final class PageServer implements AutoCloseable
 {
     public static final String TEXT = "text/plain; charset=utf-8";
     public static final int OK = 200;
     public static final int NOT_FOUND = 404;
-    /** There from the beginning: the system may not make a thread while another one of the process waits for a disk. */
-    private static final int READY_THREADS = 4;
-    private static final int MAX_THREADS = 64;
+    /** All start at once: the system may not create a thread while another thread of the process waits for a disk. */
+    private static final int HANDLER_THREADS = 4;
+    private static final int BACKLOG = 1024;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
-    private final HttpServer server;
+    private final int port;
     private final ThreadPoolExecutor threads;
+    private final ConnectionLoop loop;
+    private final Thread loopThread;
 
-    private PageServer(final String name, final HttpServer server, final HttpHandler pages)
+    private PageServer(
+        final String name, final ServerSocketChannel listener, final long timeoutNs, final HttpHandler pages)
+        throws IOException
     {
-        this.server = server;
-        threads = new ThreadPoolExecutor(
-            READY_THREADS, MAX_THREADS, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), new Daemon(name));
+        port = listener.socket().getLocalPort();
+        threads = new ThreadPoolExecutor(HANDLER_THREADS, HANDLER_THREADS, 0, TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(), new Daemon(name), new ThreadPoolExecutor.DiscardPolicy());
+        loop = new ConnectionLoop(
+            listener, timeoutNs, (exchange, onDone) -> threads.execute(() -> reply(exchange, pages, onDone)));
         threads.prestartAllCoreThreads();
-        server.setExecutor(threads);
-        server.createContext("/", exchange -> reply(exchange, pages));
-        server.start();
+        loopThread = new Daemon(name).newThread(loop);
+        loopThread.start();
     }
 
-    /**
-     * Frees the threads of clients that never end a request, or never read the reply. This applies to all HTTP servers
-     * of the JDK, so only programs that own the JVM call it, before their first server opens.
-     */
+    /** Does nothing: every server limits slow clients, without system properties. */
     public static void limitSlowClients()
     {
-        System.setProperty("sun.net.httpserver.maxReqTime", "10");
-        System.setProperty("sun.net.httpserver.maxRspTime", "10");
-        System.setProperty("sun.net.httpserver.nodelay", "true");
+        // Kept for released callers.
     }
 
     /**
-     * Begins to listen, on threads of the given name. {@code pages} replies to each GET and HEAD.
+     * Starts listening, on threads of the given name. {@code pages} handles each GET and HEAD request, and must have
+     * written the whole response when it returns.
      *
-     * @throws IOException if it cannot listen there.
+     * @throws IOException if it cannot listen at the address.
      */
     public static PageServer open(final String name, final InetSocketAddress address, final HttpHandler pages)
         throws IOException
     {
-        return new PageServer(name, HttpServer.create(address, 0), pages);
+        return open(name, address, TIMEOUT_NS, pages);
     }
 
-    /** The TCP port that it listens at. */
+    static PageServer open(
+        final String name, final InetSocketAddress address, final long timeoutNs, final HttpHandler pages)
+        throws IOException
+    {
+        final ServerSocketChannel listener = ServerSocketChannel.open();
+        try
+        {
+            return new PageServer(name, listener.bind(address, BACKLOG), timeoutNs, pages);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            listener.close();
+            throw ex;
+        }
+    }
+
+    /** The TCP port that it listens on. */
     public int port()
     {
-        return server.getAddress().getPort();
+        return port;
     }
 
-    private static void reply(final HttpExchange exchange, final HttpHandler pages) throws IOException
+    private static void reply(final BufferedExchange exchange, final HttpHandler pages, final Runnable onDone)
     {
-        try (exchange)
+        boolean isComplete = false;
+        try
         {
             final String method = exchange.getRequestMethod();
             if ("GET".equals(method) || "HEAD".equals(method))
@@ -79,8 +102,21 @@ public final class PageServer implements AutoCloseable
             else
             {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                send(exchange, 405, TEXT, "only GET and HEAD\n");
+                send(exchange, 405, TEXT, "only GET and HEAD are allowed\n");
             }
+            isComplete = exchange.getResponseCode() > 0;
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            System.getLogger("io.synod").log(Level.DEBUG, "an HTTP handler failed", ex);
+        }
+        finally
+        {
+            if (!isComplete)
+            {
+                exchange.sendResponseHeaders(500, -1);
+            }
+            onDone.run();
         }
     }
 
@@ -100,10 +136,27 @@ public final class PageServer implements AutoCloseable
         }
     }
 
+    /** The port is free when this method returns, even if the caller is interrupted. */
     @Override
     public void close()
     {
-        server.stop(0);
+        loop.stop();
         threads.shutdownNow();
+        boolean isInterrupted = false;
+        while (loopThread.isAlive())
+        {
+            try
+            {
+                loopThread.join();
+            }
+            catch (final InterruptedException ex)
+            {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted)
+        {
+            Thread.currentThread().interrupt();
+        }
     }
 }
