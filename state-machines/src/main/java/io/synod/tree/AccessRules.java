@@ -65,7 +65,8 @@ public final class AccessRules
      * @throws TreeRefusal if the list is empty, takes more than {@code maxBytes} of heap, has an invalid identity, or
      *                     has {@code auth} for a caller that has not authenticated.
      */
-    static List<Acl> settle(final List<Acl> wanted, final List<Identity> caller, final long maxBytes)
+    static List<Acl> settle(
+        final List<Acl> wanted, final List<Identity> caller, final long maxBytes, final boolean allowsAnyDigest)
     {
         if (wanted.equals(Acl.OPEN))
         {
@@ -80,7 +81,7 @@ public final class AccessRules
         for (final Acl entry : wanted)
         {
             final boolean isOfCaller = entry.identity().scheme().equals("auth");
-            if (isOfCaller ? proved.isEmpty() : !isValid(entry.identity()))
+            if (isOfCaller ? proved.isEmpty() : !isValid(entry.identity(), allowsAnyDigest))
             {
                 throw new TreeRefusal(TreeError.INVALID_ACL);
             }
@@ -105,12 +106,12 @@ public final class AccessRules
         return Acl.shared(settled);
     }
 
-    private static boolean isValid(final Identity identity)
+    private static boolean isValid(final Identity identity, final boolean allowsAnyDigest)
     {
         return switch (identity.scheme())
         {
             case "world" -> identity.id().equals("anyone");
-            case "digest" -> identity.id().matches("[^:]+:[^:]+");
+            case "digest" -> identity.id().matches(allowsAnyDigest ? "[^:]*:[^:]+:*" : "[^:]+:[^:]+");
             case "ip" -> IpNet.parse(identity.id()) != null;
             case "x509" -> !identity.id().isEmpty();
             default -> false;

@@ -9,6 +9,9 @@ final class CopiedTree
 {
     private static final System.Logger LOGGER = System.getLogger("io.synod");
 
+    /** That of release 0.0.3, whose answers end before the cluster version. */
+    private static final int UNTOLD_VERSION = 2;
+
     private final Tree tree = new Tree();
     private final Pieces steps = new Pieces();
     private final Pieces nodes = new Pieces();
@@ -17,6 +20,7 @@ final class CopiedTree
     private byte[] lastKey;
     private boolean isWhole;
     private long sequence;
+    private int clusterVersion;
     private TreeFollower follower;
 
     /** Sets the follower, which is told each step once the copy is whole. Call this first. */
@@ -45,6 +49,12 @@ final class CopiedTree
     long sequence()
     {
         return sequence;
+    }
+
+    /** What the member that answered last knows as {@link TreeMachine#clusterVersion}. */
+    int clusterVersion()
+    {
+        return clusterVersion;
     }
 
     /** Begins again. */
@@ -86,7 +96,7 @@ final class CopiedTree
             if (!readNodes(in))
             {
                 LOGGER.log(System.Logger.Level.WARNING,
-                    "the copy of the tree was not as the tree behind step " + step + ", and begins again");
+                    "the copy of the tree differs from the members' tree at step " + step + "; copying it again");
                 forget();
                 return CopyQuery.GONE;
             }
@@ -145,7 +155,9 @@ final class CopiedTree
                     lastKey, body.readBytes(), Acl.shared(body.readAcl()), stat, creations));
             }
         }
-        if (in.readBoolean() && !isCut)
+        final boolean isLast = in.readBoolean();
+        clusterVersion = in.isAtEnd() ? UNTOLD_VERSION : in.readInt();
+        if (isLast && !isCut)
         {
             isWhole = true;
             follower.onReplaced();

@@ -2,6 +2,7 @@
 package io.synod.tree;
 
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,10 +18,12 @@ final class CopyAnswers
     private final Tree tree;
     private final RecentSteps steps;
     private final int maxBytes;
+    private final IntSupplier clusterVersion;
 
     /** An answer has up to {@code maxBytes} of steps, and as many of nodes. */
-    CopyAnswers(final Tree tree, final RecentSteps steps, final int maxBytes)
+    CopyAnswers(final Tree tree, final RecentSteps steps, final int maxBytes, final IntSupplier clusterVersion)
     {
+        this.clusterVersion = clusterVersion;
         this.tree = tree;
         this.steps = steps;
         this.maxBytes = maxBytes;
@@ -42,7 +45,7 @@ final class CopyAnswers
             final long step = query.step() == CopyQuery.NOTHING ? steps.last() : writeSteps(out, query);
             out.writeBoolean(false).writeLong(step).writeLong(tree.zxid()).writeLong(steps.digestBehind(step));
             final boolean isLast = step == steps.last() && !query.isWhole() && writeNodes(out, query);
-            out.writeBoolean(false).writeBoolean(isLast);
+            out.writeBoolean(false).writeBoolean(isLast).writeInt(clusterVersion.getAsInt());
         }
         reply.reply(new UnsafeBuffer(out.array()), 0, out.length());
     }

@@ -11,8 +11,8 @@ import io.synod.tree.TreeOp.Lifetime;
 /** Applies changes to the tree, each as a whole or not at all. */
 final class OpRunner
 {
-    /** Who asks, and when. */
-    record Caller(long session, List<Identity> identities, long timeMs)
+    /** Who asks, and when. For {@code allowsAnyDigest} see {@link TreeRequest#changeWithAnyDigest}. */
+    record Caller(long session, List<Identity> identities, long timeMs, boolean allowsAnyDigest)
     {
     }
 
@@ -122,7 +122,7 @@ final class OpRunner
 
     private List<Acl> settle(final List<Acl> wanted, final Caller caller)
     {
-        final List<Acl> acl = AccessRules.settle(wanted, caller.identities(), aclBytesLeft);
+        final List<Acl> acl = AccessRules.settle(wanted, caller.identities(), aclBytesLeft, caller.allowsAnyDigest());
         aclBytesLeft -= Acl.heapBytesOf(acl);
         return acl;
     }

@@ -91,6 +91,12 @@ public final class TreeCopy implements AutoCloseable
         return copy.isWhole() && clock.nanoTime() - currentNs < maxAgeNs;
     }
 
+    /** The {@link TreeMachine#clusterVersion} of the member that answered last. Call this on the loop. */
+    public int clusterVersion()
+    {
+        return copy.clusterVersion();
+    }
+
     /** Ends all. The loop may end after this. */
     @Override
     public void close()

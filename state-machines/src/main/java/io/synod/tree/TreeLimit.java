@@ -1,23 +1,77 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
+import java.util.function.Consumer;
+
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Caller;
 import io.synod.StateLimit;
 import io.synod.store.engine.HeapShare;
 
 /**
  * Keeps the tree within its share of the heap. Above it, changes that create nodes, or set data or access lists, are
- * refused; all else goes on, new sessions too, because clients need them to delete.
+ * refused; all else goes on, new sessions too, because clients need them to delete. It also decides which commands the
+ * credentials of a Synod client allow.
  */
 final class TreeLimit implements StateLimit
 {
     private final HeapShare share = new HeapShare();
+    private volatile int clusterVersion;
 
     HeapShare share()
     {
         return share;
+    }
+
+    int clusterVersion()
+    {
+        return clusterVersion;
+    }
+
+    @Override
+    public void onClusterVersion(final int version)
+    {
+        clusterVersion = version;
+    }
+
+    @Override
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        if (!caller.prefix().isEmpty())
+        {
+            // Not even a refusal is appended: the first command for the tree stops members that host only the store.
+            refusals.accept("credentials with a prefix cannot use the ZooKeeper tree");
+            return null;
+        }
+        final String reason = objectionTo(caller, length == 0 ? TreeRequest.UNKNOWN : request.getByte(offset));
+        if (reason == null)
+        {
+            return request;
+        }
+        refusals.accept(reason);
+        return new UnsafeBuffer(TreeRequest.inPlaceOf(new RecordReader(request, offset, length),
+            clusterVersion >= TreeRequest.CURRENT_CLUSTER_VERSION ? TreeRequest.FORBIDDEN : TreeRequest.UNKNOWN));
+    }
+
+    /** Null if the caller may send this kind of command. Queries start with the same byte as a hello. */
+    private static String objectionTo(final Caller caller, final int kind)
+    {
+        return switch (kind)
+        {
+            case TreeRequest.HELLO -> null;
+            case TreeRequest.LIMIT -> "only members report their heap limit to the ZooKeeper tree";
+            case TreeRequest.IMPORT ->
+                caller.mayAdminister() ? null : "an import into the ZooKeeper tree needs the right administer";
+            // The error code of a change reveals whether a node exists, and its version.
+            default -> caller.mayRead() ? null : "commands for the ZooKeeper tree need the right read as well";
+        };
     }
 
     @Override

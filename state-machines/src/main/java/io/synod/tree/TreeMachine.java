@@ -63,7 +63,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     TreeMachine(final long mostKept, final int mostTold)
     {
         recent = new RecentSteps(mostKept);
-        copies = new CopyAnswers(tree, recent, mostTold);
+        copies = new CopyAnswers(tree, recent, mostTold, limit::clusterVersion);
     }
 
     /**
@@ -84,6 +84,15 @@ public final class TreeMachine implements ReplicatedStateMachine
         follower = newFollower;
     }
 
+    /**
+     * The oldest release among the members, as {@link StateLimit#onClusterVersion} last reported it; 0 if it is not
+     * known. Any thread may call this.
+     */
+    public int clusterVersion()
+    {
+        return limit.clusterVersion();
+    }
+
     @Override
     public void onStart(final Timers newTimers)
     {
@@ -100,7 +109,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     public boolean isShort(final Command command)
     {
         final int kind = command.length() == 0 ? 0 : command.buffer().getByte(command.offset());
-        return kind != TreeRequest.CLOSE && command.length() <= MAX_SHORT_LENGTH;
+        return kind != TreeRequest.CLOSE && kind != TreeRequest.SWEEP && command.length() <= MAX_SHORT_LENGTH;
     }
 
     @Override
@@ -147,12 +156,20 @@ public final class TreeMachine implements ReplicatedStateMachine
                 tell(origin, TreeError.OK, List.of(), null);
             }
             case TreeRequest.OPEN -> open(origin, in.readBytes(), in.readInt());
-            case TreeRequest.ATTACH -> attach(origin, in.readLong(), in.readBytes(), in.readInt());
+            case TreeRequest.ATTACH -> attach(origin, in.readLong(), in.readBytes(), in.readInt(),
+                in.isAtEnd() ? Long.MAX_VALUE : in.readLong());
             case TreeRequest.TOUCH -> in.readList(RecordReader::readLong).forEach(this::touch);
             case TreeRequest.CLOSE -> close(origin, in.readLong(), in.readLong());
-            case TreeRequest.CHANGE -> change(origin, TreeRequest.readChange(in), timeMs);
+            case TreeRequest.CHANGE ->
+                change(origin, TreeRequest.readChange(in), !in.isAtEnd() && in.readBoolean(), timeMs);
             case TreeRequest.IMPORT -> importNodes(origin, TreeRequest.readImport(in));
             case TreeRequest.MEMBERS -> showMembers(origin, in.readText(), timeMs);
+            case TreeRequest.SWEEP ->
+            {
+                sweep(tree.mortal(), timeMs);
+                tell(origin, TreeError.OK, List.of(), null);
+            }
+            case TreeRequest.FORBIDDEN -> tell(origin, TreeError.NO_AUTH, List.of(), null);
             case TreeRequest.LIMIT ->
                 limit.share().onTold(in.readInt(), in.readLong(), TimeUnit.MILLISECONDS.toNanos(timeMs));
             case TreeRequest.NO_ROOM ->
@@ -172,7 +189,7 @@ public final class TreeMachine implements ReplicatedStateMachine
             final String text = list + TreeRequest.VERSION + Long.toHexString(tree.next());
             runner.run(new TreeOp.SetData(
                 TreeRequest.MEMBERS_PATH, text.getBytes(StandardCharsets.UTF_8), TreeOp.ANY_VERSION),
-                new OpRunner.Caller(0, List.of(new Identity(Identity.SUPER, "")), timeMs));
+                new OpRunner.Caller(0, List.of(new Identity(Identity.SUPER, "")), timeMs, false));
         }
         tell(origin, TreeError.OK, List.of(), null);
     }
@@ -221,12 +238,18 @@ public final class TreeMachine implements ReplicatedStateMachine
         tell(origin, TreeError.OK, List.of(), new SessionState(id, timeoutMs, session.attachment()));
     }
 
-    private void attach(final Origin origin, final long id, final byte[] password, final int timeoutMs)
+    private void attach(
+        final Origin origin, final long id, final byte[] password, final int timeoutMs, final long knownStep)
     {
         final Session session = sessions.get(id);
         if (session == null || session.isLost() || !Arrays.equals(session.password(), password))
         {
             tell(origin, TreeError.SESSION_EXPIRED, List.of(), null);
+            return;
+        }
+        if (session.attachment() > knownStep)
+        {
+            tell(origin, TreeError.SESSION_MOVED, List.of(), null);
             return;
         }
         sessions.touch(session.with(step + 1, logSession, timeoutMs));
@@ -272,7 +295,8 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    private void change(final Origin origin, final TreeRequest.Change change, final long timeMs)
+    private void change(
+        final Origin origin, final TreeRequest.Change change, final boolean allowsAnyDigest, final long timeMs)
     {
         tree.next();
         final int refusal = refusalOf(change.session(), change.attachment());
@@ -281,7 +305,8 @@ public final class TreeMachine implements ReplicatedStateMachine
             tell(origin, refusal, List.of(), null);
             return;
         }
-        final OpRunner.Caller caller = new OpRunner.Caller(change.session(), change.identities(), timeMs);
+        final OpRunner.Caller caller =
+            new OpRunner.Caller(change.session(), change.identities(), timeMs, allowsAnyDigest);
         final List<OpResult> results = runner.runAll(change.ops(), caller);
         if (change.ops().stream().anyMatch(TreeMachine::createsMortal))
         {
@@ -330,7 +355,9 @@ public final class TreeMachine implements ReplicatedStateMachine
     {
         if (timerId == MORTAL_TIMER)
         {
-            endMortal(TimeUnit.NANOSECONDS.toMillis(timeNs));
+            final List<String> paths = tree.mortal();
+            hasMortal = !paths.isEmpty();
+            sweep(paths, TimeUnit.NANOSECONDS.toMillis(timeNs));
             if (hasMortal)
             {
                 timers.schedule(MORTAL_TIMER, timeNs + MORTAL_INTERVAL_NS);
@@ -350,17 +377,13 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Containers that have lost all their children, and nodes that nobody has set for as long as they may live. */
-    private void endMortal(final long timeMs)
+    /** Deletes those of the containers and TTL nodes that have expired. */
+    private void sweep(final List<String> paths, final long timeMs)
     {
-        final List<String> paths = tree.mortal();
-        hasMortal = !paths.isEmpty();
         for (final String path : paths)
         {
             final Znode node = tree.get(path);
-            final boolean isOver = NodeOwner.isTtl(node.owner()) ?
-                timeMs - node.mtime() > NodeOwner.ttlOf(node.owner()) : node.creations() > 0;
-            if (isOver && node.children() == 0)
+            if (node.isExpired(timeMs))
             {
                 tree.next();
                 runner.remove(path, node);

@@ -10,6 +10,9 @@ import io.synod.tree.TreeOp.Lifetime;
  * Commands for a {@link TreeMachine}. Each command begins with a byte for its kind, and with who sends it
  * and its number there, by which a {@link TreeFollower} knows its own. The kinds and their fields never change, because
  * members apply old logs again.
+ * <p>
+ * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. Commands that it would
+ * apply differently say so in their Javadoc, and must not be sent until every member runs a later release.
  */
 public final class TreeRequest
 {
@@ -31,6 +34,15 @@ public final class TreeRequest
 
     /** Who the members are, for clients that ask. Greater than the kinds before it, of which one is to come. */
     static final int MEMBERS = 11;
+    /** Deletes emptied containers and expired TTL nodes now, ahead of the timer. */
+    static final int SWEEP = 12;
+    /** Stands in the log for a command that the sender's credentials do not allow. */
+    static final int FORBIDDEN = 13;
+    /** No release knows this kind, so all members answer it with {@link TreeError#UNIMPLEMENTED}. */
+    static final int UNKNOWN = 0;
+
+    /** From this {@link TreeMachine#clusterVersion} on, no member runs release 0.0.3 or an earlier one. */
+    public static final int CURRENT_CLUSTER_VERSION = 3;
 
     /** The node where clients look for the members. */
     public static final String MEMBERS_PATH = "/zookeeper/config";
@@ -103,7 +115,10 @@ public final class TreeRequest
         return begin(FOLLOW, new Origin(0, 0)).toBytes();
     }
 
-    /** Opens a session. Use a random password: anyone who knows it can resume the session. */
+    /**
+     * Opens a session. The members store the password as it is and compare it in {@link #attach}. Every reader of the
+     * log sees it, so a gateway passes a hash of the password that it gave to its client.
+     */
     public static byte[] open(final Origin origin, final byte[] password, final int timeoutMs)
     {
         return begin(OPEN, origin).writeBytes(password).writeInt(timeoutMs).toBytes();
@@ -114,6 +129,24 @@ public final class TreeRequest
         final Origin origin, final long session, final byte[] password, final int timeoutMs)
     {
         return begin(ATTACH, origin).writeLong(session).writeBytes(password).writeInt(timeoutMs).toBytes();
+    }
+
+    /**
+     * Like {@link #attach}, but fails with {@link TreeError#SESSION_MOVED} if another connection has resumed the
+     * session after the given step. A delayed request therefore cannot take the session from a newer connection. Not
+     * for members of release 0.0.3.
+     */
+    public static byte[] attachUnlessMoved(
+        final Origin origin, final long session, final byte[] password, final int timeoutMs, final long step)
+    {
+        return begin(ATTACH, origin).writeLong(session).writeBytes(password).writeInt(timeoutMs).writeLong(step)
+            .toBytes();
+    }
+
+    /** Deletes emptied containers and expired TTL nodes. Not for members of release 0.0.3. */
+    public static byte[] sweep(final Origin origin)
+    {
+        return begin(SWEEP, origin).toBytes();
     }
 
     /** Clients of these sessions were heard. */
@@ -130,9 +163,23 @@ public final class TreeRequest
 
     public static byte[] change(final Origin origin, final Change change)
     {
+        return encode(origin, change).toBytes();
+    }
+
+    /**
+     * Like {@link #change}, but ACLs may contain every {@code digest} identity that ZooKeeper accepts, including one
+     * with an empty user name. Not for members of release 0.0.3.
+     */
+    public static byte[] changeWithAnyDigest(final Origin origin, final Change change)
+    {
+        return encode(origin, change).writeBoolean(true).toBytes();
+    }
+
+    private static RecordWriter encode(final Origin origin, final Change change)
+    {
         return begin(CHANGE, origin).writeLong(change.session).writeLong(change.attachment)
             .writeList(change.identities, RecordWriter::writeIdentity).writeBoolean(change.isMulti)
-            .writeList(change.ops, TreeRequest::write).toBytes();
+            .writeList(change.ops, TreeRequest::write);
     }
 
     /** Its answer says whether it was done, and how many nodes have come from that tree. */
@@ -158,6 +205,20 @@ public final class TreeRequest
     static byte[] limit(final int memberId, final long bytes)
     {
         return begin(LIMIT, new Origin(0, 0)).writeInt(memberId).writeLong(bytes).toBytes();
+    }
+
+    /** A command without fields, from the same origin as another one if that has one. */
+    static byte[] inPlaceOf(final RecordReader command, final int kind)
+    {
+        try
+        {
+            command.readByte();
+            return begin(kind, new Origin(command.readLong(), command.readLong())).toBytes();
+        }
+        catch (final MalformedRecordException ex)
+        {
+            return begin(kind, new Origin(0, 0)).toBytes();
+        }
     }
 
     /**

@@ -125,6 +125,34 @@ public final class TreeView
         return count[0];
     }
 
+    /** Whether {@link TreeRequest#sweep} would delete a node at this time, in milliseconds since 1970. */
+    public boolean hasExpiredNodes(final long timeMs)
+    {
+        return !owned.scan(OwnedPath.keyOf(NodeOwner.CONTAINER, ""), null,
+            path -> !find(path.path()).isExpired(timeMs));
+    }
+
+    /**
+     * Whether a caller with these identities may read the node, if it exists, and all its existing ancestors. If so,
+     * the path reveals no name that ACLs hide from the caller.
+     */
+    public boolean isVisible(final String path, final List<Identity> caller)
+    {
+        Znode node = find(TreePath.ROOT);
+        int end = 0;
+        while (node != null && AccessRules.allows(node.acl(), Acl.READ, caller))
+        {
+            if (end >= path.length())
+            {
+                return true;
+            }
+            final int slash = path.indexOf('/', end + 1);
+            end = slash < 0 ? path.length() : slash;
+            node = find(path.substring(0, end));
+        }
+        return node == null;
+    }
+
     static List<String> ownedBy(final KeyTree<OwnedPath> owned, final long session)
     {
         final List<String> paths = new ArrayList<>();

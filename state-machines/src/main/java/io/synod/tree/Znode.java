@@ -228,6 +228,13 @@ public final class Znode implements KeyTree.Item
         return creations;
     }
 
+    /** For a container or TTL node: whether it has no children and has had one, or has outlived its TTL. */
+    boolean isExpired(final long timeMs)
+    {
+        return children() == 0 &&
+            (NodeOwner.isTtl(owner()) ? timeMs - mtime() > NodeOwner.ttlOf(owner()) : creations() > 0);
+    }
+
     public Stat stat()
     {
         return new Stat(czxid, mzxid, ctime, mtime, version, creations * 2 - children, aversion, owner,
