@@ -30,7 +30,12 @@ import org.xerial.snappy.SnappyOutputStream;
 import picocli.CommandLine;
 
 import io.synod.diagnosis.StatusWords;
+import io.synod.machines.MachineLog;
+import io.synod.node.SynodNode;
+import io.synod.processes.FreePorts;
 import io.synod.tools.cluster.Mistakes;
+import io.synod.tree.TreeError;
+import io.synod.tree.TreeMachine;
 import io.synod.tree.TreeRequest;
 import io.synod.zookeeper.command.ZooKeeperCommand;
 import io.synod.zookeeper.snapshot.ZooKeeperData;
@@ -143,9 +148,14 @@ class ImportTest
     /** Runs the command, and returns its exit code and what it has printed. */
     private static String run(final SynodServer server, final String... arguments)
     {
+        return runAt(server.members(), arguments);
+    }
+
+    private static String runAt(final String members, final String... arguments)
+    {
         final StringWriter out = new StringWriter();
         final PrintWriter printer = new PrintWriter(out, true);
-        final List<String> all = new ArrayList<>(List.of("import", "--members", server.members()));
+        final List<String> all = new ArrayList<>(List.of("import", "--members", members));
         all.addAll(List.of(arguments));
         final int exitCode = new CommandLine(new ZooKeeperCommand()).setOut(printer).setErr(printer)
             .setExecutionExceptionHandler(new Mistakes()).execute(all.toArray(String[]::new));
@@ -164,7 +174,7 @@ class ImportTest
                 data.name(), data.endZxid(), 0, false, data.nodes().subList(0, HALF_DONE))));
             final String said = run(server, snapshots.toString(), "--log-directory", logs.toString());
             assertTrue(said.startsWith("0\n"), said);
-            assertTrue(said.contains("going on behind the " + HALF_DONE + " of "), said);
+            assertTrue(said.contains("resuming after the " + HALF_DONE + " of "), said);
             assertTrue(said.contains("sessions (1) with ephemeral nodes: " +
                 StatusWords.number(original.ephemeral()) + ", /p"), said);
             assertTrue(said.contains("quotas: 1, /p0"), said);
@@ -179,6 +189,32 @@ class ImportTest
             client.close();
             final String again = run(server, snapshots.toString(), "--log-directory", logs.toString());
             assertTrue(again.startsWith("2\n") && again.contains("delete them"), again);
+        }
+    }
+
+    @Test
+    void aNodeThatIsTooLongIsFoundBeforeAnythingIsImported() throws Exception
+    {
+        final Path source = directory.resolve("long");
+        try (RealServer server = RealServer.start(source))
+        {
+            final ZooKeeper client = connect(server.port());
+            client.create("/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create("/a/long", new byte[200_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.close();
+        }
+        final Path files = copy("long-copy", source.resolve("log/version-2"), source.resolve("snapshots/version-2"));
+        final String members = FreePorts.members(1);
+        try (SynodNode node = SynodNode.builder(0, members, directory.resolve("short")).maxCommandLength(64 << 10)
+            .stateMachine(ZooKeeperGateway.host(new TreeMachine())).start())
+        {
+            final String said = runAt(members, files.toString());
+            assertTrue(said.startsWith("1\n") && said.contains("/a/long is too long"), said);
+            assertTrue(said.contains("Nothing was imported"), said);
+            final byte[] other = TreeRequest.importNodes(new TreeRequest.Origin(0, 0),
+                new TreeRequest.Import("other data", 0, 0, true, List.of()));
+            assertEquals(TreeError.OK,
+                TreeRequest.Position.read(MachineLog.of(node, TreeMachine.NAME).submit(other).get()).error());
         }
     }
 
@@ -238,7 +274,7 @@ class ImportTest
         {
             file.setLength(file.length() / 2);
         }
-        assertEquals(expected, read(copy, copy, "it ends too early").name());
+        assertEquals(expected, read(copy, copy, "it is truncated").name());
     }
 
     /** What is done to the files. */
@@ -268,7 +304,7 @@ class ImportTest
     @Test
     void whatIsMissingOrDamagedIsNamed() throws IOException
     {
-        assertTrue(whileItRan.contains(" uses ") && whileItRan.contains("Stop the ZooKeeper"), whileItRan);
+        assertTrue(whileItRan.contains(" uses ") && whileItRan.contains("Stop ZooKeeper"), whileItRan);
         assertRefused("empty", "there is no snapshot", copy -> deleteAll(copy, "snapshot"));
         assertRefused("no-logs", "--log-directory", copy -> deleteAll(copy, "log"));
         assertRefused("gap", "are missing", copy ->
@@ -289,7 +325,7 @@ class ImportTest
                 file.writeLong(1 << 30);
             }
         });
-        assertRefused("checksum", "with the checksum of other bytes", copy -> invert(last(files(copy, "log")), 60));
+        assertRefused("checksum", "with a checksum mismatch", copy -> invert(last(files(copy, "log")), 60));
         assertRefused("cut", "ends in the middle", copy ->
         {
             try (RandomAccessFile file = new RandomAccessFile(last(files(copy, "log")).toFile(), "rw"))
@@ -305,7 +341,7 @@ class ImportTest
                 file.write(new byte[12]);
             }
         });
-        assertRefused("foreign", "no transaction log", copy ->
+        assertRefused("foreign", "not a ZooKeeper transaction log", copy ->
             Files.writeString(last(files(copy, "log")), "something quite different"));
         assertRefused("all-foreign", "no snapshot in", copy ->
         {

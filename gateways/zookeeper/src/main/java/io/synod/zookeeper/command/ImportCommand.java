@@ -36,10 +36,10 @@ import io.synod.zookeeper.snapshot.ZooKeeperData;
 @Command(
     name = "import",
     description = {
-        "Takes over the nodes of a ZooKeeper that has stopped, from its files.",
-        "Nodes have their data, access lists, versions and times, and numbers in names go on where they were. " +
-            "Sessions with their ephemeral nodes, and quotas, stay behind. Start it again if it was broken off: it " +
-            "goes on where it was."
+        "Imports the nodes of a stopped ZooKeeper from its snapshots and transaction logs.",
+        "Nodes keep their data, ACLs, versions, timestamps and sequence counters. Sessions, ephemeral nodes and " +
+            "quotas are not imported. The command first checks that the members accept the largest node. If an " +
+            "import is interrupted, run the same command again to resume it."
     },
     footer = {
         "",
@@ -47,8 +47,8 @@ import io.synod.zookeeper.snapshot.ZooKeeperData;
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod zookeeper import /var/lib/zookeeper --members $M",
         "",
-        "Exit codes: 0 all is taken over; 1 the files cannot be read, or not all nodes are there; 2 wrong usage, or " +
-            "the members have nodes already; 3 no leader answers."
+        "Exit codes: 0 success; 1 the files cannot be read, or the import is incomplete; 2 invalid usage, or " +
+            "the cluster already has nodes; 3 no leader answers."
     })
 final class ImportCommand extends ToolCommand implements Callable<Integer>
 {
@@ -59,13 +59,13 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
 
     @Parameters(
         paramLabel = "SNAPSHOT-DIRECTORY",
-        description = "The dataDir of the ZooKeeper, which has its snapshots in version-2, or a copy of it.")
+        description = "ZooKeeper's dataDir, which contains version-2, or a copy of it.")
     private Path directory;
 
     @Option(
         names = "--log-directory",
         paramLabel = "DIR",
-        description = "Its dataLogDir, or a copy of it. Default: the same directory.")
+        description = "ZooKeeper's dataLogDir, or a copy of it. Default: the snapshot directory.")
     private Path logDirectory;
 
     @Mixin
@@ -86,7 +86,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final IOException ex)
         {
-            return complain("nothing was taken over: " + Mistakes.reasonOf(ex));
+            return complain("nothing was imported: " + Mistakes.reasonOf(ex));
         }
         try (StopSignal stop = new StopSignal())
         {
@@ -101,7 +101,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         {
             if (!client.awaitLeader(PATIENCE))
             {
-                return complain("no leader of " + config.members() + " answers; 'synod doctor' says why",
+                return complain("no leader of " + config.members() + " answers; run 'synod doctor'",
                     Exit.UNREACHABLE);
             }
             return run(new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::complain, stop::isAsked),
@@ -129,7 +129,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         if (!Files.isDirectory(directory))
         {
             throw new ConfigException(
-                directory + " must be a directory: the dataDir or dataLogDir that zoo.cfg has, or a copy");
+                directory + " must be a directory: the dataDir or dataLogDir from zoo.cfg, or a copy of it");
         }
         return directory;
     }
@@ -144,8 +144,8 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         final Map<String, String> strange = new TreeMap<>();
         data.nodes().forEach(node -> node.acl().stream().map(entry -> entry.identity().scheme())
             .filter(scheme -> !SCHEMES.contains(scheme)).forEach(scheme -> strange.putIfAbsent(scheme, node.path())));
-        strange.forEach((scheme, path) -> tell("access lists name users by " + scheme + ", as that of " + path +
-            ", and nobody can prove here to be one: change them as --super-digest"));
+        strange.forEach((scheme, path) -> tell("some ACLs, such as the one of " + path + ", use the unsupported " +
+            "scheme " + scheme + ": change them as the superuser (--super-digest)"));
         out().flush();
     }
 

@@ -2,6 +2,7 @@
 package io.synod.zookeeper.command;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 import io.synod.OrderedLog;
 import io.synod.diagnosis.StatusWords;
 import io.synod.protocol.ConfigException;
+import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeError;
 import io.synod.tree.TreeRequest;
 import io.synod.tree.TreeRequest.ForeignNode;
@@ -28,8 +30,7 @@ import io.synod.zookeeper.snapshot.ZooKeeperData;
 final class ImportRun
 {
     private static final int PART_BYTES = 32 << 10;
-    /** Of a node without its path and data, about. */
-    private static final int NODE_BYTES = 120;
+    private static final TreeRequest.Origin NO_ORIGIN = new TreeRequest.Origin(0, 0);
     private static final int MAX_UNDER_WAY = 32;
     private static final long NEWS_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long PATIENCE_SECONDS = 30;
@@ -81,6 +82,7 @@ final class ImportRun
      */
     void run() throws BrokenOff, InterruptedException
     {
+        checkLongestNode();
         int next = begin();
         while (next < nodes.size() && !isStopped.getAsBoolean())
         {
@@ -98,8 +100,29 @@ final class ImportRun
         }
         if (done < nodes.size())
         {
-            throw brokenOff("it was stopped", null);
+            throw brokenOff("the import was interrupted", null);
         }
+    }
+
+    /**
+     * Finds out whether the members accept the longest command of this import, before it changes anything. It sends a
+     * command of that length that has no effect.
+     */
+    private void checkLongestNode() throws BrokenOff, InterruptedException
+    {
+        int longest = 0;
+        int longestBytes = 0;
+        for (int from = 0, limit; from < nodes.size(); from = limit)
+        {
+            limit = endOfPart(from);
+            final int bytes = commandOf(from, limit).length;
+            if (bytes > longestBytes)
+            {
+                longest = from;
+                longestBytes = bytes;
+            }
+        }
+        answerTo(new Sent(longest, tree.submit(Arrays.copyOf(TreeRequest.hello(NO_ORIGIN), longestBytes))));
     }
 
     /** The first node alone shows what the members have. */
@@ -110,7 +133,7 @@ final class ImportRun
         if (answer.error() == TreeError.BAD_VERSION)
         {
             done = answer.number();
-            news.accept("going on behind the " + progress() + " that are there");
+            news.accept("resuming after the " + progress() + " that are already imported");
         }
         else
         {
@@ -134,13 +157,19 @@ final class ImportRun
 
     private static int lengthOf(final ForeignNode node)
     {
-        return NODE_BYTES + node.path().length() + (node.data() == null ? 0 : node.data().length);
+        return new RecordWriter().writeText(node.path()).writeAcl(node.acl()).writeStat(node.stat()).length() +
+            Integer.BYTES + (node.data() == null ? 0 : node.data().length);
+    }
+
+    private byte[] commandOf(final int from, final int limit)
+    {
+        return TreeRequest.importNodes(
+            NO_ORIGIN, new Import(source, zxid, from, limit == nodes.size(), nodes.subList(from, limit)));
     }
 
     private void send(final int from, final int limit) throws InterruptedException
     {
-        final Import part = new Import(source, zxid, from, limit == nodes.size(), nodes.subList(from, limit));
-        underWay.add(new Sent(from, tree.submit(TreeRequest.importNodes(new TreeRequest.Origin(0, 0), part))));
+        underWay.add(new Sent(from, tree.submit(commandOf(from, limit))));
     }
 
     private void await(final Sent part) throws BrokenOff, InterruptedException
@@ -167,13 +196,13 @@ final class ImportRun
         }
         catch (final TimeoutException ex)
         {
-            throw brokenOff("no leader has answered for " + PATIENCE_SECONDS + " s, 'synod doctor' says why", ex);
+            throw brokenOff("no leader has answered for " + PATIENCE_SECONDS + " s; run 'synod doctor'", ex);
         }
         catch (final ExecutionException ex)
         {
             if (ex.getCause() instanceof IllegalArgumentException)
             {
-                throw brokenOff(nodes.get(part.from).path() + " is too long for the members, which need a greater " +
+                throw brokenOff(nodes.get(part.from).path() + " is too long for the members: increase their " +
                     "limits.maxCommandLength (" + ex.getCause().getMessage() + ")", ex);
             }
             throw brokenOff(ex.getCause().getMessage(), ex);
@@ -182,8 +211,8 @@ final class ImportRun
 
     private BrokenOff brokenOff(final String reason, final Throwable cause)
     {
-        return new BrokenOff(reason + ". " + (done == 0 ? "Nothing was taken over" :
-            "Of the ZooKeeper's nodes, " + progress() + " are there: start this again to go on"), cause);
+        return new BrokenOff(reason + ". " + (done == 0 ? "Nothing was imported by this run" :
+            progress() + " are imported: run the same command again to resume"), cause);
     }
 
     private void check(final Position answer) throws BrokenOff
@@ -192,19 +221,20 @@ final class ImportRun
         switch (answer.error())
         {
             case TreeError.OK -> done = answer.number();
-            case TreeError.NOT_EMPTY -> throw new ConfigException("the members have " +
-                StatusWords.number(answer.number()) + " nodes. If they are of an import that has ended, all is done. " +
-                "Others would be mixed with those of the ZooKeeper: delete them, or take members with new directories");
-            case TreeError.OTHER_IMPORT -> throw new ConfigException("the members have " +
-                StatusWords.number(answer.number()) + " nodes of an import from other data that is half done: " +
-                "'get /zookeeper/import' names it. End that one, or take members with new directories");
-            case TreeError.BAD_VERSION -> throw brokenOff("another import of the same data runs", null);
+            case TreeError.NOT_EMPTY -> throw new ConfigException("the cluster already has " +
+                StatusWords.number(answer.number()) + " nodes. If they come from a completed import, there is " +
+                "nothing left to do. Otherwise delete them, or start the members with empty data directories");
+            case TreeError.OTHER_IMPORT -> throw new ConfigException("the cluster has " +
+                StatusWords.number(answer.number()) + " nodes from an unfinished import of other data, which 'get " +
+                "/zookeeper/import' identifies. Finish that import, or start the members with empty data directories");
+            case TreeError.BAD_VERSION -> throw brokenOff("another import of the same data is running", null);
             case TreeError.NODE_EXISTS -> throw brokenOff("a client has created " + path + " meanwhile: delete it, " +
-                "and let no clients in before all is there", null);
+                "and keep clients away until the import is complete", null);
             case TreeError.NO_NODE -> throw brokenOff("a client has deleted the parent of " + path + " meanwhile: " +
-                "create it, and let no clients in before all is there", null);
+                "create it, and keep clients away until the import is complete", null);
             case TreeError.QUOTA_EXCEEDED ->
-                throw brokenOff("the members have no heap for more: give all of them a greater -Xmx", null);
+                throw brokenOff("the tree has reached its heap limit: increase -Xmx on all members", null);
+            case TreeError.NO_AUTH -> throw brokenOff("the credentials lack the right administer", null);
             case TreeError.UNIMPLEMENTED ->
                 throw brokenOff("the members run an older release: upgrade all of them", null);
             default -> throw brokenOff("the members refuse " + path + " (error " + answer.error() + ")", null);

@@ -78,7 +78,7 @@ final class DataDirectory
         final List<DataFile> snapshots = list(directory, "snapshot");
         if (snapshots.isEmpty())
         {
-            throw new IOException("there is no snapshot in " + directory + ": name the dataDir that zoo.cfg has");
+            throw new IOException("there is no snapshot in " + directory + ": specify the dataDir from zoo.cfg");
         }
         IOException reason = null;
         for (int i = snapshots.size() - 1; i >= 0; i--)
@@ -104,7 +104,7 @@ final class DataDirectory
             replay(tree, lastZxid);
             return tree;
         }
-        throw new IOException("no snapshot in " + directory + " can be read: take the data of another server", reason);
+        throw new IOException("no snapshot in " + directory + " can be read: use another server's data", reason);
     }
 
     /** Does all transactions behind the snapshot. */
@@ -114,7 +114,7 @@ final class DataDirectory
         if (logs.isEmpty() && tree.zxid() > 0)
         {
             throw new IOException("there is no transaction log in " + logDirectory + ", and a snapshot alone is not " +
-                "whole: name the dataLogDir that zoo.cfg has with --log-directory");
+                "complete: pass the dataLogDir from zoo.cfg with --log-directory");
         }
         for (int i = 0; i < logs.size(); i++)
         {
@@ -148,7 +148,7 @@ final class DataDirectory
         }
         catch (final MalformedRecordException ex)
         {
-            throw new IOException(path + " has a transaction behind zxid 0x" + Long.toHexString(tree.zxid()) +
+            throw new IOException(path + " has a transaction after zxid 0x" + Long.toHexString(tree.zxid()) +
                 " that cannot be read: " + ex.getMessage(), ex);
         }
     }
@@ -162,7 +162,7 @@ final class DataDirectory
     private IOException missing(final long before, final long behind)
     {
         return new IOException("the transactions between zxid 0x" + Long.toHexString(before) + " and 0x" +
-            Long.toHexString(behind) + " are missing in " + logDirectory + ": copy all files log.*, or take the data " +
-            "of another server");
+            Long.toHexString(behind) + " are missing in " + logDirectory + ": copy all log.* files, or use " +
+            "another server's data");
     }
 }

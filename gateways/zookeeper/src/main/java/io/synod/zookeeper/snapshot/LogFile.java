@@ -43,12 +43,12 @@ final class LogFile implements AutoCloseable
         if (head.remaining() == HEAD_LENGTH && head.getInt() != MAGIC)
         {
             in.close();
-            throw new IOException(path + " is no transaction log of a ZooKeeper");
+            throw new IOException(path + " is not a ZooKeeper transaction log");
         }
         if (head.remaining() > Integer.BYTES && head.getInt() != FORMAT)
         {
             in.close();
-            throw new IOException(path + " has another format than " + FORMAT + ", which this release knows");
+            throw new IOException(path + " has an unsupported format; this release reads format " + FORMAT);
         }
         return new LogFile(path, in);
     }
@@ -86,7 +86,7 @@ final class LogFile implements AutoCloseable
         checksum.update(bytes);
         if (checksum.getValue() != ByteBuffer.wrap(head).getLong())
         {
-            throw damaged("has a transaction with the checksum of other bytes");
+            throw damaged("has a transaction with a checksum mismatch");
         }
         final Transaction next = new Transaction(bytes);
         lastZxid = next.zxid();
@@ -110,8 +110,8 @@ final class LogFile implements AutoCloseable
 
     private IOException damaged(final String how)
     {
-        return new IOException(path + " " + how + (lastZxid == 0 ? "" : ", behind zxid 0x" +
-            Long.toHexString(lastZxid)) + ": copy it again, or take the data of another server");
+        return new IOException(path + " " + how + (lastZxid == 0 ? "" : ", after zxid 0x" +
+            Long.toHexString(lastZxid)) + ": copy it again, or use another server's data");
     }
 
     @Override

@@ -31,7 +31,7 @@ final class SnappyInput extends InputStream
         final byte[] magic = in.readNBytes(MAGIC.length());
         if (!new String(magic, StandardCharsets.ISO_8859_1).equals(MAGIC))
         {
-            throw new IOException("it is not packed with Snappy");
+            throw new IOException("it is not compressed with Snappy");
         }
         in.readLong();
     }
@@ -74,7 +74,7 @@ final class SnappyInput extends InputStream
         }
         catch (final BufferUnderflowException | IndexOutOfBoundsException ex)
         {
-            throw new IOException("a block that Snappy has packed is damaged", ex);
+            throw new IOException("a Snappy block is damaged", ex);
         }
     }
 
@@ -84,7 +84,7 @@ final class SnappyInput extends InputStream
         final long length = number(packed);
         if (length > MAX_BLOCK)
         {
-            throw new IOException("a block that Snappy has packed has " + length + " bytes");
+            throw new IOException("a Snappy block has " + length + " bytes");
         }
         final byte[] bytes = new byte[(int)length];
         int at = 0;

@@ -70,7 +70,7 @@ final class SnapshotFile implements AutoCloseable
         }
         catch (final EOFException ex)
         {
-            throw new IOException("it ends too early", ex);
+            throw new IOException("it is truncated", ex);
         }
     }
 
@@ -94,7 +94,7 @@ final class SnapshotFile implements AutoCloseable
     {
         if (in.readInt() != MAGIC)
         {
-            throw new IOException("it is no snapshot of a ZooKeeper");
+            throw new IOException("it is not a ZooKeeper snapshot");
         }
         final int format = in.readInt();
         if (format != FORMAT)
@@ -115,7 +115,7 @@ final class SnapshotFile implements AutoCloseable
         {
             if (tree.put(path, readNode()) == null)
             {
-                throw new IOException(path + " stands before its parent");
+                throw new IOException(path + " appears before its parent");
             }
         }
         check();
@@ -127,7 +127,7 @@ final class SnapshotFile implements AutoCloseable
         final long expected = checked.getChecksum().getValue();
         if (in.readLong() != expected || !readText().equals(END))
         {
-            throw new IOException("its checksum is that of other bytes");
+            throw new IOException("its checksum does not match");
         }
     }
 
@@ -146,7 +146,7 @@ final class SnapshotFile implements AutoCloseable
         }
         if (length < 0)
         {
-            throw new IOException("it has a length of " + length);
+            throw new IOException("it contains the invalid length " + length);
         }
         final byte[] bytes = in.readNBytes(length);
         if (bytes.length < length)

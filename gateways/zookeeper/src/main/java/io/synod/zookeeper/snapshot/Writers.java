@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Notices a server that still uses the files: what it takes in from then on would stay behind. */
 final class Writers
 {
-    private static final String ADVICE = ". Stop the ZooKeeper first; or copy the files, and try the move with those";
+    private static final String ADVICE = ". Stop ZooKeeper first, or do a trial import from a copy of the files";
     private static final Path PROCESSES = Path.of("/proc");
 
     private final List<Path> directories;

@@ -40,7 +40,7 @@ public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes
             if (node.acl() == null)
             {
                 throw new IOException(
-                    node.path() + " has an access list that is nowhere: take the data of another server");
+                    node.path() + " refers to an ACL that is missing: use another server's data");
             }
         }
         return new ZooKeeperData(lastZxid, tree.zxid(), nodes, leftOut);
