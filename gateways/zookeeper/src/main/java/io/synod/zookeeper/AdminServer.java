@@ -3,6 +3,8 @@ package io.synod.zookeeper;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,21 +15,32 @@ import com.sun.net.httpserver.HttpExchange;
 
 import io.synod.http.Json;
 import io.synod.http.PageServer;
+import io.synod.tree.Identity;
 
-/** The {@link Reports} over HTTP, each at {@code /commands/NAME}. */
+/**
+ * The {@link Reports} over HTTP, each at {@code /commands/NAME}. As in ZooKeeper, a caller proves an identity with the
+ * header {@code Authorization: digest NAME:PASSWORD}. Its IP address does not count, because that may be a proxy's.
+ */
 final class AdminServer implements AutoCloseable
 {
     private static final String COMMANDS = "/commands";
+    private static final String DIGEST = "digest ";
     private static final long MAX_WAIT_SECONDS = 10;
 
     private final Reports reports;
+    private final Digests digests;
     /** The thread of the connections, which knows the answers. */
     private final ScheduledExecutorService loop;
     private final PageServer server;
 
-    AdminServer(final InetSocketAddress address, final Reports reports, final ScheduledExecutorService loop)
+    AdminServer(
+        final InetSocketAddress address,
+        final Reports reports,
+        final Digests digests,
+        final ScheduledExecutorService loop)
         throws IOException
     {
+        this.digests = digests;
         this.reports = reports;
         this.loop = loop;
         server = PageServer.open("synod-zookeeper-admin", address, this::reply);
@@ -53,16 +66,21 @@ final class AdminServer implements AutoCloseable
         }
         else
         {
-            PageServer.send(exchange, PageServer.NOT_FOUND, PageServer.TEXT, "there is " + COMMANDS + "\n");
+            PageServer.send(exchange, PageServer.NOT_FOUND, PageServer.TEXT, "not found: see " + COMMANDS + "\n");
         }
     }
 
     private void answer(final HttpExchange exchange, final String name) throws IOException
     {
+        final String proof = exchange.getRequestHeaders().getFirst("Authorization");
+        // HTTP servers decode headers as ISO 8859-1, so this restores the bytes that the caller sent.
+        final List<Identity> caller = proof == null || !proof.startsWith(DIGEST) ? List.of() :
+            digests.identitiesOf(proof.substring(DIGEST.length()).getBytes(StandardCharsets.ISO_8859_1));
         try
         {
-            PageServer.send(exchange, PageServer.OK, "application/json",
-                loop.submit(() -> Json.of(reports.answer(name))).get(MAX_WAIT_SECONDS, TimeUnit.SECONDS) + "\n");
+            final String json =
+                loop.submit(() -> Json.of(reports.answer(name, caller))).get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+            PageServer.send(exchange, PageServer.OK, "application/json", json + "\n");
         }
         catch (final InterruptedException ex)
         {

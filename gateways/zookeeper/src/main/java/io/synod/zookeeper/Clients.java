@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
@@ -26,6 +25,8 @@ final class Clients implements TreeLine.Listener
      * After this long without a word from the members, clients are better off elsewhere: their sessions may end soon.
      */
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
+    /** How long handshakes may wait for a leader. An election takes less, so most clients do not notice one. */
+    private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final TreeLine line;
     private final Watches watches = new Watches();
@@ -40,18 +41,21 @@ final class Clients implements TreeLine.Listener
     private final List<Connection> unsent = new ArrayList<>();
     /** Their next request is for the members, and the line is full. They take turns. */
     private final Set<Connection> awaitingRoom = new LinkedHashSet<>();
-    /** Whether the tree here shows what has happened in the last seconds. */
-    private final BooleanSupplier isCurrent;
+    private final ClusterSigns cluster;
+    /** When a leader was last known, or the gateway started. */
+    private long ledNs;
+    private boolean isSweeping;
     /** When the members were told last who was heard; 0 if they have confirmed it. */
     private long toldNs;
 
-    Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final BooleanSupplier isCurrent)
+    Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterSigns cluster)
     {
-        this.isCurrent = isCurrent;
+        this.cluster = cluster;
         line = new TreeLine(log, loop, this);
         digests = new Digests(config.superDigest());
         maxTimeoutMs = config.maxTimeoutMs();
         clock = config.clock();
+        ledNs = clock.nanoTime();
     }
 
     TreeLine line()
@@ -90,10 +94,43 @@ final class Clients implements TreeLine.Listener
         return List.copyOf(all);
     }
 
-    /** Whether the members take long to answer, so that clients are to go elsewhere. */
-    boolean isStalled()
+    Upgrade upgrade()
     {
-        return !isCurrent.getAsBoolean() || toldNs != 0 && clock.nanoTime() - toldNs > MAX_SILENCE_NS;
+        return Upgrade.of(cluster.version().getAsInt());
+    }
+
+    long nowNs()
+    {
+        return clock.nanoTime();
+    }
+
+    private long leaderlessNs()
+    {
+        final long nowNs = clock.nanoTime();
+        if (cluster.hasLeader().getAsBoolean())
+        {
+            ledNs = nowNs;
+        }
+        return nowNs - ledNs;
+    }
+
+    /** Whether the members take long to answer, so that clients are to go elsewhere. */
+    private boolean isStalled()
+    {
+        return leaderlessNs() > MAX_SILENCE_NS || !cluster.isCurrent().getAsBoolean() ||
+            toldNs != 0 && clock.nanoTime() - toldNs > MAX_SILENCE_NS;
+    }
+
+    /** What health checks are told. As in ZooKeeper, a server without a leader does not serve. */
+    boolean isServing()
+    {
+        return cluster.hasLeader().getAsBoolean() && !isStalled();
+    }
+
+    /** Whether a handshake that arrived at this time may start or keep waiting for the members. */
+    boolean allowsHandshake(final long sinceNs)
+    {
+        return !isStalled() && leaderlessNs() <= ELECTION_NS && clock.nanoTime() - sinceNs <= MAX_SILENCE_NS;
     }
 
     void add(final Connection connection)
@@ -139,6 +176,19 @@ final class Clients implements TreeLine.Listener
             toldNs = clock.nanoTime();
             line.report(origin -> TreeRequest.touch(origin, heard), () -> toldNs = 0);
         }
+    }
+
+    /** Has the members delete emptied containers and expired TTL nodes, if there are any at this wall-clock time. */
+    void sweep(final long timeMs)
+    {
+        line.catchUp();
+        if (!isSweeping && upgrade() == Upgrade.COMPLETE && !line.isFull() && line.view() != null &&
+            line.view().hasExpiredNodes(timeMs))
+        {
+            isSweeping = true;
+            line.report(TreeRequest::sweep, () -> isSweeping = false);
+        }
+        onRest();
     }
 
     @Override

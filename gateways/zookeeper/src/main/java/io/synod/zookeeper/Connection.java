@@ -2,7 +2,6 @@
 package io.synod.zookeeper;
 
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,7 +33,6 @@ import io.synod.tree.TreeView;
  */
 final class Connection implements ReadRequests.Reader
 {
-    private static final int PASSWORD_LENGTH = 16;
     /** No request is begun while the client has this many under way, or this many bytes of them. */
     private static final int MAX_REQUESTS = 1_000;
     private static final int MAX_REQUEST_BYTES = 4 << 20;
@@ -50,7 +48,6 @@ final class Connection implements ReadRequests.Reader
     /** How long a client may take to ask for a session, and to read the last answers of a connection that ends. */
     static final int PATIENCE_SECONDS = 10;
     private static final int SYNC_CONNECTED = 3;
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     /** A request that waits for its turn. */
     private static final class Request
@@ -90,6 +87,10 @@ final class Connection implements ReadRequests.Reader
     private int secondsLeft = PATIENCE_SECONDS;
     private List<Identity> identities;
     private boolean hasBegun;
+    /** Null before the client has asked for a session, and after it has got the answer. */
+    private Handshake handshake;
+    /** A step that the members made after the handshake arrived; 0 until one is known. */
+    private long knownStep;
     private long session;
     private long attachment;
     private int timeoutMs;
@@ -134,7 +135,7 @@ final class Connection implements ReadRequests.Reader
     /** Seconds are counted, not measured: those in which this process stands still are not held against a client. */
     void onSecond()
     {
-        if (secondsLeft > 0 && --secondsLeft == 0)
+        if (secondsLeft > 0 && --secondsLeft == 0 || handshake != null && !clients.allowsHandshake(handshake.sinceNs()))
         {
             close();
         }
@@ -201,7 +202,7 @@ final class Connection implements ReadRequests.Reader
             {
                 hasBegun = true;
                 secondsLeft = 0;
-                begin(RecordReader.of(frame));
+                begin(frame);
             }
         }
         catch (final MalformedRecordException ex)
@@ -210,37 +211,57 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    private void begin(final RecordReader in)
+    private void begin(final byte[] frame)
     {
-        if (clients.isStalled())
+        if (handshake == null)
+        {
+            handshake = Handshake.read(RecordReader.of(frame), clients);
+        }
+        if (!clients.allowsHandshake(handshake.sinceNs()))
         {
             close();
-            return;
         }
-        in.readInt();
-        final long lastZxid = in.readLong();
-        final int wantedMs = clients.timeoutOf(in.readInt());
-        final long oldSession = in.readLong();
-        final byte[] oldPassword = in.readBytes();
-        // Old clients do not know this field.
-        final boolean hasReadOnly = !in.isAtEnd();
-        final byte[] password = oldSession == 0 ? new byte[PASSWORD_LENGTH] : oldPassword;
-        if (oldSession == 0)
+        else if (handshake.isResuming() && knownStep == 0)
         {
-            RANDOM.nextBytes(password);
+            // Only a request without effect may be stuck in the queue of a member that is cut off: an attach would
+            // later take the session away from the server to which the client has moved meanwhile.
+            line.send(TreeRequest::hello, step -> onMembersReached(step, frame));
         }
-        line.send(origin -> oldSession == 0 ? TreeRequest.open(origin, password, wantedMs) :
-            TreeRequest.attach(origin, oldSession, password, wantedMs), step ->
-            onSession(step, password, lastZxid, hasReadOnly));
+        else
+        {
+            line.send(origin -> handshake.command(origin, knownStep, clients.upgrade()), this::onSession);
+        }
     }
 
-    private void onSession(
-        final Applied step, final byte[] password, final long lastZxid, final boolean hasReadOnly)
+    /** Closes the connection unless the handshake can continue after this step. */
+    private boolean survives(final Applied step)
     {
-        if (step == null || !channel.isActive() || step.view().zxid() < lastZxid)
+        // A client that knows more than the members comes from another cluster.
+        if (step == null || isEnding || !channel.isActive() || step.view().zxid() < handshake.lastZxid() ||
+            step.error() == TreeError.SESSION_MOVED)
         {
-            // A client that knows more than the members comes from another cluster.
             close();
+        }
+        return !isEnding;
+    }
+
+    /** Queues the handshake again, because its second command has to wait for room in the line as well. */
+    private void onMembersReached(final Applied step, final byte[] frame)
+    {
+        if (survives(step))
+        {
+            knownStep = step.view().step();
+            hasBegun = false;
+            inbox.addFirst(frame);
+            inboxBytes += FRAME_OVERHEAD + frame.length;
+            goOn();
+        }
+    }
+
+    private void onSession(final Applied step)
+    {
+        if (!survives(step))
+        {
             return;
         }
         final boolean isOpen = step.error() == TreeError.OK;
@@ -252,11 +273,12 @@ final class Connection implements ReadRequests.Reader
             clients.onSession(this);
         }
         final RecordWriter out = new RecordWriter().writeInt(0).writeInt(0).writeInt(timeoutMs).writeLong(session)
-            .writeBytes(isOpen ? password : new byte[PASSWORD_LENGTH]);
-        if (hasReadOnly)
+            .writeBytes(isOpen ? handshake.password() : new byte[SessionPasswords.LENGTH]);
+        if (handshake.hasReadOnly())
         {
             out.writeBoolean(false);
         }
+        handshake = null;
         send(out);
         if (!isOpen)
         {
@@ -286,9 +308,10 @@ final class Connection implements ReadRequests.Reader
             {
                 final ChangeRequests.Changes changes = ChangeRequests.read(type, in);
                 request.types = changes.types();
-                final List<Identity> caller = identities;
-                order(request, origin -> TreeRequest.change(origin,
-                    new TreeRequest.Change(session, attachment, caller, type == OpCode.MULTI, changes.ops())));
+                final TreeRequest.Change change =
+                    new TreeRequest.Change(session, attachment, identities, type == OpCode.MULTI, changes.ops());
+                order(request, origin -> clients.upgrade() == Upgrade.COMPLETE ?
+                    TreeRequest.changeWithAnyDigest(origin, change) : TreeRequest.change(origin, change));
             }
             else if (type == OpCode.SYNC)
             {

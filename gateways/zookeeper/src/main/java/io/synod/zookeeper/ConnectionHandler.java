@@ -12,6 +12,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -65,7 +66,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
         clients.line().catchUp();
         if (message instanceof String word)
         {
-            context.writeAndFlush(Unpooled.copiedBuffer(words.answer(word), StandardCharsets.UTF_8))
+            // Tools such as "nc -N" close their sending side after the word, and still read the whole answer.
+            context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+            final String answer = words.answer(word, connection.identities());
+            context.writeAndFlush(Unpooled.copiedBuffer(answer, StandardCharsets.UTF_8))
                 .addListener(ChannelFutureListener.CLOSE);
         }
         else
@@ -108,7 +112,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
         if (!(reason instanceof IOException))
         {
             System.getLogger("io.synod").log(System.Logger.Level.WARNING,
-                "a connection of a ZooKeeper client is closed", cause);
+                "closing a ZooKeeper client connection after an error", cause);
         }
         context.close();
     }

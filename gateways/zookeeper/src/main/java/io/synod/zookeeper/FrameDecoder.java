@@ -15,11 +15,17 @@ final class FrameDecoder extends ByteToMessageDecoder
     static final int MAX_LENGTH = 0xfffff;
 
     private boolean hasBegun;
+    private boolean hasWord;
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // It closes in any case.
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
     {
+        if (hasWord)
+        {
+            // Such as a line break. It must not close the connection before the answer has been sent.
+            in.skipBytes(in.readableBytes());
+        }
         if (in.readableBytes() < Integer.BYTES)
         {
             return;
@@ -27,6 +33,7 @@ final class FrameDecoder extends ByteToMessageDecoder
         final int length = in.getInt(in.readerIndex());
         if (!hasBegun && isWord(length))
         {
+            hasWord = true;
             out.add(in.readCharSequence(Integer.BYTES, StandardCharsets.US_ASCII).toString());
             in.skipBytes(in.readableBytes());
             return;

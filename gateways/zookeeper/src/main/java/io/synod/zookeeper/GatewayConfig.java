@@ -108,7 +108,7 @@ public final class GatewayConfig
     {
         if (timeout.compareTo(Duration.ofMillis(MIN_TIMEOUT_MS)) < 0 || timeout.compareTo(LONGEST_TIMEOUT) > 0)
         {
-            throw new ConfigException("the greatest timeout of sessions must be from 4 seconds to 24 days, and is " +
+            throw new ConfigException("the maximum session timeout must be from 4 seconds to 24 days, but is " +
                 timeout.toSeconds() + " seconds");
         }
         final GatewayConfig copy = copy();

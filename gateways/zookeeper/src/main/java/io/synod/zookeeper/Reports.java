@@ -2,13 +2,15 @@
 package io.synod.zookeeper;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 import io.synod.member.Release;
+import io.synod.tree.Identity;
 import io.synod.tree.TreeView;
 
 /**
@@ -20,41 +22,56 @@ final class Reports
     /** Tools compare it. Behind the number of the protocol's release comes our own. */
     static final String RELEASE = "3.9.6-synod-" + Release.NAME;
 
-    /** A report may have several names, and is listed by the first one. */
-    private record Report(List<String> names, Supplier<Map<String, Object>> content)
+    /** ZooKeeper's text, which health checks match. */
+    static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
+
+    /**
+     * A report may have several names, and is listed by the first one. The last one is the four-letter word that has to
+     * be on the allow list. The content depends on the identities of the caller.
+     */
+    private record Report(List<String> names, Function<List<Identity>, Map<String, Object>> content)
     {
-        private Report(final String names, final Supplier<Map<String, Object>> content)
+        private Report(final String names, final Function<List<Identity>, Map<String, Object>> content)
         {
             this(Arrays.asList(names.split(" ")), content);
+        }
+
+        private String word()
+        {
+            final String last = names.get(names.size() - 1);
+            // No word of ZooKeeper names the leader, but conf has the same addresses.
+            return last.equals("lead") ? "conf" : last;
         }
     }
 
     private final List<Report> all = List.of(
-        new Report("configuration conf config", this::configuration),
-        new Report("connections cons", this::connections),
-        new Report("dirs", this::directories),
-        new Report("dump", this::sessions),
-        new Report("environment env envi", this::environment),
-        new Report("is_read_only isro", () -> Map.of("read_only", false)),
-        new Report("leader lead", this::leader),
-        new Report("monitor mntr", this::monitor),
-        new Report("ruok", Map::of),
-        new Report("server_stats srvr", this::server),
-        new Report("stats stat", this::serverAndConnections),
-        new Report("watch_summary wchs", this::watchSummary),
-        new Report("watches wchc", () -> Map.of("session_id_to_watched_paths", watchedPaths())),
-        new Report("watches_by_path wchp", () -> Map.of("path_to_session_ids", watchingSessions())));
+        new Report("configuration config conf", caller -> configuration()),
+        new Report("connections cons", caller -> connections()),
+        new Report("dirs", caller -> directories()),
+        new Report("dump", caller -> Map.of("session_id_to_ephemeral_paths", withTextKeys(ephemerals(caller)))),
+        new Report("environment env envi", caller -> environment()),
+        new Report("is_read_only isro", caller -> Map.of("read_only", false)),
+        new Report("leader lead", caller -> leader()),
+        new Report("monitor mntr", caller -> monitor()),
+        new Report("ruok", caller -> Map.of()),
+        new Report("server_stats srvr", caller -> server()),
+        new Report("stats stat", caller -> serverAndConnections()),
+        new Report("watch_summary wchs", caller -> watchSummary()),
+        new Report("watches wchc", caller -> Map.of("session_id_to_watched_paths", withTextKeys(watchedPaths(caller)))),
+        new Report("watches_by_path wchp", caller -> Map.of("path_to_session_ids", watchingSessions(caller))));
 
     private final Clients clients;
     private final ServerFacts facts;
     private final boolean isEncrypted;
+    private final AllowedWords allowed;
     private int port;
 
-    Reports(final Clients clients, final ServerFacts facts, final boolean isEncrypted)
+    Reports(final Clients clients, final ServerFacts facts, final GatewayConfig config)
     {
         this.clients = clients;
         this.facts = facts;
-        this.isEncrypted = isEncrypted;
+        isEncrypted = config.tls() != null;
+        allowed = config.allowedWords();
     }
 
     /** Takes where clients connect. */
@@ -74,18 +91,31 @@ final class Reports
         return all.stream().map(report -> report.names().get(0)).toList();
     }
 
-    /** A report with its name and without an error; or an error, if there is none with that name. */
-    Map<String, Object> answer(final String name)
+    /** Runs a command of the admin server. The answer has the command's name, and an error that is null on success. */
+    Map<String, Object> answer(final String name, final List<Identity> caller)
     {
+        clients.line().catchUp();
+        clients.onRest();
         final Map<String, Object> answer = new LinkedHashMap<>();
         final Report report = all.stream().filter(next -> next.names().contains(name)).findFirst().orElse(null);
-        if (report != null)
+        final String error = report == null ? "Unknown command: " + name : refusalOf(report.word());
+        if (error == null)
         {
-            answer.putAll(report.content().get());
+            answer.putAll(report.content().apply(caller));
         }
         answer.put("command", report == null ? name : report.names().get(0));
-        answer.put("error", report == null ? "Unknown command: " + name : null);
+        answer.put("error", error);
         return answer;
+    }
+
+    /** Null if the command may run. */
+    private String refusalOf(final String word)
+    {
+        if (allowed.refuses(word))
+        {
+            return AllowedWords.refusalOf(word);
+        }
+        return word.equals("envi") || clients.isServing() ? null : NOT_SERVING;
     }
 
     Map<String, Object> configuration()
@@ -122,18 +152,42 @@ final class Reports
         return answer;
     }
 
-    private Map<String, Object> sessions()
+    private static Map<String, Object> withTextKeys(final Map<Long, List<String>> bySession)
     {
-        final Map<String, Object> paths = new LinkedHashMap<>();
-        ephemerals().forEach((session, owned) -> paths.put(session.toString(), owned));
-        return Map.of("session_id_to_ephemeral_paths", paths);
+        final Map<String, Object> answer = new LinkedHashMap<>();
+        bySession.forEach((session, paths) -> answer.put(session.toString(), paths));
+        return answer;
     }
 
-    /** Paths of nodes that end with a session, by session. */
-    Map<Long, List<String>> ephemerals()
+    private boolean isVisible(final String path, final List<Identity> caller)
     {
         final TreeView view = clients.line().view();
-        return view == null ? Map.of() : view.ephemerals();
+        return view != null && view.isVisible(path, caller);
+    }
+
+    private void putVisible(
+        final Map<Long, List<String>> bySession,
+        final long session,
+        final Collection<String> paths,
+        final List<Identity> caller)
+    {
+        final List<String> visible = paths.stream().filter(path -> isVisible(path, caller)).sorted().toList();
+        if (!visible.isEmpty())
+        {
+            bySession.put(session, visible);
+        }
+    }
+
+    /** The ephemeral nodes that the caller may see, by session. */
+    Map<Long, List<String>> ephemerals(final List<Identity> caller)
+    {
+        final Map<Long, List<String>> answer = new LinkedHashMap<>();
+        final TreeView view = clients.line().view();
+        if (view != null)
+        {
+            view.ephemerals().forEach((session, paths) -> putVisible(answer, session, paths, caller));
+        }
+        return answer;
     }
 
     Map<String, Object> environment()
@@ -154,6 +208,7 @@ final class Reports
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("version", RELEASE);
         answer.put("server_state", facts.role());
+        answer.putAll(facts.ensemble());
         answer.put("avg_latency", counts.averageLatency());
         answer.put("max_latency", counts.maxLatency());
         answer.put("min_latency", counts.minLatency());
@@ -225,19 +280,26 @@ final class Reports
         return answer;
     }
 
-    Map<String, Object> watchedPaths()
+    /** The watched paths that the caller may see, by session. */
+    Map<Long, List<String>> watchedPaths(final List<Identity> caller)
     {
-        final Map<String, Object> answer = new LinkedHashMap<>();
-        clients.watches().ofData().forEachWatcher((watcher, paths) ->
-            answer.put(Long.toString(watcher.session()), paths.stream().sorted().toList()));
+        final Map<Long, List<String>> answer = new LinkedHashMap<>();
+        clients.watches().ofData().forEachWatcher(
+            (watcher, paths) -> putVisible(answer, watcher.session(), paths, caller));
         return answer;
     }
 
-    Map<String, Object> watchingSessions()
+    /** The sessions that watch each path that the caller may see. */
+    Map<String, List<Long>> watchingSessions(final List<Identity> caller)
     {
-        final Map<String, Object> answer = new TreeMap<>();
+        final Map<String, List<Long>> answer = new TreeMap<>();
         clients.watches().ofData().forEachPath((path, watchers) ->
-            answer.put(path, watchers.stream().map(Watcher::session).sorted().toList()));
+        {
+            if (isVisible(path, caller))
+            {
+                answer.put(path, watchers.stream().map(Watcher::session).sorted().toList());
+            }
+        });
         return answer;
     }
 }

@@ -15,6 +15,7 @@ import io.synod.transport.aeron.MemberAddresses;
 final class ServerFacts
 {
     private static final int TICK_MS = 2_000;
+    private static final Pattern HEARD_PEER = Pattern.compile("(?m)^synod_hears\\{peer=\"(\\d+)\"} 1$");
 
     private final long startNs = System.nanoTime();
     /** Null if the gateway has no member beside it. */
@@ -51,6 +52,34 @@ final class ServerFacts
     String role()
     {
         return node == null ? "observer" : isAlone() ? "standalone" : leads() ? "leader" : "follower";
+    }
+
+    /** The figures of {@code mntr} that only the servers of an ensemble have. Solr checks the leader's. */
+    Map<String, Object> ensemble()
+    {
+        final String role = role();
+        final Map<String, Object> figures = new LinkedHashMap<>();
+        if (role.equals("observer"))
+        {
+            figures.put("peer_state", "observing - broadcast");
+        }
+        else if (!role.equals("standalone"))
+        {
+            figures.put("peer_state", role.equals("leader") ? "leading - broadcast" : "following - broadcast");
+            figures.put("quorum_size", Long.bitCount(members().members()));
+        }
+        if (role.equals("leader"))
+        {
+            // Synod's learners count as followers, since their gateways report that mode.
+            final long followers = HEARD_PEER.matcher(node.metrics()).results()
+                .filter(peer -> Integer.parseInt(peer.group(1)) != node.config().memberId()).count();
+            figures.put("learners", followers);
+            figures.put("synced_followers", followers);
+            figures.put("synced_non_voting_followers", 0);
+            figures.put("synced_observers", 0);
+            figures.put("pending_syncs", 0);
+        }
+        return figures;
     }
 
     /**

@@ -8,34 +8,42 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.synod.tree.Identity;
+
 /** Answers to words of four letters, by which tools look after a server. */
 final class ServerWords
 {
-    /** Tools know by their answers whether clients are served. */
+    /** The words that ZooKeeper answers only while it serves clients. */
     private static final Set<String> OF_SERVING =
-        Set.of("srvr", "stat", "mntr", "cons", "dump", "wchs", "wchc", "wchp");
+        Set.of("conf", "cons", "crst", "dirs", "dump", "hash", "mntr", "srst", "srvr", "stat", "wchc", "wchp", "wchs");
 
     private final Clients clients;
     private final Reports reports;
+    private final AllowedWords allowed;
 
-    ServerWords(final Clients clients, final Reports reports)
+    ServerWords(final Clients clients, final Reports reports, final AllowedWords allowed)
     {
+        this.allowed = allowed;
         this.clients = clients;
         this.reports = reports;
     }
 
-    String answer(final String word)
+    /** The answer names only paths that a caller with these identities may see. */
+    String answer(final String word, final List<Identity> caller)
     {
-        return clients.isStalled() && OF_SERVING.contains(word) ?
-            "This ZooKeeper instance is not currently serving requests\n" : answerOf(word);
+        if (allowed.refuses(word))
+        {
+            return AllowedWords.refusalOf(word) + "\n";
+        }
+        return OF_SERVING.contains(word) && !clients.isServing() ? Reports.NOT_SERVING + "\n" : answerOf(word, caller);
     }
 
-    private String answerOf(final String word)
+    private String answerOf(final String word, final List<Identity> caller)
     {
         return switch (word)
         {
             case "ruok" -> "imok";
-            case "isro" -> "rw";
+            case "isro" -> clients.isServing() ? "rw" : "null";
             // Nothing is traced.
             case "gtmk" -> "0";
             // Members compare their trees by themselves, and end one that differs.
@@ -46,10 +54,10 @@ final class ServerWords
             case "srvr" -> header() + server();
             case "stat" -> header() + "Clients:\n" + connections(Connection::traffic) + "\n" + server();
             case "cons" -> connections(Connection::figures) + "\n";
-            case "dump" -> sessions();
+            case "dump" -> sessions(caller);
             case "wchs" -> watches();
-            case "wchc" -> watchedPaths() + "\n";
-            case "wchp" -> watchingSessions() + "\n";
+            case "wchc" -> watchedPaths(caller) + "\n";
+            case "wchp" -> watchingSessions(caller) + "\n";
             case "mntr" -> reports.monitor().entrySet().stream()
                 .map(entry -> "zk_" + entry.getKey() + "\t" + entry.getValue() + "\n").collect(Collectors.joining());
             case "srst" ->
@@ -62,7 +70,7 @@ final class ServerWords
                 clients.all().forEach(connection -> connection.stats().reset());
                 yield "Connection stats reset.\n";
             }
-            default -> word + " is not known here: try ruok, srvr, stat, mntr, conf, cons, dirs, dump, envi, isro, " +
+            default -> word + " is not supported: try ruok, srvr, stat, mntr, conf, cons, dirs, dump, envi, isro, " +
                 "wchs, wchc, wchp, crst or srst\n";
         };
     }
@@ -85,9 +93,11 @@ final class ServerWords
         final Map<String, Object> lines = new LinkedHashMap<>();
         lines.put("clientPort", reports.isEncrypted() ? -1 : facts.get("client_port"));
         lines.put("secureClientPort", reports.isEncrypted() ? facts.get("client_port") : -1);
-        lines.put("dataDir", facts.get("data_dir"));
+        // A gateway without a member has no directory, and Solr reports an empty value as an error.
+        final Object directory = "".equals(facts.get("data_dir")) ? "none" : facts.get("data_dir");
+        lines.put("dataDir", directory);
         lines.put("dataDirSize", sizes.get("datadir_size"));
-        lines.put("dataLogDir", facts.get("data_log_dir"));
+        lines.put("dataLogDir", directory);
         lines.put("dataLogSize", sizes.get("logdir_size"));
         lines.put("tickTime", facts.get("tick_time"));
         lines.put("maxClientCnxns", facts.get("max_client_cnxns"));
@@ -145,7 +155,7 @@ final class ServerWords
     }
 
     /** Sessions of clients that are connected here, and the nodes of all sessions. */
-    private String sessions()
+    private String sessions(final List<Identity> caller)
     {
         final List<Connection> connected =
             clients.all().stream().filter(connection -> connection.session() != 0).toList();
@@ -153,7 +163,7 @@ final class ServerWords
             .append(connected.size()).append("):\n");
         connected.forEach(connection -> text.append(hex(connection.session())).append('\t')
             .append(connection.figures().get("session_timeout")).append("ms\n"));
-        final Map<Long, List<String>> ephemerals = reports.ephemerals();
+        final Map<Long, List<String>> ephemerals = reports.ephemerals(caller);
         text.append("ephemeral nodes dump:\nSessions with Ephemerals (").append(ephemerals.size()).append("):\n");
         ephemerals.forEach((session, paths) ->
         {
@@ -170,24 +180,24 @@ final class ServerWords
             " paths\nTotal watches:" + summary.get("num_total_watches") + "\n";
     }
 
-    private String watchedPaths()
+    private String watchedPaths(final List<Identity> caller)
     {
         final StringBuilder text = new StringBuilder();
-        clients.watches().ofData().forEachWatcher((watcher, paths) ->
+        reports.watchedPaths(caller).forEach((session, paths) ->
         {
-            text.append(hex(watcher.session())).append('\n');
+            text.append(hex(session)).append('\n');
             paths.forEach(path -> text.append('\t').append(path).append('\n'));
         });
         return text.toString();
     }
 
-    private String watchingSessions()
+    private String watchingSessions(final List<Identity> caller)
     {
         final StringBuilder text = new StringBuilder();
-        clients.watches().ofData().forEachPath((path, watchers) ->
+        reports.watchingSessions(caller).forEach((path, sessions) ->
         {
             text.append(path).append('\n');
-            watchers.forEach(watcher -> text.append('\t').append(hex(watcher.session())).append('\n'));
+            sessions.forEach(session -> text.append('\t').append(hex(session)).append('\n'));
         });
         return text.toString();
     }

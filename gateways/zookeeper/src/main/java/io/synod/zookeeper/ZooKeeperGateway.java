@@ -74,9 +74,10 @@ public final class ZooKeeperGateway implements AutoCloseable
     private ZooKeeperGateway(final GatewayConfig config, final SynodNode node, final TreeMachine tree)
     {
         final OrderedLog log = LoopLog.on(node, loop);
-        clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config, () -> true);
+        clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config,
+            new ClusterSigns(() -> true, () -> node.leaderMemberId() >= 0, tree::clusterVersion));
         facts = new ServerFacts(node, config.maxTimeoutMs());
-        reports = new Reports(clients, facts, config.tls() != null);
+        reports = new Reports(clients, facts, config);
         status = () -> statusOf(node);
         unfollow = () -> tree.follow(null);
         ownLog = log;
@@ -87,9 +88,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final OrderedLog log = MachineLog.of(members, TreeMachine.NAME);
         final TreeCopy copy = new TreeCopy(log, loop, config.clock());
-        clients = new Clients(log, loop, config, copy::isCurrent);
+        clients = new Clients(log, loop, config, new ClusterSigns(copy::isCurrent, () -> true, copy::clusterVersion));
         facts = new ServerFacts(null, config.maxTimeoutMs());
-        reports = new Reports(clients, facts, config.tls() != null);
+        reports = new Reports(clients, facts, config);
         status = copy::found;
         unfollow = copy;
         ownLog = null;
@@ -164,7 +165,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final Supplier<SslContext> tls =
             config.tls() == null ? null : new CurrentTls(config.tls(), UnaryOperator.identity());
-        final ServerWords words = new ServerWords(clients, reports);
+        final ServerWords words = new ServerWords(clients, reports, config.allowedWords());
         final var bound = new ServerBootstrap().group(threads.loops()).channel(ConnectionThreads.channelType())
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -188,6 +189,12 @@ public final class ZooKeeperGateway implements AutoCloseable
         reports.listensAt(port());
         final var unused =
             loop.scheduleWithFixedDelay(this::tellMembers, Clients.TOUCH_MS, Clients.TOUCH_MS, TimeUnit.MILLISECONDS);
+        if (!config.containerCheckInterval().equals(GatewayConfig.DEFAULT_CONTAINER_CHECK))
+        {
+            final long intervalMs = config.containerCheckInterval().toMillis();
+            final var unusedSweeps = loop.scheduleWithFixedDelay(
+                () -> clients.sweep(System.currentTimeMillis()), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        }
         if (config.admin() != null)
         {
             openAdmin(config.admin());
@@ -198,11 +205,11 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         try
         {
-            admin = new AdminServer(address, reports, loop);
+            admin = new AdminServer(address, reports, clients.digests(), loop);
         }
         catch (final IOException ex)
         {
-            throw new ConfigException(Prospect.LATER, "the HTTP commands for operators cannot be at " +
+            throw new ConfigException(Prospect.LATER, "the ZooKeeper admin server cannot listen on " +
                 address.getHostString() + ":" + address.getPort() + ": " + ex.getMessage() + ". Choose a free port");
         }
     }

@@ -41,8 +41,8 @@ class ConnectionTest
     /** Each puts a command into the log. */
     private final Queue<Runnable> pending = new ArrayDeque<>();
     private final List<SimConnection> connections = new ArrayList<>();
-    private final Clients clients = new Clients(
-        new WaitingLog(), loop::add, GatewayConfig.listen(null).withClock(() -> this.nowNs), () -> true);
+    private final Clients clients = new Clients(new WaitingLog(), loop::add,
+        GatewayConfig.listen(null).withClock(() -> this.nowNs), new ClusterSigns(() -> true, () -> true, () -> 0));
     private boolean hasLeader = true;
     private long nowNs = 1;
     private int xid;

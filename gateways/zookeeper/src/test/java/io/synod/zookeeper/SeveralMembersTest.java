@@ -4,13 +4,17 @@ package io.synod.zookeeper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -133,6 +137,41 @@ class SeveralMembersTest
                 assertEquals(TreeError.NO_NODE, other.call(OpCode.EXISTS, path("/mine").writeBoolean(false)).error());
             }
         }
+    }
+
+    /** Waits until a server's {@code mntr} has this text, and returns that server. */
+    private static SynodServer awaitFigure(final List<SynodServer> candidates, final String text)
+    {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
+        for (int i = 0; ; i++, idle.idle())
+        {
+            final SynodServer next = candidates.get(i % candidates.size());
+            if (ServerProcess.ask(next.port(), "mntr").contains(text))
+            {
+                return next;
+            }
+        }
+    }
+
+    /** Solr compares the leader's number of followers with the number of servers that call themselves follower. */
+    @Test
+    void theLeaderCountsItsFollowersAndStopsServingWithoutThem()
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.apart"), "gateways without a member are observers");
+        final List<SynodServer> left = new ArrayList<>(servers);
+        awaitFigure(left, "zk_peer_state\tleading - broadcast\nzk_quorum_size\t3\nzk_learners\t2\n" +
+            "zk_synced_followers\t2\n");
+        for (final String expected : List.of("zk_synced_followers\t1\n", Reports.NOT_SERVING))
+        {
+            final SynodServer follower = awaitFigure(left, "zk_server_state\tfollower\n");
+            left.remove(follower);
+            follower.close();
+            awaitFigure(left, expected);
+        }
+        final int port = left.get(0).port();
+        assertEquals(Reports.NOT_SERVING + "\n", ServerProcess.ask(port, "srvr"));
+        assertEquals("null", ServerProcess.ask(port, "isro"));
+        assertEquals("imok", ServerProcess.ask(port, "ruok"));
     }
 
     /** In the form that ZooKeeper's own classes read, and there for the first client at once or soon. */

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.tree.TreeMachine;
+import io.synod.tree.TreeRequest;
 
 /** A member with its gateway, which applies the log at its own pace. */
 final class SimMember
@@ -65,8 +66,11 @@ final class SimMember
         log = new SimLog(tree);
         copy = asked == null ? null : new SimCopy(tree, log, loop, asked, random);
         final GatewayConfig config = GatewayConfig.listen(null).withClock(tree::nowNs);
-        clients = copy == null ? new Clients(log, loop::add, config, () -> true) :
-            new Clients(copy, loop::add, config, copy::isCurrent);
+        // Half of the gateways act as if an upgrade were not known to be complete.
+        final int version = random.nextBoolean() ? TreeRequest.CURRENT_CLUSTER_VERSION : 2 * random.nextInt(2);
+        clients = copy == null ?
+            new Clients(log, loop::add, config, new ClusterSigns(() -> true, this::hearsLeader, () -> version)) :
+            new Clients(copy, loop::add, config, new ClusterSigns(copy::isCurrent, () -> true, () -> version));
         if (copy == null)
         {
             machine.follow(clients.line());
@@ -75,6 +79,11 @@ final class SimMember
         {
             copy.start(clients.line());
         }
+    }
+
+    private boolean hearsLeader()
+    {
+        return tree.hasLeader() && tree.nowNs() >= aloneUntilNs;
     }
 
     /** The log says when timers end. */

@@ -25,6 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.tree.Applied;
 import io.synod.tree.NodeChange;
+import io.synod.tree.RecordReader;
 import io.synod.tree.TreeError;
 import io.synod.tree.TreeFollower;
 import io.synod.tree.TreeMachine;
@@ -92,6 +93,9 @@ final class SimTree implements TreeFollower, ReplicatedStateMachine.Timers
     private static final long JUMP_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /** Client, connection and place among its changes, in the data of a node. */
     private static final Pattern MARK = Pattern.compile("#(\\d+)\\.(\\d+)\\.(\\d+)#");
+    /** The length and tag of a password that the members must never see. */
+    private static final String SECRET = "\0\0\0\20Syn\1";
+    private static final int ATTACH = 3;
     private static final String NUMBERED = ".*[0-9]{10}";
 
     private final List<Entry> entries = new ArrayList<>();
@@ -101,6 +105,7 @@ final class SimTree implements TreeFollower, ReplicatedStateMachine.Timers
     private final Set<Long> sessions = new HashSet<>();
     /** When each was opened, or moved. */
     private final Map<Long, Long> attachedNs = new HashMap<>();
+    private final Map<Long, Long> attachments = new HashMap<>();
     /** When they have ended. */
     private final Map<Long, Long> endedNs = new HashMap<>();
     private final Map<String, Long> numbered = new HashMap<>();
@@ -144,6 +149,7 @@ final class SimTree implements TreeFollower, ReplicatedStateMachine.Timers
     void append(final byte[] newCommand, final long logSession)
     {
         command = newCommand;
+        check(!new String(command, StandardCharsets.ISO_8859_1).contains(SECRET), () -> "a password is in the log");
         add(new Entry(newCommand, ++sequence, timeNs, logSession, 0));
     }
 
@@ -298,6 +304,7 @@ final class SimTree implements TreeFollower, ReplicatedStateMachine.Timers
         {
             sessions.add(session.id());
             attachedNs.put(session.id(), mostNs());
+            checkAttach(attachments.put(session.id(), session.attachment()));
         }
         else if (session != null)
         {
@@ -312,6 +319,21 @@ final class SimTree implements TreeFollower, ReplicatedStateMachine.Timers
         if (command != null && step.error() != TreeError.SESSION_MOVED && step.error() != TreeError.SESSION_EXPIRED)
         {
             checkOrder();
+        }
+    }
+
+    /** A request to resume a session does not override a connection that is newer than the step it names. */
+    private void checkAttach(final Long replaced)
+    {
+        final RecordReader in = RecordReader.of(command);
+        if (in.readByte() == ATTACH)
+        {
+            in.readLong();
+            in.readLong();
+            in.readLong();
+            in.readBytes();
+            in.readInt();
+            check(in.isAtEnd() || replaced <= in.readLong(), () -> "a late handshake takes a session away");
         }
     }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -85,19 +86,32 @@ final class SynodServer implements AutoCloseable
         return IS_APART ? server.awaitServing() : server;
     }
 
+    /** A cluster of one member, with other settings of the gateway. */
+    static SynodServer startWith(final Path directory, final UnaryOperator<GatewayConfig> settings) throws IOException
+    {
+        return launch(0, FreePorts.members(1), directory, new TreeMachine(), settings.apply(config(null)));
+    }
+
     /** One member, perhaps again. */
     static SynodServer start(
         final int id, final String members, final Path directory, final TreeMachine tree, final PemFiles tls)
         throws IOException
     {
+        return launch(id, members, directory, tree, config(tls));
+    }
+
+    private static SynodServer launch(
+        final int id, final String members, final Path directory, final TreeMachine tree, final GatewayConfig config)
+        throws IOException
+    {
         final SynodNode node = SynodNode.launch(ZooKeeperGateway.withLongRequests(
             NodeConfig.defaults(id, members, directory.resolve("member" + id))), ZooKeeperGateway.host(tree));
-        if (IS_APART && tls == null)
+        if (IS_APART && config.tls() == null)
         {
             final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
-            return new SynodServer(node, client, ZooKeeperGateway.start(config(tls), client));
+            return new SynodServer(node, client, ZooKeeperGateway.start(config, client));
         }
-        return new SynodServer(node, null, ZooKeeperGateway.start(config(tls), node, tree));
+        return new SynodServer(node, null, ZooKeeperGateway.start(config, node, tree));
     }
 
     /** All members of a cluster. */

@@ -115,7 +115,8 @@ class TreeLineTest
     void whatOthersHaveDoneIsSeenBeforeARequestIsAnswered()
     {
         final Clients clients =
-            new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null), () -> true);
+            new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null),
+                new ClusterSigns(() -> true, () -> true, () -> 0));
         final TreeMachine machine = new TreeMachine();
         machine.follow(clients.line());
         final SimTree tree = new SimTree();

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.zookeeper;
+
+import io.synod.tree.TreeRequest;
+
+/** What a gateway knows about members of release 0.0.3, which apply some newer commands differently. */
+enum Upgrade
+{
+    /** Some member has not been heard from since startup. */
+    UNKNOWN,
+
+    /** There is such a member, and its gateway may have to resume any session. */
+    IN_PROGRESS,
+
+    /** All members run a later release. */
+    COMPLETE;
+
+    static Upgrade of(final int clusterVersion)
+    {
+        return clusterVersion == 0 ? UNKNOWN :
+            clusterVersion < TreeRequest.CURRENT_CLUSTER_VERSION ? IN_PROGRESS : COMPLETE;
+    }
+}
