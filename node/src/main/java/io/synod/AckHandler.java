@@ -3,25 +3,25 @@ package io.synod;
 
 import org.agrona.DirectBuffer;
 
-/** Gets the outcome of each request. Called by {@link Appender#poll}, in the order of the requests. */
+/** Receives the outcome of each request. {@link Appender#poll} calls it in request order. */
 @FunctionalInterface
 public interface AckHandler
 {
     /**
-     * A command is in the log for good.
+     * Called when a command is permanently in the log.
      *
-     * @param requestId  that {@link Appender#offer} gave.
-     * @param sequence   the number of the command in the log: from 1, without gaps over all clients. Usable as a
-     *                   fencing token.
-     * @param durability what a quorum of members had done with it by then.
+     * @param requestId  the id that {@link Appender#offer} returned.
+     * @param sequence   the command's position in the log. Sequences start at 1 and have no gaps across all clients, so
+     *                   they can serve as fencing tokens.
+     * @param durability how durably a quorum of members had stored the command when it was acknowledged.
      */
     void onAck(long requestId, long sequence, Acknowledged durability);
 
     /**
-     * It cannot be known whether a command is in the log, because its session ended before it was acknowledged. It is
-     * in the log once or not at all, and that does not change later.
+     * Called when the outcome of a command is unknown, because its session closed before it was acknowledged. The
+     * command is in the log either once or not at all, and that does not change later.
      *
-     * @param requestId that {@link Appender#offer} gave.
+     * @param requestId the id that {@link Appender#offer} returned.
      */
     default void onUnknown(final long requestId)
     {
@@ -29,10 +29,10 @@ public interface AckHandler
     }
 
     /**
-     * A command was refused: it is not in the log and never will be. This happens if a new leader has a lower limit of
-     * length than the one that the command was offered under.
+     * Called when a command is rejected: it is not in the log and never will be. This happens if a new leader has a
+     * lower length limit than the one in effect when the command was offered.
      *
-     * @param requestId that {@link Appender#offer} gave.
+     * @param requestId the id that {@link Appender#offer} returned.
      * @param reason    {@link Appender#TOO_LONG}.
      */
     default void onRefused(final long requestId, final long reason)
@@ -41,13 +41,15 @@ public interface AckHandler
     }
 
     /**
-     * The answer of a command will not come: its session ended before, or the leader hosts no state machine, or the
-     * members no longer keep it. They keep the last 16 MiB of each session, which counts only if the leader changes, or
-     * the connection breaks, while more is under way. An appender sends fewer commands at once when answers are long,
-     * so this takes a sudden change from short to long ones. The command is in the log. Only for appenders of
+     * Called when a command is in the log, but its result will not arrive. This applies only to appenders from
      * {@link OrderedLog#newSubmitter}.
+     * <p>
+     * A result is lost if the session closed first, if the leader hosts no state machine, or if the members no longer
+     * retain it. Members retain the last 16 MiB of results per session, which matters only if more than that is in
+     * flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight when results
+     * are long, so this requires a sudden change from short to long results.
      *
-     * @param requestId that {@link Appender#offer} gave.
+     * @param requestId the id that {@link Appender#offer} returned.
      */
     default void onAnswerLost(final long requestId)
     {
@@ -55,16 +57,17 @@ public interface AckHandler
     }
 
     /**
-     * The reply of the state machine to a command. It comes before or after the acknowledgement. An appender of
-     * {@link OrderedLog#newSubmitter} gets one for each command, and an empty one if the machine does not reply; after
-     * a change of leader they may come in another order. For other appenders it may be missing after a change of
-     * leader, or if the appender was not polled for so long that the member has dropped the connection.
+     * Called with the state machine's result for a command, either before or after {@link #onAck}.
+     * <p>
+     * An appender from {@link OrderedLog#newSubmitter} gets one result per command, which is empty if the state machine
+     * did not reply. After a leader change, results may arrive out of order. Other appenders may miss results after a
+     * leader change, or if they were not polled for so long that the member dropped the connection.
      *
-     * @param requestId that {@link Appender#offer} gave.
-     * @param sequence  of the command.
-     * @param buffer    holds the reply; valid only during the call.
-     * @param offset    of the reply in the buffer.
-     * @param length    of the reply; may be 0.
+     * @param requestId the id that {@link Appender#offer} returned.
+     * @param sequence  the command's sequence.
+     * @param buffer    contains the result; valid only during the call.
+     * @param offset    where the result starts in the buffer.
+     * @param length    the length of the result; may be 0.
      */
     default void onResult(
         final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)

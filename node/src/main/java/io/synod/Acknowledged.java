@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
-/** What a quorum of members has done with a command before it was acknowledged. */
+/** How durably a quorum of members had stored a command when it was acknowledged. */
 public enum Acknowledged
 {
-    /** Forced to their disks: the command survives a loss of power of all machines. */
+    /** Synced to disk with fsync. The command survives a power failure of all machines. */
     FLUSHED,
 
     /**
-     * Written to their files, but not forced: the command survives if processes die, but may be lost if a quorum of
-     * machines loses power at once.
+     * Written to the page cache, but not synced. The command survives process crashes, but may be lost if a quorum of
+     * machines loses power at the same time.
      */
     WRITTEN;
 
     /**
-     * Decodes the number that is sent in messages.
+     * Decodes the wire representation.
      *
-     * @param code 1 flushed, 2 written.
-     * @return {@link #WRITTEN}, the weaker promise, also for an unknown number.
+     * @param code 1 for flushed, 2 for written.
+     * @return the level; {@link #WRITTEN}, the weaker guarantee, for an unknown code.
      */
     public static Acknowledged ofCode(final int code)
     {

@@ -3,27 +3,27 @@ package io.synod;
 
 import org.agrona.DirectBuffer;
 
-/** Gets what the state machine answers to queries. Called by {@link Querier#poll}, in the order of the answers. */
+/** Receives the results of queries. {@link Querier#poll} calls it in the order in which they arrive. */
 @FunctionalInterface
 public interface AnswerHandler
 {
     /**
-     * The state machine has answered.
+     * Called with the result of a query.
      *
-     * @param queryId that {@link Querier#ask} gave.
-     * @param sequence   of the last command that the state had; 0 if it had none.
-     * @param buffer     holds the answer; valid only during the call.
-     * @param offset     of the answer in the buffer.
-     * @param length     of the answer; 0 if the machine gave none.
+     * @param queryId  the id that {@link Querier#ask} returned.
+     * @param sequence the last command applied to the queried state; 0 if there was none.
+     * @param buffer   contains the result; valid only during the call.
+     * @param offset   where the result starts in the buffer.
+     * @param length   the length of the result; 0 if the state machine did not reply.
      */
     void onAnswer(long queryId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
-     * There will be no answer.
+     * Called when a query has failed and will have no result.
      *
-     * @param queryId that {@link Querier#ask} gave.
-     * @param reason     {@link Appender#NO_STATE_MACHINE}, {@link Appender#QUERY_FAILED} or
-     *                   {@link Appender#CONNECTION_LIMIT}; {@link Appender#describe} explains it.
+     * @param queryId the id that {@link Querier#ask} returned.
+     * @param reason  {@link Appender#NO_STATE_MACHINE}, {@link Appender#QUERY_FAILED} or
+     *                {@link Appender#CONNECTION_LIMIT}; see {@link Appender#describe}.
      */
     default void onRefused(final long queryId, final long reason)
     {

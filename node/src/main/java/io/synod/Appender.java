@@ -4,17 +4,18 @@ package io.synod;
 import org.agrona.DirectBuffer;
 
 /**
- * Appends commands to the log in a session of its own. Whatever fails, each command is in the log at most once, and
- * commands are there in the order in which they were offered. The appender finds the leader, follows it when it
- * changes, and sends again what was not acknowledged. Use it from one thread, and call {@link #poll} often: all work is
- * done there.
+ * Appends commands to the log with the lowest latency, in a dedicated session. Despite any failure, each command is in
+ * the log at most once, and commands appear in the order in which they were offered. The appender finds the leader,
+ * follows leader changes, and resends unacknowledged commands.
+ * <p>
+ * An appender is not thread-safe. Use it from one thread and call {@link #poll} often, because all work happens there.
  */
 public interface Appender extends AutoCloseable
 {
-    /** No member is reached yet, or none leads: poll and try again. */
+    /** No member is reachable yet, or there is no leader. Poll and try again. */
     long NOT_CONNECTED = -1;
 
-    /** Too many commands or bytes wait for their acknowledgement: poll and try again. */
+    /** Too many commands or bytes are unacknowledged. Poll and try again. */
     long BACK_PRESSURED = -2;
 
     /** The command is longer than {@link #maxCommandLength}. */
@@ -23,81 +24,80 @@ public interface Appender extends AutoCloseable
     /** The appender was closed. */
     long CLOSED = -4;
 
-    /** The leader's disk is full. Commands that wait are appended as soon as there is room. */
+    /** The leader's disk is full. Pending commands are appended as soon as there is free space. */
     long JOURNAL_FULL = -5;
 
-    /** The members have {@code limits.maxSessions} open sessions already. */
+    /** The cluster already has {@code limits.maxSessions} open sessions. */
     long SESSION_LIMIT = -8;
 
-    /** The members have {@code maxConnections} connected clients already. */
+    /** The members already have {@code maxConnections} connected clients. */
     long CONNECTION_LIMIT = -9;
 
-    /** A query of {@link OrderedLog#query} came to a member without a state machine. */
+    /** A query reached a member that hosts no state machine. */
     long NO_STATE_MACHINE = -10;
 
-    /** The state machine threw an exception when it was asked. */
+    /** The state machine threw an exception while running a query. */
     long QUERY_FAILED = -11;
 
-    /** A query waited for a command of a cluster that another one has replaced. */
+    /** A query was waiting for a command of a cluster that has since been replaced by a new one. */
     long REPLACED = -12;
 
-    /** Outcome of a request that has not been acknowledged yet. */
+    /** The request has not been acknowledged yet. */
     long PENDING = 0;
 
-    /** Outcome of a request whose session ended before it was acknowledged. */
+    /** The request's session closed before it was acknowledged, so its outcome is unknown. */
     long UNKNOWN = -6;
 
-    /** Outcome of a request that is too old: only the outcomes of the latest requests are kept. */
+    /** The request is too old: only the outcomes of recent requests are retained. */
     long FORGOTTEN = -7;
 
     /**
-     * Offers a command. It is sent at the next {@link #poll} at the latest, together with others that wait.
+     * Offers a command. It is sent no later than the next {@link #poll}, batched with other pending commands.
      *
-     * @param buffer holds the command; copied before the call returns.
-     * @param offset of the command.
+     * @param buffer contains the command, which is copied before the call returns.
+     * @param offset where the command starts in the buffer.
      * @param length from 0 to {@link #maxCommandLength}.
-     * @return the request id: 1 for the first command, then one more for each. A negative code if the command was not
-     * taken.
+     * @return the request id, counting from 1; or a negative code if the command was not accepted.
      */
     long offer(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Does the work of the appender: finds the leader, sends and receives.
+     * Does the appender's work: finds the leader, sends commands and receives responses.
      *
-     * @param handler gets the outcomes of requests.
-     * @return 0 if there was nothing to do, so that the caller may idle.
+     * @param handler receives the outcomes of requests.
+     * @return 0 if there was no work, in which case the caller may idle.
      */
     int poll(AckHandler handler);
 
     /**
-     * The outcome of a request.
+     * Returns the outcome of a request.
      *
-     * @param requestId that {@link #offer} gave.
-     * @return the sequence of the command; or {@link #PENDING}, {@link #UNKNOWN}, {@link #FORGOTTEN}, or
-     * {@link #TOO_LONG} if it was refused after it had been offered.
+     * @param requestId the id that {@link #offer} returned.
+     * @return the command's sequence; or {@link #PENDING}, {@link #UNKNOWN} or {@link #FORGOTTEN}; or {@link #TOO_LONG}
+     *         if it was rejected after it had been offered.
      */
     long outcomeOf(long requestId);
 
     /**
-     * Whether commands can be offered now.
+     * Returns whether commands can be offered now.
      *
-     * @return true if a session is open and a leader known.
+     * @return true if a session is open and the leader is known.
      */
     boolean isConnected();
 
     /**
-     * Why no command can be appended now.
+     * Returns the reason why commands cannot be appended now. {@link #describe} explains the code.
      *
-     * @return a code: {@link #NOT_CONNECTED}, {@link #SESSION_LIMIT}, {@link #CONNECTION_LIMIT}, {@link #JOURNAL_FULL},
-     * {@link #CLOSED}; 0 if nothing hinders. {@link #describe} explains it.
+     * @return {@link #NOT_CONNECTED}, {@link #SESSION_LIMIT}, {@link #CONNECTION_LIMIT}, {@link #JOURNAL_FULL} or
+     *         {@link #CLOSED}; 0 if commands can be appended.
      */
     long obstacle();
 
     /**
-     * Explains a code and says what to do.
+     * Explains a code and what to do about it.
      *
-     * @param code that {@link #offer}, {@link #obstacle} or {@link #outcomeOf} gave.
-     * @return a sentence without a full stop.
+     * @param code a negative value from {@link #offer}, {@link #obstacle} or {@link #outcomeOf}.
+     * @return a sentence without a final period.
      */
     static String describe(final long code)
     {
@@ -133,32 +133,29 @@ public interface Appender extends AutoCloseable
         };
     }
 
-    /**
-     * Number of requests that are not acknowledged yet.
-     *
-     * @return 0 if there is none.
-     */
+    /** Returns the number of unacknowledged requests. */
     int inFlight();
 
     /**
-     * The longest command that can be offered now, in bytes.
+     * Returns the maximum length in bytes of a command that can be offered now.
      *
-     * @return the limit of the leader; that of the client's configuration until a leader is known. Less if it does not
-     * fit into a frame, which is an eighth of the client's {@code transport.requestTermLength}.
+     * @return the leader's limit, or the client's configured limit until a leader is known. It is further limited by
+     *         the frame size, which is an eighth of the client's {@code transport.requestTermLength}.
      */
     int maxCommandLength();
 
     /**
-     * The member that leads, as far as this client knows.
+     * Returns the id of the leader, as far as this client knows.
      *
-     * @return -1 if none is known.
+     * @return -1 if no leader is known.
      */
     int leaderMemberId();
 
     /**
-     * Ends the session and releases all resources. The outcome of requests that are not acknowledged stays unknown. Any
-     * thread may call this: it waits until a running {@link #poll} has returned. If a handler calls it, the appender
-     * closes when the poll ends.
+     * Closes the session and releases all resources. The outcome of unacknowledged requests remains unknown.
+     * <p>
+     * Any thread may call this method; it waits for a running {@link #poll} to return. If a handler calls it, the
+     * appender closes at the end of that poll.
      */
     @Override
     void close();

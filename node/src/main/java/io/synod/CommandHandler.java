@@ -3,20 +3,21 @@ package io.synod;
 
 import org.agrona.DirectBuffer;
 
-/** Gets the commands of the log, one after the other. */
+/** Receives the commands of the log, in order. */
 @FunctionalInterface
 public interface CommandHandler
 {
     /**
-     * The next command.
+     * Called with the next command.
      *
-     * @param sequence  the number of the command in the log: one more than that of the last command, unless a view of
-     *                  the log, such as {@code MachineLog}, leaves out what is for others.
-     * @param timeNs    replicated time in nanoseconds since 1970: the same on every member, and never less than before.
-     * @param sessionId of the client that appended it.
-     * @param buffer    ends where the command does; valid only during the call.
-     * @param offset    of the command in the buffer.
-     * @param length    of the command; may be 0.
+     * @param sequence  the command's position in the log. It is one more than the previous command's, unless a filtered
+     *                  view such as {@code MachineLog} has skipped commands.
+     * @param timeNs    replicated time in nanoseconds since the Unix epoch. It is the same on every member, and never
+     *                  decreases.
+     * @param sessionId the session of the client that appended the command.
+     * @param buffer    contains the command and ends with it; valid only during the call.
+     * @param offset    where the command starts in the buffer.
+     * @param length    the length of the command; may be 0.
      */
     void onCommand(long sequence, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length);
 }

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
-/** How new the state must be that answers a query of {@link OrderedLog#query}. */
+/** How up to date the state must be that serves an {@link OrderedLog#query}. */
 public final class Consistency
 {
     /**
-     * The state has every command that was acknowledged to anybody before the query. Only the leader answers, after
-     * a majority has confirmed that it still leads; that writes nothing, and one round serves all queries that wait.
+     * The state includes every command that was acknowledged to any client before the query. Only the leader serves
+     * such a query, after a quorum has confirmed its leadership. The confirmation writes nothing to the log, and one
+     * round serves all waiting queries.
      */
     public static final Consistency LINEARIZABLE = new Consistency(-1);
 
-    /** The state of whatever member answers, as it is: it may be behind. */
+    /** Any member serves the query from its current state, which may be stale. */
     public static final Consistency LOCAL = new Consistency(0);
 
     private final long leastSequence;
@@ -21,11 +22,11 @@ public final class Consistency
     }
 
     /**
-     * The state has this command, on whatever member answers: so a client sees what it has appended itself. Forget its
-     * sequence when the cluster is restored from a backup: the query waits until the new one has as many commands.
+     * Any member whose state includes the given command serves the query. Use this to read your own writes. Discard
+     * saved sequences when the cluster is restored from a backup, or the query waits until the new cluster has as many
+     * commands.
      *
-     * @param sequence of the command, at least 1.
-     * @return a consistency.
+     * @param sequence the command's sequence, at least 1.
      */
     public static Consistency atLeast(final long sequence)
     {
@@ -37,9 +38,9 @@ public final class Consistency
     }
 
     /**
-     * The command that the state must have.
+     * Returns the sequence of the command that the state must include.
      *
-     * @return 0 for any state, -1 for all that was decided when the query comes.
+     * @return 0 for {@link #LOCAL}, and -1 for {@link #LINEARIZABLE}.
      */
     public long leastSequence()
     {

@@ -2,8 +2,8 @@
 package io.synod;
 
 /**
- * The next command of a {@link Subscription} is no longer in the log, because members truncate it. Subscribe again from
- * {@link #firstSequence}. A program that needs the commands before it loads a snapshot of its state first.
+ * Thrown when the next command of a {@link Subscription} has been truncated from the log. Subscribe again from
+ * {@link #firstSequence}. An application that depends on the missing commands must first load a snapshot of its state.
  */
 public final class LogTruncatedException extends IllegalStateException
 {
@@ -13,10 +13,10 @@ public final class LogTruncatedException extends IllegalStateException
     private final long firstSequence;
 
     /**
-     * Names both ends of the gap.
+     * Creates an exception that describes the gap.
      *
-     * @param wantedSequence of the command that is gone.
-     * @param firstSequence  of the first command that can still be read.
+     * @param wantedSequence the sequence of the missing command.
+     * @param firstSequence  the sequence of the first command that can still be read.
      */
     public LogTruncatedException(final long wantedSequence, final long firstSequence)
     {
@@ -26,20 +26,15 @@ public final class LogTruncatedException extends IllegalStateException
         this.firstSequence = firstSequence;
     }
 
-    /**
-     * Sequence of the command that the subscription wanted next.
-     *
-     * @return less than {@link #firstSequence}.
-     */
+    /** Returns the sequence that the subscription needed next, which is less than {@link #firstSequence}. */
     public long wantedSequence()
     {
         return wantedSequence;
     }
 
     /**
-     * Sequence of the first command that can still be read. It may have grown when you subscribe from it.
-     *
-     * @return greater than {@link #wantedSequence}.
+     * Returns the sequence of the first command that can still be read. The log may be truncated further before you
+     * subscribe again.
      */
     public long firstSequence()
     {

@@ -8,24 +8,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * A replicated log of commands in one order for all. An embedded {@code SynodNode} and a remote {@code SynodClient},
- * both in {@code io.synod.node}, implement it. Any thread may call these methods. An appender or subscription is used
- * by one thread, but any thread may close it.
+ * A replicated log that puts the commands of all clients into one total order. It is implemented by the embedded
+ * {@code SynodNode} and the remote {@code SynodClient}, both in {@code io.synod.node}.
+ * <p>
+ * Most applications need only these methods:
+ * <ul>
+ * <li>{@link #append} adds a command to the log.</li>
+ * <li>{@link #submit(byte[])} adds a command and returns the state machine's result.</li>
+ * <li>{@link #query(byte[], Consistency)} reads from the state machine.</li>
+ * <li>{@link #subscribe(long, CommandHandler)} reads the log.</li>
+ * </ul>
+ * <p>
+ * <b>Threads.</b> Any thread may call these methods. An appender, querier or subscription must be used by one thread,
+ * but any thread may close it.
  */
 public interface OrderedLog extends AutoCloseable
 {
     /**
-     * Opens an appender, for the lowest latency.
+     * Opens an appender, which is the lowest-latency way to append.
      *
-     * @return not connected yet: {@link Appender#poll} connects it.
+     * @return an appender that is not connected yet; {@link Appender#poll} connects it.
      */
     Appender newAppender();
 
     /**
-     * Opens an appender that gets the state machine's answer to each command, once, whatever fails: in
+     * Opens an appender that also receives the state machine's result for each command, once and despite failovers, in
      * {@link AckHandler#onResult}. All members must host the same state machine.
      *
-     * @return not connected yet: {@link Appender#poll} connects it.
+     * @return an appender that is not connected yet; {@link Appender#poll} connects it.
      */
     default Appender newSubmitter()
     {
@@ -33,29 +43,29 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Reads the log from a sequence on, first the commands that are there and then new ones, without gaps or
-     * duplicates. If the log is truncated and no longer has the next command, {@link Subscription#poll} throws a
-     * {@link LogTruncatedException}, which says where the log begins.
+     * Reads the log from a given sequence: first the existing commands and then new ones, without gaps or duplicates.
+     * If the next command has been truncated, {@link Subscription#poll} throws a {@link LogTruncatedException} with the
+     * first available sequence.
      *
-     * @param fromSequence sequence of the first command to read, at least 1. It may be one that does not exist yet.
-     * @param handler      gets the commands.
-     * @return hands over commands when it is polled.
+     * @param fromSequence the sequence of the first command to read, at least 1. That command need not exist yet.
+     * @param handler      receives the commands.
+     * @return a subscription that delivers commands when it is polled.
      */
     Subscription subscribe(long fromSequence, CommandHandler handler);
 
     /**
-     * Reads the log from where the subscription of this name stopped, on whatever member or client that was. The
-     * cluster keeps its position, and the members keep the log for it up to {@code retention.subscriptionBytes}. The
-     * first subscription of a name begins with the first command that the log still has.
+     * Reads the log from where the named subscription last stopped, on any member or client. The cluster stores the
+     * position, and members retain up to {@code retention.subscriptionBytes} of log for it. A new name starts at the
+     * oldest retained command.
      * <p>
-     * The position is saved about once a second, when the subscription is closed, and by
-     * {@link Subscription#savePosition}. After a crash the commands behind the saved one come again. Use a name for one
-     * subscription at a time: if there are two, each gets all commands, and the next one goes on behind the one that
-     * was further on.
+     * The position is saved about once a second, on close, and by {@link Subscription#savePosition}. After a crash,
+     * commands after the saved position are delivered again. Use each name for one subscription at a time. If two share
+     * a name, both receive all commands, and the next subscription resumes from the higher position.
      *
-     * @param name    1 to 64 printable ASCII characters without blanks.
-     * @param handler gets the commands.
-     * @return hands over commands when it is polled; finds its place with the first polls, for which it needs a leader.
+     * @param name    1 to 64 printable ASCII characters, without spaces.
+     * @param handler receives the commands.
+     * @return a subscription that delivers commands when it is polled. Its first polls look up the position, which
+     *         requires a leader.
      */
     default Subscription subscribe(final String name, final CommandHandler handler)
     {
@@ -63,14 +73,13 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * As {@link #subscribe(String, CommandHandler)}, but skips the commands before a sequence. Use it after a
-     * {@link LogTruncatedException}, with the sequence that this tells.
+     * Like {@link #subscribe(String, CommandHandler)}, but skips the commands before a given sequence. Use it to resume
+     * after a {@link LogTruncatedException}, with {@link LogTruncatedException#firstSequence}.
      *
-     * @param name         as above.
-     * @param fromSequence the least sequence to begin with, at least 1. If the log has not got so far, the subscription
-     *                     waits.
-     * @param handler      gets the commands.
-     * @return as above.
+     * @param name         1 to 64 printable ASCII characters, without spaces.
+     * @param fromSequence the lowest sequence to start at, at least 1. The subscription waits if the log is shorter.
+     * @param handler      receives the commands.
+     * @return a subscription that delivers commands when it is polled.
      */
     default Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
     {
@@ -78,35 +87,35 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Appends a command. The simple way, for all that do not need the latency of {@link #newAppender}. Commands are
-     * sent by one thread of this log, in the order of the calls. If some thousands are not acknowledged yet, this
-     * method blocks until there is room.
+     * Appends a command. This is the simplest way to append; {@link #newAppender} has lower latency. An I/O thread
+     * sends the commands in call order. If several thousand commands are unacknowledged, this method blocks until there
+     * is capacity.
      * <p>
-     * The future waits as long as it takes, for a leader too. {@link CompletableFuture#orTimeout} ends the wait, but
-     * not the command, which may still get into the log.
+     * <b>Timeouts.</b> The future has no timeout, and also waits while there is no leader.
+     * {@link CompletableFuture#orTimeout} stops the wait but does not cancel the command, which may still be appended.
      * <p>
-     * Callbacks of the future run on daemon threads of their own, so they may block, throw, append, wait for other
-     * futures, and close the log. They run one after the other, in the order of the commands. If one takes longer than
-     * a tenth of a second, the next ones run beside it, on up to 64 threads.
+     * <b>Callbacks</b> run on dedicated daemon threads, so they may block, throw, append, wait for other futures, and
+     * close the log. They run one at a time, in command order. If one takes longer than 100 ms, later callbacks run
+     * concurrently with it, on up to 64 threads.
      *
-     * @param command must not be changed before the future is done.
-     * @return completed with the sequence of the command. Completed exceptionally with {@link UnknownOutcomeException}
-     * if it cannot be known whether the command is in the log, with {@link IllegalArgumentException} if it is too long,
-     * or with {@link IllegalStateException} if it was not sent; the message says why.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
+     * @param command the command. Do not change it before the future is done.
+     * @return the command's sequence. The future fails with {@link UnknownOutcomeException} if it is unknown whether
+     *         the command is in the log, with {@link IllegalArgumentException} if the command is too long, and with
+     *         {@link IllegalStateException} if it was not sent.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     CompletableFuture<Long> append(byte[] command) throws InterruptedException;
 
     /**
-     * Appends a command, as {@link #append}, and waits for the answer of the state machine, which all members must
-     * host. The command is applied once and its answer comes, whatever fails in between.
+     * Appends a command like {@link #append}, and returns the state machine's result. All members must host the state
+     * machine. The command is applied exactly once, and its result is delivered even across failovers.
      *
-     * @param command must not be changed before the future is done.
-     * @return completed with the answer: what the machine gave to {@link ReplicatedStateMachine.Reply#reply}, or empty
-     * if it gave none. Completed exceptionally as {@link #append}, and with {@link UnknownOutcomeException} too if the
-     * command is in the log, but its answer was lost: with its session, or because it was one of many long ones under
-     * way when the leader changed.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
+     * @param command the command. Do not change it before the future is done.
+     * @return the bytes that the state machine passed to {@link ReplicatedStateMachine.Reply#reply}; empty if it did
+     *         not reply. The future fails as for {@link #append}. It also fails with {@link UnknownOutcomeException} if
+     *         the command is in the log but its result was lost, because the session closed or because too many long
+     *         results were in flight during a leader change.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     default CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
     {
@@ -114,16 +123,15 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Appends a command, as {@link #submit(byte[])}, and makes something of its answer before the future is done. That
-     * takes less time than {@link CompletableFuture#thenApply}: whoever waits for the future is woken by the thread
-     * that receives the answer, and by no other one before.
+     * Like {@link #submit(byte[])}, but transforms the result before the future completes. This is faster than
+     * {@link CompletableFuture#thenApply}, because the I/O thread wakes a waiting caller directly.
      *
-     * @param command must not be changed before the future is done.
-     * @param next    gets the answer and null; or null and the reason why there is none. It may be called by the thread
-     *                that receives the answers for all others, so it must neither wait nor take long.
-     * @param <T>     of the result.
-     * @return done as the stage that {@code next} returns; fails with what it throws.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
+     * @param command the command. Do not change it before the future is done.
+     * @param next    receives the result and null, or null and the failure. It may run on the shared I/O thread, so it
+     *                must be quick and must not block.
+     * @param <T>     the type of the transformed result.
+     * @return a future that completes like the stage that {@code next} returns, or fails with what {@code next} throws.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     default <T> CompletableFuture<T> submit(
         final byte[] command, final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
@@ -133,13 +141,14 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Appends a command in line with those of {@link #submit}, but does not wait for its answer, which nobody gets.
-     * That takes less time. Commands that follow see what the machine has done, and linearizable queries too.
-     * Callbacks need not wait for those of commands that were submitted before.
+     * Appends a command in order with commands from {@link #submit}, but discards its result, which is faster. Later
+     * commands and linearizable queries see its effect. Its callbacks may run before the callbacks of earlier submitted
+     * commands.
      *
-     * @param command must not be changed before the future is done.
-     * @return done when the command is in the log, so that all members will apply it. Fails as {@link #append}.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
+     * @param command the command. Do not change it before the future is done.
+     * @return a future that completes once the command is in the log, so that all members will apply it. It fails as
+     *         for {@link #append}.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     default CompletableFuture<Void> submitWithoutAnswer(final byte[] command) throws InterruptedException
     {
@@ -147,13 +156,13 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Asks the state machine, which answers in {@link ReplicatedStateMachine#onQuery}. Writes nothing to the log.
+     * Runs a read-only query in {@link ReplicatedStateMachine#onQuery}. Nothing is written to the log.
      *
-     * @param query    up to {@link ReplicatedStateMachine.Query#MAX_LENGTH} bytes; copied.
-     * @param consistency how new the state must be that answers.
-     * @return completed with the answer. Completed exceptionally with {@link IllegalStateException} if the machine
-     * threw an exception, or there is none, and with {@link IllegalArgumentException} if the query is too long.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
+     * @param query       up to {@link ReplicatedStateMachine.Query#MAX_LENGTH} bytes, which are copied.
+     * @param consistency how up to date the state must be.
+     * @return the query's result. The future fails with {@link IllegalStateException} if there is no state machine or
+     *         it threw an exception, and with {@link IllegalArgumentException} if the query is too long.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     default CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
         throws InterruptedException
@@ -162,15 +171,14 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Asks the state machine, as {@link #query(byte[], Consistency)}, and makes something of the answer before the
-     * future is done.
+     * Like {@link #query(byte[], Consistency)}, but transforms the result before the future completes.
      *
-     * @param query       as above.
-     * @param consistency as above.
+     * @param query       up to {@link ReplicatedStateMachine.Query#MAX_LENGTH} bytes, which are copied.
+     * @param consistency how up to date the state must be.
      * @param next        as for {@link #submit(byte[], BiFunction)}.
-     * @param <T>         of the result.
-     * @return done as the stage that {@code next} returns; fails with what it throws.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
+     * @param <T>         the type of the transformed result.
+     * @return a future that completes like the stage that {@code next} returns, or fails with what {@code next} throws.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     default <T> CompletableFuture<T> query(
         final byte[] query,
@@ -182,8 +190,8 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * As {@link #append}, but never blocks: if so many commands are under way that {@code append} would wait for room,
-     * the future fails with {@link java.util.concurrent.RejectedExecutionException}, and nothing was sent.
+     * Like {@link #append}, but never blocks. If too many commands are in flight, nothing is sent and the future fails
+     * with {@link java.util.concurrent.RejectedExecutionException}.
      */
     default CompletableFuture<Long> appendAsync(final byte[] command)
     {
@@ -191,8 +199,8 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * As {@link #submit(byte[])}, but never blocks: without room, the future fails with
-     * {@link java.util.concurrent.RejectedExecutionException}, and nothing was sent.
+     * Like {@link #submit(byte[])}, but never blocks. If too many commands are in flight, nothing is sent and the
+     * future fails with {@link java.util.concurrent.RejectedExecutionException}.
      */
     default CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
@@ -200,8 +208,8 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * As {@link #query(byte[], Consistency)}, but never blocks: without room, the future fails with
-     * {@link java.util.concurrent.RejectedExecutionException}.
+     * Like {@link #query(byte[], Consistency)}, but never blocks. If too many requests are in flight, the future fails
+     * with {@link java.util.concurrent.RejectedExecutionException}.
      */
     default CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
     {
@@ -209,9 +217,9 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Opens what asks the state machine without futures, for the lowest latency.
+     * Opens a querier, which runs queries without futures for the lowest latency.
      *
-     * @return not connected yet: {@link Querier#poll} connects it.
+     * @return a querier that is not connected yet; {@link Querier#poll} connects it.
      */
     default Querier newQuerier()
     {
@@ -219,12 +227,11 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Waits until a leader takes commands. {@link #append} does so by itself; this method is for programs that report
-     * when they are ready.
+     * Waits until a leader accepts commands. {@link #append} waits automatically; use this method to report readiness.
      *
-     * @return false if there is no leader after that time.
-     * @throws InterruptedException  if this thread is interrupted.
-     * @throws IllegalStateException if this log was closed, or stopped because of a fault.
+     * @return false if there is no leader within the timeout.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws IllegalStateException if this log is closed, or has stopped because of a fault.
      */
     default boolean awaitLeader(final Duration timeout) throws InterruptedException
     {
@@ -256,7 +263,7 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Waits until a leader takes commands.
+     * Waits until a leader accepts commands.
      *
      * @deprecated use {@link #awaitLeader(Duration)}.
      */
@@ -267,8 +274,8 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Closes all appenders and subscriptions of this log, too. Waits until running handlers have returned, and some
-     * seconds at most for callbacks of {@link #append}.
+     * Closes this log with all its appenders and subscriptions. Waits for running handlers to return, and at most a few
+     * seconds for the callbacks of {@link #append}.
      */
     @Override
     void close();

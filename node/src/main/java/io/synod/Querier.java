@@ -4,51 +4,48 @@ package io.synod;
 import org.agrona.DirectBuffer;
 
 /**
- * Asks the state machine, as {@link OrderedLog#query} does, but without futures and their threads. Queries change
- * nothing, so whatever fails, they are asked again until there is an answer. Use it from one thread, and call
- * {@link #poll} often: all work is done there.
+ * Runs queries like {@link OrderedLog#query}, but without futures or extra threads. Queries have no side effects, so
+ * they are retried after any failure until there is a result.
+ * <p>
+ * A querier is not thread-safe. Use it from one thread and call {@link #poll} often, because all work happens there.
  */
 public interface Querier extends AutoCloseable
 {
     /**
-     * Asks. The query is sent at the next {@link #poll}.
+     * Submits a query, which is sent at the next {@link #poll}.
      *
-     * @param query    holds the query; copied before the call returns.
-     * @param offset      of the query.
+     * @param query       contains the query, which is copied before the call returns.
+     * @param offset      where the query starts in the buffer.
      * @param length      up to {@link ReplicatedStateMachine.Query#MAX_LENGTH}.
-     * @param consistency how new the state must be that answers. With {@link Consistency#atLeast} the query waits,
-     *                    for as long as it takes, until there is such a command.
-     * @return the id of the query: 1 for the first, then one more for each. Or a code: {@link Appender#TOO_LONG},
-     * {@link Appender#BACK_PRESSURED} if some thousands wait already, {@link Appender#CLOSED}.
+     * @param consistency how up to date the state must be. With {@link Consistency#atLeast}, the query waits
+     *                    indefinitely for that command to exist.
+     * @return the query id, counting from 1; or {@link Appender#TOO_LONG}, {@link Appender#CLOSED}, or
+     *         {@link Appender#BACK_PRESSURED} if several thousand queries are pending.
      */
     long ask(DirectBuffer query, int offset, int length, Consistency consistency);
 
     /**
-     * Does the work: finds the members, sends and receives.
+     * Does the querier's work: finds the members, sends queries and receives results.
      *
-     * @param handler gets the answers.
-     * @return 0 if there was nothing to do, so that the caller may idle.
+     * @param handler receives the results.
+     * @return 0 if there was no work, in which case the caller may idle.
      */
     int poll(AnswerHandler handler);
 
-    /**
-     * Number of queries without an answer.
-     *
-     * @return 0 if there is none.
-     */
+    /** Returns the number of queries that have no result yet. */
     int waiting();
 
     /**
-     * Why linearizable queries have no answer now.
+     * Returns the reason why linearizable queries cannot be served now. {@link Appender#describe} explains the code.
      *
-     * @return {@link Appender#NOT_CONNECTED}, {@link Appender#CONNECTION_LIMIT}, {@link Appender#CLOSED}; 0 if nothing
-     * hinders. {@link Appender#describe} explains it.
+     * @return {@link Appender#NOT_CONNECTED}, {@link Appender#CONNECTION_LIMIT} or {@link Appender#CLOSED}; 0 if they
+     *         can be served.
      */
     long obstacle();
 
     /**
-     * Gives up the queries that wait. Any thread may call this: it waits until a running {@link #poll} has returned.
-     * If a handler calls it, this closes when the poll ends.
+     * Abandons all pending queries. Any thread may call this method; it waits for a running {@link #poll} to return. If
+     * a handler calls it, the querier closes at the end of that poll.
      */
     @Override
     void close();

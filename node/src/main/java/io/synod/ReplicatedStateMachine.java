@@ -9,23 +9,27 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * An application whose state is replicated: each member hands it every command of the log, from the first one on, and
- * all must come to the same state. So it must depend on nothing but the commands and the replicated time: not on
- * clocks, random numbers, threads or the machine. One thread of the node makes all calls but those of a
- * {@link Snapshot}, and a second one those for {@linkplain #isShort short commands}, but never both at once.
+ * Application state that is replicated through the log. Every member applies every command to its own instance, in log
+ * order, and all instances must reach the same state.
  * <p>
- * It must not throw. If a command is malformed or not allowed, reply with an error of the application. An exception
- * stops the member with a {@link StateMachineFault}. All others get the same command, so it stops them too, again at
- * each start.
+ * <b>Determinism.</b> The state must depend only on the commands and on replicated time, never on clocks, random
+ * numbers, threads or the host.
  * <p>
- * A machine that implements {@link #snapshot} and {@link #restore} need not begin with the first command at each start.
+ * <b>Errors.</b> Do not throw for a malformed or forbidden command; reply with an application-level error instead. An
+ * exception stops the member with a {@link StateMachineFault}. All members apply the same command, so it stops them
+ * all, and does so again at every restart.
+ * <p>
+ * <b>Threads.</b> One thread makes all calls, except that a second one may apply {@linkplain #isShort short commands}.
+ * The two never run concurrently. Only the methods of a {@link Snapshot} run in parallel with them.
+ * <p>
+ * <b>Snapshots.</b> Implement {@link #snapshot} and {@link #restore}, or every restart replays the entire log.
  */
 public interface ReplicatedStateMachine
 {
     /**
      * Called once, before the first command.
      *
-     * @param timers schedules timers; keep it.
+     * @param timers schedules timers; keep it for later use.
      */
     default void onStart(final Timers timers)
     {
@@ -36,23 +40,23 @@ public interface ReplicatedStateMachine
      * Applies the next command. Must not throw.
      *
      * @param command valid only during the call.
-     * @param reply   replies to the client that appended the command, only during the call. One that has submitted the
-     *                command ({@link OrderedLog#submit}) gets the reply whatever fails, because each member keeps it
-     *                until then. For one that has only appended it, the reply may get lost when the leader changes.
+     * @param reply   returns a result to the client; valid only during the call. A client that used
+     *                {@link OrderedLog#submit} gets the result even after a failover, because every member retains it
+     *                until it is delivered. A client that only appended the command may miss it after a leader change.
      */
     void onCommand(Command command, Reply reply);
 
     /**
-     * Whether {@link #onCommand} takes only a few microseconds for this command, whatever the state, and replies
-     * briefly. While a member has little to do, it applies such commands on the thread that also talks to the other
-     * members. That answers them sooner, because no other thread must be woken. But if they took long, or waited for
-     * anything, the others would hear nothing of this member, and elect another leader. {@link #digest} counts too.
+     * Returns whether {@link #onCommand} and {@link #digest} take only a few microseconds for this command, in any
+     * state, and produce a short result. A lightly loaded member applies such commands on its replica thread, which
+     * saves a thread handoff. If a short command blocks or runs long, the member stops sending heartbeats, and its
+     * peers may elect a new leader.
      * <p>
-     * This method is itself called on that thread, perhaps before earlier commands are applied, and must change
-     * nothing. If it throws an exception, the command is not short.
+     * This method also runs on the replica thread, possibly before earlier commands are applied, and must have no side
+     * effects. If it throws, the command is not short.
      *
      * @param command valid only during the call.
-     * @return false, the default, if it may take longer: then it never keeps that thread.
+     * @return false by default, which keeps the command off the replica thread.
      */
     default boolean isShort(final Command command)
     {
@@ -60,9 +64,10 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * Keeps the state within the heap of the members. Without one, a state that outgrows the heap ends them.
+     * Returns the limit that keeps the state within the members' heaps. Without one, members stop when the state
+     * outgrows the heap.
      *
-     * @return the same object at each call; null, the default, if nothing is refused.
+     * @return the same object on every call; null, the default, for no limit.
      */
     default StateLimit limit()
     {
@@ -70,10 +75,10 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * A timer is due. It is called between the same two commands on every member. Must not throw.
+     * Called when a timer is due, between the same two commands on every member. Must not throw.
      *
-     * @param timerId given to {@link Timers#schedule}.
-     * @param timeNs  replicated time, not before the deadline.
+     * @param timerId the id passed to {@link Timers#schedule}.
+     * @param timeNs  replicated time, at or after the deadline.
      */
     default void onTimer(final long timerId, final long timeNs)
     {
@@ -81,12 +86,14 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * The cluster was restored from a backup: what clients were told behind that is gone, and its numbers would come a
-     * second time. A machine that gives out numbers, such as versions or fencing tokens, leaves a gap here. Called
-     * between the last command of the backup and all that comes later, on every member, and again when the log is
-     * replayed. Must not throw.
+     * Called when the cluster has been restored from a backup. Commands after the backup are lost, so numbers that
+     * clients have already seen could be issued again. A state machine that issues versions or fencing tokens should
+     * skip ahead here.
+     * <p>
+     * Every member calls this right after the backup's last command, and again whenever the log is replayed. Must not
+     * throw.
      *
-     * @param timeNs replicated time of the restore: greater for each later one, unless clocks were set back.
+     * @param timeNs the replicated time of the restore. It increases with each restore, unless clocks were set back.
      */
     default void onRestored(final long timeNs)
     {
@@ -94,12 +101,11 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * Answers a query of {@link OrderedLog#query}. Must change nothing: it is called on one member only, and again,
-     * perhaps on another one, if the answer cannot be used. If it throws an exception, whoever asks is told so, and the
-     * member goes on.
+     * Serves an {@link OrderedLog#query}. Must have no side effects: it runs on only one member, and may be repeated
+     * there or on another member. If it throws, the client's query fails and the member keeps running.
      *
      * @param query valid only during the call.
-     * @param reply takes the answer, during the call; without one the answer is empty.
+     * @param reply takes the result during the call. Without a reply, the result is empty.
      */
     default void onQuery(final Query query, final Reply reply)
     {
@@ -107,11 +113,11 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * What people who look at the page of a member see of the state, as which locks are held. Must change nothing, and
-     * takes the time of commands: so make it short, however large the state is. It is called at most once a second, and
-     * only while somebody looks. If it throws an exception, the page says so, and the member goes on.
+     * Returns tables for the member's status page, such as the locks that are held. It is called at most once a second,
+     * and only while the page is open. It must have no side effects, and must be quick for any size of state, because
+     * it delays commands. If it throws, the status page shows the error and the member keeps running.
      *
-     * @return empty, the default, if there is nothing to show.
+     * @return an empty list by default.
      */
     default List<StateTable> tables()
     {
@@ -119,11 +125,11 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * A checksum of the state: equal for equal states, and almost surely different for different ones. Members compare
-     * theirs, and one that differs from most is stopped. This is called after each command, so update the number with
-     * each change instead of computing it anew.
+     * Returns a checksum of the state: equal for equal states, and almost certainly different otherwise. Members
+     * compare their digests, and a member that differs from the majority stops. This is called after every command, so
+     * maintain the value incrementally.
      *
-     * @return any number; a constant switches the comparison off.
+     * @return any number; a constant disables the comparison.
      */
     default long digest()
     {
@@ -131,10 +137,11 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * The state as it is now, between two commands. Must change nothing. Synod writes it to a file on another thread,
-     * while commands go on. If this throws an exception, there is no snapshot this time, and the member goes on.
+     * Captures the current state, between two commands. Synod writes it to a file on another thread while commands
+     * continue. This method must not change the state. If it throws, this snapshot is skipped and the member keeps
+     * running.
      * <p>
-     * If the state is small, copy it at once:
+     * A small state can simply be copied:
      * <pre>{@code
      * public Snapshot snapshot()
      * {
@@ -142,12 +149,12 @@ public interface ReplicatedStateMachine
      *     return out -> out.write(copy);
      * }
      * }</pre>
-     * No command is applied during this call, so a large state must not be copied here. Keep it in persistent
-     * collections, where a change makes a new version and leaves the old one as it is, and return the present version.
-     * Or copy on write: until {@link Snapshot#close}, the machine copies each part before it first changes it.
+     * No commands are applied during this call, so do not copy a large state here. Either use persistent (immutable)
+     * collections and return the current version, or copy each part on its first write until {@link Snapshot#close} is
+     * called.
      *
-     * @return null, the default, if this machine takes no snapshots: then its log is kept whole, and each start applies
-     * all of it.
+     * @return null, the default, if snapshots are not supported. The entire log is then retained, and replayed at every
+     *         restart.
      */
     default Snapshot snapshot()
     {
@@ -155,18 +162,18 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * Replaces the whole state by one that a {@link Snapshot} has written, on this member or another one. Called after
-     * {@link #onStart} and before the first command behind the snapshot. Called again later if this member was away for
-     * so long that it gets the snapshot of another one, or if an exception ended the first call: so do not count on an
-     * empty state.
+     * Replaces the entire state with one that a {@link Snapshot} wrote on any member. It is called after
+     * {@link #onStart} and before the first command after the snapshot. Do not assume that the state is empty: it is
+     * called again if this member lags so far that it needs a peer's snapshot, or if an earlier call threw.
      * <p>
-     * Afterwards the machine must behave as the one that was written, with the same {@link #digest}. Timers need not be
-     * in the snapshot: Synod keeps them, and sets them as they were when this method has returned.
+     * Afterward, the state machine must behave exactly like the one that wrote the snapshot, with the same
+     * {@link #digest}. Timers need not be in the snapshot; Synod restores them after this method returns.
      * <p>
-     * Later releases of the machine must be able to read what earlier ones wrote, so begin with a version number.
+     * Later versions of your state machine must read the snapshots of earlier ones, so start with a version number.
      *
-     * @param in buffered; ends where the snapshot ends, and must be read to there. Need not be closed.
-     * @throws IOException if it cannot be read. As with any other exception, the member tries another snapshot or ends.
+     * @param in a buffered stream that ends with the snapshot. It must be read to the end, and need not be closed.
+     * @throws IOException if the snapshot cannot be read. After any exception, the member tries another snapshot or
+     *         stops.
      */
     default void restore(final InputStream in) throws IOException
     {
@@ -174,31 +181,31 @@ public interface ReplicatedStateMachine
             " must implement restore(InputStream), because it implements snapshot()");
     }
 
-    /** The state between two commands, to be written to a file. */
+    /** The state between two commands, ready to be written to a file. */
     @FunctionalInterface
     interface Snapshot extends AutoCloseable
     {
         /**
-         * Writes the state, so that {@link ReplicatedStateMachine#restore} can read it. Called once, on another thread,
-         * while the machine applies commands. Equal states should give equal bytes. If this throws an exception, the
-         * snapshot is given up, and the member goes on.
+         * Writes the state in a form that {@link ReplicatedStateMachine#restore} can read. It is called once, on
+         * another thread, while commands are being applied. Equal states should produce equal bytes. If it throws, the
+         * snapshot is discarded and the member keeps running.
          *
-         * @param out buffered. Need not be closed, but flush what you put around it.
+         * @param out a buffered stream that need not be closed. Flush any stream that you wrap around it.
          * @throws IOException if {@code out} throws it.
          */
         void writeTo(OutputStream out) throws IOException;
 
         /**
-         * Whether later commands leave this snapshot as it is.
+         * Returns whether this snapshot is unaffected by later commands.
          *
-         * @return false if they would show in it: then no command is applied until {@link #writeTo} has returned.
+         * @return false if it reads live state. No commands are then applied until {@link #writeTo} returns.
          */
         default boolean isFrozen()
         {
             return true;
         }
 
-        /** Called once, on the thread of {@link #writeTo}: after it, also if it has failed, or instead of it. */
+        /** Called once on the snapshot thread: after {@link #writeTo} has returned or thrown, or instead of it. */
         @Override
         default void close()
         {
@@ -206,36 +213,24 @@ public interface ReplicatedStateMachine
         }
     }
 
-    /** A command of the log. */
+    /** A command in the log. */
     interface Command
     {
-        /**
-         * Number of the command in the log.
-         *
-         * @return at least 1.
-         */
+        /** Returns the command's position in the log, starting at 1. */
         long sequence();
 
-        /**
-         * Replicated time.
-         *
-         * @return nanoseconds since 1970; never less than before.
-         */
+        /** Returns replicated time in nanoseconds since the Unix epoch. It never decreases. */
         long timeNs();
 
-        /**
-         * The session that appended the command.
-         *
-         * @return session id.
-         */
+        /** Returns the id of the session that appended the command. */
         long sessionId();
 
         /**
-         * Holds the command from {@link #offset} on, and ends where it ends. To read behind that, or after the call,
-         * throws an {@link IndexOutOfBoundsException}, unless {@code -Dagrona.disable.bounds.checks=true} has switched
-         * that off.
+         * Returns a buffer that contains the command from {@link #offset} to its end. Reading past the end, or after
+         * the call has returned, throws {@link IndexOutOfBoundsException}, unless
+         * {@code -Dagrona.disable.bounds.checks=true} is set.
          *
-         * @return valid only during the call.
+         * @return a buffer that is valid only during the call.
          */
         DirectBuffer buffer();
 
@@ -244,43 +239,31 @@ public interface ReplicatedStateMachine
         int length();
     }
 
-    /** A query to the state. */
+    /** A read-only query of the state. */
     interface Query
     {
         /**
-         * Lets the query wait if there is nothing to tell yet: it is asked again when the state has changed. So a
-         * client hears of changes at once, without asking all the time.
+         * Defers the query if there is nothing to report yet. It runs again when the state has changed, so a client can
+         * long-poll for changes.
          *
-         * @return true if the query waits: then do not reply. False if it has waited long enough: then reply what
-         * there is.
+         * @return true if the query was deferred, in which case you must not reply; false if it has waited long enough,
+         *         in which case you should reply with the current state.
          */
         default boolean waitForChange()
         {
             return false;
         }
 
-        /** The longest query, in bytes: 16 KiB. */
+        /** The maximum length of a query in bytes: 16 KiB. */
         int MAX_LENGTH = 16 << 10;
 
-        /**
-         * The last command that the state has.
-         *
-         * @return 0 if there is none.
-         */
+        /** Returns the sequence of the last command applied to the state, or 0 if there is none. */
         long sequence();
 
-        /**
-         * Replicated time of the state.
-         *
-         * @return nanoseconds since 1970.
-         */
+        /** Returns the state's replicated time in nanoseconds since the Unix epoch. */
         long timeNs();
 
-        /**
-         * Ends where the query does, as {@link Command#buffer}.
-         *
-         * @return valid only during the call.
-         */
+        /** Returns a buffer that ends with the query, like {@link Command#buffer}. It is valid only during the call. */
         DirectBuffer buffer();
 
         int offset();
@@ -288,21 +271,21 @@ public interface ReplicatedStateMachine
         int length();
     }
 
-    /** Replies to the client that appended a command. */
+    /** Returns the result of a command or query to the client. */
     @FunctionalInterface
     interface Reply
     {
         /**
-         * Replies to the command that is being applied. At most one reply for each command.
+         * Sets the result of the current command or query. May be called at most once for each.
          *
-         * @param buffer copied before the call returns.
-         * @param offset of the reply in the buffer.
-         * @param length of the reply: 0 to {@link #MAX_LENGTH}.
-         * @throws IllegalStateException if no command is being applied, or it has its reply already.
+         * @param buffer contains the result, which is copied before the call returns.
+         * @param offset where the result starts in the buffer.
+         * @param length from 0 to {@link #MAX_LENGTH}.
+         * @throws IllegalStateException if no command or query is running, or it already has a result.
          */
         void reply(DirectBuffer buffer, int offset, int length);
 
-        /** The longest reply to a command or query, in bytes: 1 MiB, as long as commands may be by default. */
+        /** The maximum length of a result in bytes: 1 MiB, the same as the default limit for commands. */
         int MAX_LENGTH = 1 << 20;
     }
 
@@ -310,18 +293,14 @@ public interface ReplicatedStateMachine
     interface Timers
     {
         /**
-         * Schedules a call of {@link #onTimer} at a deadline. Replaces the deadline of a timer with the same id.
+         * Schedules a call to {@link #onTimer}. If a timer with this id exists, its deadline is replaced.
          *
-         * @param timerId    any number, chosen by the state machine.
-         * @param deadlineNs nanoseconds since 1970.
+         * @param timerId    any number that the state machine chooses.
+         * @param deadlineNs replicated time in nanoseconds since the Unix epoch.
          */
         void schedule(long timerId, long deadlineNs);
 
-        /**
-         * Cancels a timer.
-         *
-         * @param timerId of the timer; nothing happens if there is none.
-         */
+        /** Cancels a timer. Does nothing if there is no timer with this id. */
         void cancel(long timerId);
     }
 }

@@ -6,28 +6,28 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps the state of a {@link ReplicatedStateMachine} within the heap of its members, which may differ between them.
+ * Keeps the state of a {@link ReplicatedStateMachine} within its members' heaps, which may differ in size.
  * <p>
- * What to refuse is decided before a command is in the log, by the member that leads. In the log another command takes
- * its place, which the machine answers with a refusal. So all members do the same, whatever their heaps, also when they
- * read the log again; and a refusal stays one, whoever leads next.
+ * The leader decides whether to reject a command before it enters the log. It then appends a substitute command, to
+ * which the state machine replies with a rejection. So all members behave identically whatever their heap sizes,
+ * including during replay, and a later leader cannot undo the rejection.
  * <p>
- * The methods are called by several threads, while another one applies commands. They must not wait.
+ * Several threads call these methods while another applies commands. They must not block.
  */
 public interface StateLimit
 {
     /**
-     * The member starts. Called once, before the first command.
+     * Called once when the member starts, before the first command.
      *
-     * @param memberId  of this member.
-     * @param heapBytes that this member leaves to the state, and to what else is in the process.
+     * @param memberId  this member's id.
+     * @param heapBytes the heap that this member leaves for the state and for the rest of the process.
      */
     void onStart(int memberId, long heapBytes);
 
     /**
-     * What the state takes of the heap.
+     * Returns the approximate heap usage of the state.
      *
-     * @return bytes, about; -1, the default, if that is not known.
+     * @return a size in bytes; -1, the default, if it is unknown.
      */
     default long heapBytes()
     {
@@ -35,10 +35,10 @@ public interface StateLimit
     }
 
     /**
-     * There are other state machines in the process, which leave less of the heap to this state. Called often, if all
-     * of them know their {@link #heapBytes}.
+     * Reports the heap usage of the other state machines in the process, which reduces the heap available to this one.
+     * It is called frequently, provided that all of them know their {@link #heapBytes}.
      *
-     * @param bytes that their states take now.
+     * @param bytes their current total.
      */
     default void onOthersHeap(final long bytes)
     {
@@ -59,13 +59,13 @@ public interface StateLimit
     }
 
     /**
-     * What is appended in the place of a command that the state has no room for. Called only while this member leads,
-     * on the thread that talks to the other members.
+     * Returns the substitute for a command that would make the state too large. It is called only on the leader, on the
+     * replica thread.
      *
-     * @param buffer of the command.
-     * @param offset of the command.
-     * @param length of the command.
-     * @return a command that the machine refuses, whatever its state; null to append the one that has come.
+     * @param buffer contains the command.
+     * @param offset where the command starts in the buffer.
+     * @param length the length of the command.
+     * @return a command that the state machine rejects in any state; or null to append the original command.
      */
     DirectBuffer refusalOf(DirectBuffer buffer, int offset, int length);
 
@@ -101,13 +101,13 @@ public interface StateLimit
     }
 
     /**
-     * Restricts a command or query of a client whose credentials have a prefix. The default {@link #authorize} calls
+     * Restricts a command or query from a client whose credentials have a prefix. The default {@link #authorize} calls
      * this before a command is in the log, so use only the request, not the state.
      *
-     * @param request  the command or query is a part of it.
-     * @param refusals gets the reason if the client may not have what it wants, for the member's audit log.
-     * @return the request itself if it may be done; or another one, which the machine refuses or does only in part; or
-     * null, the default, to do nothing and not answer.
+     * @param request  a buffer that contains the command or query.
+     * @param refusals takes the reason for a rejection, for the member's audit log.
+     * @return {@code request} itself to allow it; another request, which the state machine rejects or executes in part;
+     *         or null, the default, to drop it without a reply.
      */
     default DirectBuffer confined(
         final String prefix,
@@ -121,17 +121,17 @@ public interface StateLimit
     }
 
     /**
-     * A command that this member itself wants in the log, for instance to tell the others how much it can bear. Asked
-     * for many times a second, but not while the last one is under way.
+     * Returns a command that this member wants to append, for example to announce its capacity. It is polled many times
+     * a second, except while the previous such command is in flight.
      *
      * @return null if there is none.
      */
     byte[] ownCommand();
 
     /**
-     * Why commands are refused.
+     * Returns a one-line explanation for operators of why commands are being rejected.
      *
-     * @return for operators, one line; null while none are.
+     * @return null if no commands are being rejected.
      */
     String alarm();
 }

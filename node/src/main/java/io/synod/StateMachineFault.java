@@ -2,8 +2,8 @@
 package io.synod;
 
 /**
- * A state machine threw an exception, which is the cause of this one, or did not read a snapshot to its end. Its member
- * has stopped, because the state may be half changed. The message says what to do.
+ * Reports that a state machine threw an exception, which is this exception's cause, or did not read a snapshot to its
+ * end. The member has stopped, because the state may be partly updated. The message explains how to recover.
  */
 public final class StateMachineFault extends RuntimeException
 {
@@ -12,11 +12,11 @@ public final class StateMachineFault extends RuntimeException
     private final long sequence;
 
     /**
-     * Made by the node.
+     * Creates the fault. Only the node needs to call this.
      *
-     * @param sequence of the command.
-     * @param message  says what to do.
-     * @param cause    the exception of the state machine; null if it threw none.
+     * @param sequence the sequence of the failed command.
+     * @param message  explains how to recover.
+     * @param cause    the state machine's exception; null if it threw none.
      */
     public StateMachineFault(final long sequence, final String message, final Throwable cause)
     {
@@ -25,10 +25,9 @@ public final class StateMachineFault extends RuntimeException
     }
 
     /**
-     * The command that could not be applied.
+     * Returns the sequence of the command that could not be applied.
      *
-     * @return its sequence. If a timer or a snapshot failed, the sequence of the last command before it, or 0 if there
-     * was none.
+     * @return for a failed timer or snapshot, the sequence of the preceding command, or 0 if there was none.
      */
     public long sequence()
     {

@@ -4,16 +4,16 @@ package io.synod;
 import java.util.List;
 
 /**
- * A part of the state of a {@link ReplicatedStateMachine}, for people: the page of each member shows it.
+ * A table that shows part of a {@link ReplicatedStateMachine}'s state on each member's status page.
  *
- * @param title   what it is, as in {@code Locks}.
- * @param columns their names.
- * @param rows    a text for each column; a hundred are more than anybody reads.
- * @param note    what else there is to say, as in {@code 12 more}; may be empty.
+ * @param title   the heading, such as {@code Locks}.
+ * @param columns the column names.
+ * @param rows    the rows, each with one text per column. Keep them to about a hundred.
+ * @param note    a remark under the table, such as {@code 12 more}; may be empty.
  */
 public record StateTable(String title, List<String> columns, List<List<String>> rows, String note)
 {
-    /** Copies all, and refuses null. */
+    /** Copies the lists, and rejects nulls. */
     public StateTable
     {
         title = title.strip();

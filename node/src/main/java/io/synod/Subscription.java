@@ -4,25 +4,25 @@ package io.synod;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the commands of the log one after the other. Use it from one thread. */
+/** Reads the commands of the log in order. It is not thread-safe: use it from one thread. */
 public interface Subscription extends AutoCloseable
 {
     /**
-     * Hands the next commands to the handler.
+     * Delivers the next commands to the handler.
      *
-     * @param limit the most commands to hand over.
-     * @return number of commands handed over; 0 if there is no new one.
-     * @throws LogTruncatedException if the next command is no longer in the log. Each further call throws it too:
-     *                               nothing is skipped.
-     * @throws IllegalStateException if the cluster was replaced by a new one, perhaps restored from a backup, so that
-     *                               commands could be missed. Subscribe again.
+     * @param limit the maximum number of commands to deliver.
+     * @return the number of commands delivered; 0 if there are no new ones.
+     * @throws LogTruncatedException if the next command is no longer in the log. Every later call throws it too, so
+     *         nothing is skipped silently.
+     * @throws IllegalStateException if the cluster was replaced by a new one, for example by a restore from a backup,
+     *         so that commands could be missed. Subscribe again.
      */
     int poll(int limit);
 
     /**
-     * Whether the last poll found a member to read from. Without one no commands come.
+     * Returns whether the last poll had a member to read from. No commands arrive without one.
      *
-     * @return false while it looks for a member.
+     * @return false while the subscription is looking for a member.
      */
     default boolean isServed()
     {
@@ -30,13 +30,13 @@ public interface Subscription extends AutoCloseable
     }
 
     /**
-     * Saves the position of a named subscription now, and waits until the cluster has it. Then no later start of this
-     * subscription gets a command whose handler has returned. If the handler calls this, its own command does not count
-     * yet.
+     * Saves the position of a named subscription now, and waits until the cluster has stored it. After that, no command
+     * whose handler has returned is delivered again under this name. If the handler calls this method, the current
+     * command is not included.
      *
-     * @return false if it is not saved after that time, as while there is no leader, or if the subscription was closed
-     * or has not found its place yet.
-     * @throws InterruptedException          if this thread is interrupted.
+     * @return false if the position was not saved within the timeout, for example because there is no leader, or if the
+     *         subscription is closed or has not yet looked up its position.
+     * @throws InterruptedException if this thread is interrupted.
      * @throws UnsupportedOperationException if the subscription has no name.
      */
     default boolean savePosition(final Duration timeout) throws InterruptedException
@@ -56,16 +56,12 @@ public interface Subscription extends AutoCloseable
         return savePosition(Duration.ofNanos(unit.toNanos(timeout)));
     }
 
-    /**
-     * Sequence of the next command.
-     *
-     * @return at least 1.
-     */
+    /** Returns the sequence of the next command to be delivered, which is at least 1. */
     long nextSequence();
 
     /**
-     * Any thread may call this: it waits until a running {@link #poll} has returned. If the handler calls it, the
-     * subscription closes when the poll ends.
+     * Closes the subscription. Any thread may call this method; it waits for a running {@link #poll} to return. If the
+     * handler calls it, the subscription closes at the end of that poll.
      */
     @Override
     void close();

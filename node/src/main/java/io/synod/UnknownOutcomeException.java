@@ -2,8 +2,9 @@
 package io.synod;
 
 /**
- * It cannot be known whether a command is in the log, because its session ended, or its appender was closed, before it
- * was acknowledged. It is in the log once or not at all, and that does not change later.
+ * Signals that the outcome of a command is unknown, because its session or appender was closed before it was
+ * acknowledged. The command is in the log either once or not at all, and that does not change later. Sending it again
+ * may apply it twice, so retry only an idempotent command, or first check whether it took effect.
  */
 public final class UnknownOutcomeException extends RuntimeException
 {

@@ -4,12 +4,13 @@ package io.synod.client;
 import io.synod.protocol.ConfigException;
 
 /**
- * Intervals and timeouts of a client, in nanoseconds.
+ * A client's intervals and timeouts, in nanoseconds.
  *
- * @param connectIntervalNs   between two attempts to connect to a member.
- * @param keepAliveIntervalNs between two messages that tell a member that this client lives.
- * @param memberTimeoutNs     silence after which a member counts as gone; at least 2 keep-alive intervals.
- * @param retryIntervalNs     time after which unanswered requests are sent again.
+ * @param connectIntervalNs   the time between attempts to connect to a member.
+ * @param keepAliveIntervalNs the time between keep-alive messages.
+ * @param memberTimeoutNs     how long a member can be silent before it is considered down; at least two keep-alive
+ *                            intervals.
+ * @param retryIntervalNs     how long to wait for a response before a request is resent.
  */
 public record ClientTimes(
     long connectIntervalNs, long keepAliveIntervalNs, long memberTimeoutNs, long retryIntervalNs)
@@ -28,12 +29,7 @@ public record ClientTimes(
         }
     }
 
-    /**
-     * Defaults for a network of machines: a keep-alive every 200 ms, and a member counts as gone after a second of
-     * silence.
-     *
-     * @return the default times.
-     */
+    /** Returns the defaults: a keep-alive every 200 ms, and a member timeout of one second. */
     public static ClientTimes defaults()
     {
         return new ClientTimes(50_000_000L, 200_000_000L, 1_000_000_000L, 500_000_000L);

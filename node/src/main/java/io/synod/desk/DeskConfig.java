@@ -4,14 +4,15 @@ package io.synod.desk;
 import io.synod.protocol.ConfigException;
 
 /**
- * Limits for the clients of a member.
+ * The limits that a member applies to its clients.
  *
- * @param durability       of acknowledgements: 1 flushed, 2 written.
- * @param sessionTimeoutNs silence after which a session expires and a connection is dropped.
- * @param maxConnections   number of clients that may be connected at once. Appenders and subscriptions of one process
- *                         count as one.
- * @param maxCommandLength longest command in bytes.
- * @param maxInFlight      unacknowledged requests of a session; no more than the session table keeps.
+ * @param durability       the durability of acknowledgements: 1 for flushed, 2 for written.
+ * @param sessionTimeoutNs how long a client can be silent before its session expires and its connection is dropped.
+ * @param maxConnections   the maximum number of connected clients. All appenders and subscriptions of one process count
+ *                         as one client.
+ * @param maxCommandLength the maximum length of a command in bytes.
+ * @param maxInFlight      the maximum number of unacknowledged requests per session; at most what the session table
+ *                         retains.
  */
 public record DeskConfig(
     int durability, long sessionTimeoutNs, int maxConnections, int maxCommandLength, int maxInFlight)

@@ -4,14 +4,14 @@ package io.synod.diagnosis;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MemberStatus;
 
-/** What a member has answered when it was asked how it is. */
+/** A member's response to a status request. */
 public interface MemberAnswer
 {
     MemberAddress address();
 
-    /** Null if it did not answer. */
+    /** Returns the member's status, or null if it did not respond. */
     MemberStatus status();
 
-    /** Whether there is a node at its address, though it may not answer. */
+    /** Returns whether a node is running at the member's address, even if it did not respond. */
     boolean isThere();
 }

@@ -8,18 +8,19 @@ import java.util.concurrent.TimeUnit;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Closes things in order when the JVM ends: after SIGTERM or Ctrl-C, after {@link System#exit}, or when {@code main}
- * and all other threads but daemons have ended. Without it such an end is a crash to the others: they wait until the
- * leases of this process end, and until they miss its member.
+ * Closes resources in order when the JVM exits: on SIGTERM or Ctrl-C, on {@link System#exit}, or when the last
+ * non-daemon thread finishes. Without it, an exit looks like a crash to other processes, which must wait for this
+ * process's leases to expire and for its member to time out.
  * <pre>{@code
  * SynodClient client = SynodClient.connect(config);
  * Store store = Store.on(client);
  * SingletonJob job = SingletonJob.start(store, "nightly", leadership -> work());
  * AtExit.close(job, store, client);
  * }</pre>
- * It is a shutdown hook, and other threads go on while it runs. So close first what works with a lock, and then the
- * store that has the lock: others have it from then on. If that is a thread of the program, hand over what stops it and
- * waits for it, as in {@code AtExit.close(worker::stop, store, client)}.
+ * This is a shutdown hook, so other threads keep running meanwhile. Close the code that works under a lock before the
+ * store that holds the lock, because another process may acquire the lock as soon as the store is closed. If that code
+ * is an application thread, pass an action that stops and joins it, as in
+ * {@code AtExit.close(worker::stop, store, client)}.
  */
 public final class AtExit
 {
@@ -37,13 +38,13 @@ public final class AtExit
     }
 
     /**
-     * Closes things at the end of the JVM. Waits up to 5 seconds for each; for a second only, if a callback of Synod
-     * has called {@link System#exit}, which never returns.
+     * Registers resources to close when the JVM exits. The hook waits up to 5 seconds for each, or 1 second if
+     * {@link System#exit} was called from a Synod callback, which then never returns.
      *
-     * @param parts in the order in which they are to be closed: what was opened last comes first. What was closed
-     *              before is closed again, which does no harm to anything of Synod.
-     * @return to be cancelled, if the program goes on without them.
-     * @throws IllegalStateException if the JVM is ending already.
+     * @param parts the resources in closing order, usually the reverse of the order in which they were opened. They are
+     *              closed even if they already are, which is harmless for all Synod classes.
+     * @return a handle to cancel the registration.
+     * @throws IllegalStateException if the JVM is already shutting down.
      */
     public static AtExit close(final AutoCloseable... parts)
     {
@@ -52,7 +53,7 @@ public final class AtExit
         return atExit;
     }
 
-    /** Closes nothing at the end, and forgets the things. Does nothing if the JVM is ending already. */
+    /** Removes the hook without closing anything. Does nothing if the JVM is already shutting down. */
     public void cancel()
     {
         try

@@ -14,11 +14,11 @@ import io.synod.transport.client.ClientIdentity;
 /**
  * The configuration of a remote client.
  *
- * @param members          all members with their addresses.
- * @param clusterName      the same as on the members.
- * @param responseHost     name or address of this machine, reachable from the members.
- * @param times            intervals and timeouts of the client.
- * @param maxCommandLength limit in bytes until the leader is known, which has its own.
+ * @param members          the members and their addresses.
+ * @param clusterName      must match the members' cluster name.
+ * @param responseHost     a name or address of this machine that the members can reach.
+ * @param times            the client's intervals and timeouts.
+ * @param maxCommandLength the command size limit in bytes, used until the leader's limit is known.
  * @param transport        sockets, buffers and the media driver.
  */
 public record ClientConfig(
@@ -48,10 +48,9 @@ public record ClientConfig(
     }
 
     /**
-     * Defaults for a cluster on this machine: members answer to the loopback address.
+     * Returns the defaults for a cluster on this machine: members send their responses to the loopback address.
      *
-     * @param members as {@code 0=host:port,1=host:port,...}.
-     * @return a configuration.
+     * @param members the members, as {@code 0=host:port,1=host:port,...}.
      */
     public static ClientConfig defaults(final String members)
     {
@@ -59,11 +58,10 @@ public record ClientConfig(
     }
 
     /**
-     * Reads an options file, with one {@code name=value} in each line.
+     * Reads an options file, with one {@code name=value} per line.
      *
-     * @param properties the file; must set {@code members}.
-     * @return a configuration.
-     * @throws ConfigException if an option is wrong or unknown; the message says how to correct it.
+     * @param properties the file, which must set {@code members}.
+     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static ClientConfig load(final Path properties)
     {
@@ -71,11 +69,10 @@ public record ClientConfig(
     }
 
     /**
-     * Reads options.
+     * Reads options from properties.
      *
-     * @param properties named after the components of this record, as in {@code times.keepAliveInterval=200ms}.
-     * @return a configuration.
-     * @throws ConfigException if an option is wrong or unknown; the message says how to correct it.
+     * @param properties options named after this record's components, as in {@code times.keepAliveInterval=200ms}.
+     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static ClientConfig load(final Properties properties)
     {
@@ -102,11 +99,7 @@ public record ClientConfig(
         return new ClientConfig(members, clusterName, responseHost, times, maxCommandLength, newTransport);
     }
 
-    /**
-     * What clients and members put into each message, so that other clusters ignore it.
-     *
-     * @return the same for all clients and members of this cluster.
-     */
+    /** Returns the cluster identity that every client message carries, so that other clusters ignore it. */
     public ClientIdentity clientIdentity()
     {
         return new ClientIdentity(NodeConfig.clusterIdOf(clusterName), 0);

@@ -24,36 +24,36 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Looks after a cluster while it runs: tells how its members are, changes them, has them take snapshots, and lists and
- * removes named subscriptions. The commands of {@code synod} use it. A program that has a log gets one from
- * {@link SynodClient#admin} or {@link SynodNode#admin}; others {@link #connect}.
+ * Administers a running cluster: reports member status, changes the membership, triggers snapshots, and lists and
+ * removes named subscriptions. The {@code synod} commands are built on it. Get one from {@link SynodClient#admin} or
+ * {@link SynodNode#admin}, or open a standalone one with {@link #connect}.
  * <p>
- * Each method waits until the members have answered, at most for the time that it is given, and throws
- * {@link InterruptedException} if its thread is interrupted. Several threads may use it; one waits for the other.
+ * Each method blocks until the members respond or its timeout expires, and throws {@link InterruptedException} if the
+ * thread is interrupted. This class is thread-safe; concurrent calls run one at a time.
  */
 public final class ClusterAdmin implements AutoCloseable
 {
-    /** How far the connection to a member got. */
+    /** Whether a member could be reached. */
     public enum Reach
     {
-        /** There is no node at the address, or its messages do not arrive here. */
+        /** No node is running at the address, or its messages do not arrive here. */
         NOBODY,
 
         /**
-         * There is a node, but it does not answer: it waits for members that it has not met yet, or its process hangs.
+         * A node is running but does not respond: it is waiting for the other members at first startup, or it hangs.
          */
         SILENT,
 
-        /** The member answered. */
+        /** The member responded. */
         ANSWERED
     }
 
     /**
-     * The answer of one member.
+     * One member's response to a status request.
      *
-     * @param address of the member.
-     * @param reach   how far the connection got.
-     * @param status  null if it did not answer.
+     * @param address the member's address.
+     * @param reach   whether the member could be reached.
+     * @param status  null if the member did not respond.
      */
     public record Answer(MemberAddress address, Reach reach, MemberStatus status) implements MemberAnswer
     {
@@ -65,12 +65,12 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Where a named subscription goes on.
+     * The saved position of a named subscription.
      *
-     * @param name         of the subscription.
-     * @param nextSequence the next command that it needs.
-     * @param behind       number of commands in the log from there on.
-     * @param savedAgo     how long ago its position was saved last.
+     * @param name         the subscription's name.
+     * @param nextSequence the next command that it will receive.
+     * @param behind       its lag, in commands.
+     * @param savedAgo     the time since its position was last saved.
      */
     public record NamedPosition(String name, long nextSequence, long behind, Duration savedAgo)
     {
@@ -92,31 +92,28 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Opens a connection of its own to the members. It has no thread: whoever calls a method does the work.
+     * Opens a dedicated connection to the members. It starts no thread; each call does its work on the caller's thread.
      *
-     * @param config names the members, or some of them.
-     * @return an administrator; close it after use.
+     * @param config lists some or all of the members.
+     * @return an instance that the caller must close.
      */
     public static ClusterAdmin connect(final ClientConfig config)
     {
         return new ClusterAdmin(config);
     }
 
-    /**
-     * The configuration with the members that the cluster has now.
-     *
-     * @return the one that this was opened with, unless members have named others since.
-     */
+    /** Returns the configuration, updated with the current members if the cluster has reported a different list. */
     public synchronized ClientConfig config()
     {
         return calls.config();
     }
 
     /**
-     * Asks all members how they are. Those that were removed are left out, unless they are still there.
+     * Requests the status of all members. Removed members are omitted unless they are still running.
      *
-     * @param timeout the longest time to wait for the answers of configured members, and then for those of others.
-     * @return one for each member, in the order of their ids.
+     * @param timeout how long to wait for the configured members, and then again for any other members that they
+     *                report.
+     * @return one response per member, ordered by id.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized List<Answer> status(final Duration timeout) throws InterruptedException
@@ -125,10 +122,10 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Asks the member that leads how it is. It knows the others.
+     * Requests the leader's status, which includes its view of the other members.
      *
-     * @param timeout the longest time to wait for a leader.
-     * @return empty if there was none.
+     * @param timeout how long to wait for a leader.
+     * @return empty if there was no leader.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized Optional<MemberStatus> leader(final Duration timeout) throws InterruptedException
@@ -137,12 +134,12 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Has a member take a snapshot, and waits until that is written.
+     * Makes a member take a snapshot, and waits until it is written.
      *
-     * @param memberId of the member.
-     * @param silence  the longest time to wait for a sign of life.
-     * @return the member's last answer, which says that the snapshot is under way if the member has fallen silent
-     *         since; empty if it did not answer at all.
+     * @param memberId the member's id.
+     * @param silence  how long to wait without any response from the member.
+     * @return the member's last response, which reports a snapshot in progress if the member then stopped responding;
+     *         empty if it never responded.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized Optional<SnapshotAnswer> takeSnapshot(final int memberId, final Duration silence)
@@ -153,13 +150,12 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Changes a member, and waits until that is decided. What the leader refuses now but may take later is asked for
-     * again.
+     * Changes the membership, and waits until the change is decided. Transient rejections are retried.
      *
-     * @param change   what is to be done.
-     * @param memberId with which member.
-     * @param timeout  the longest time to try.
-     * @return what has come of it.
+     * @param change   the kind of change.
+     * @param memberId the affected member.
+     * @param timeout  how long to keep trying.
+     * @return the outcome.
      * @throws InterruptedException if this thread is interrupted.
      */
     public MemberChangeResult change(final MemberChange change, final int memberId, final Duration timeout)
@@ -169,11 +165,11 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Changes a member, as {@link #change(MemberChange, int, Duration)}.
+     * Changes the membership, like {@link #change(MemberChange, int, Duration)}.
      *
-     * @param order   what is to be done with which member.
-     * @param timeout the longest time to try.
-     * @return what has come of it.
+     * @param order   the change and the affected member.
+     * @param timeout how long to keep trying.
+     * @return the outcome.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized MemberChangeResult change(final MemberOrder order, final Duration timeout)
@@ -185,10 +181,10 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Asks the leader where the named subscriptions are.
+     * Requests the positions of all named subscriptions from the leader.
      *
-     * @param timeout the longest time to wait.
-     * @return in the order of their names; empty if no leader has answered in time.
+     * @param timeout how long to wait.
+     * @return the positions, ordered by name; empty if no leader responded in time.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized Optional<List<NamedPosition>> subscriptions(final Duration timeout) throws InterruptedException
@@ -223,12 +219,12 @@ public final class ClusterAdmin implements AutoCloseable
     }
 
     /**
-     * Removes a named subscription: nothing is kept for it any more. If one of the name is open, its next position
-     * makes the name anew.
+     * Removes a named subscription, so that the log is no longer retained for it. If a subscription with this name is
+     * still open, it recreates the name when it next saves its position.
      *
-     * @param name    of the subscription.
-     * @param timeout the longest time to wait.
-     * @return false if no leader has answered in time.
+     * @param name    the subscription's name.
+     * @param timeout how long to wait.
+     * @return false if no leader responded in time.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized boolean removeSubscription(final String name, final Duration timeout)
@@ -246,7 +242,7 @@ public final class ClusterAdmin implements AutoCloseable
         return time.compareTo(longest) < 0 ? time.toNanos() : Long.MAX_VALUE;
     }
 
-    /** Closes the connection, unless that belongs to a log. */
+    /** Closes the connection, unless it belongs to a node or client. */
     @Override
     public synchronized void close()
     {

@@ -2,8 +2,8 @@
 package io.synod.node;
 
 /**
- * Members have different states after the same commands: the state machine depends on something else, as a clock, a
- * random number or the order of a hash map.
+ * Reports that members have different states after the same commands. The state machine is not deterministic: it
+ * depends on something like a clock, a random number or the iteration order of a hash map.
  */
 public final class DivergenceFault extends RuntimeException
 {
@@ -25,11 +25,7 @@ public final class DivergenceFault extends RuntimeException
         return memberId;
     }
 
-    /**
-     * The first command after which the states are known to differ.
-     *
-     * @return its sequence.
-     */
+    /** Returns the sequence of the first command after which the states are known to differ. */
     public long sequence()
     {
         return sequence;

@@ -10,7 +10,7 @@ import io.synod.OrderedLog;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.Party.Right;
 
-/** The part of a log that works with futures: the same on nodes and clients. */
+/** Implements the future-based methods of {@link OrderedLog} for both nodes and clients. */
 public abstract class FutureLog implements OrderedLog
 {
     FutureLog()

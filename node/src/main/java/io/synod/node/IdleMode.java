@@ -12,8 +12,8 @@ import io.synod.client.aeron.PollingThreads;
 public enum IdleMode
 {
     /**
-     * Looks for work a few times more, and then sleeps until there is some, or for up to a millisecond where nobody
-     * would wake the thread. Uses next to no processor time when idle.
+     * Polls a few more times, and then sleeps until work arrives, or for up to a millisecond if nothing can wake the
+     * thread. Uses almost no CPU when idle.
      */
     BACKOFF
     {
@@ -24,7 +24,7 @@ public enum IdleMode
         }
     },
 
-    /** Yields the processor to other threads, but never sleeps: for steady load on few cores. */
+    /** Yields the CPU to other threads, but never sleeps. Suits steady load on few cores. */
     YIELD
     {
         @Override
@@ -34,7 +34,7 @@ public enum IdleMode
         }
     },
 
-    /** Spins without a pause: the lowest latency, if each thread has a core of its own. */
+    /** Busy-spins. This has the lowest latency, provided that each thread has a dedicated core. */
     SPIN
     {
         @Override
@@ -49,14 +49,10 @@ public enum IdleMode
     private static final long MIN_PARK_NS = 1_000;
     private static final long MAX_PARK_NS = 1_000_000;
 
-    /**
-     * Makes a strategy for one thread.
-     *
-     * @return a new one for each call, as strategies have state.
-     */
+    /** Creates an idle strategy for one thread. Strategies are stateful, so each call returns a new one. */
     public abstract IdleStrategy newStrategy();
 
-    /** Makes a strategy for a thread that waits for answers. */
+    /** Creates an idle strategy for a thread that waits for responses. */
     IdleStrategy newStrategy(final PollingThreads threads)
     {
         final IdleStrategy woken = this == BACKOFF ? threads.newIdleStrategy() : null;

@@ -18,10 +18,9 @@ import io.synod.client.futures.LoopPolling;
 import io.synod.handle.Handle;
 
 /**
- * The log of a node for a server that does its work on an event loop: the loop's own thread sends the commands and
- * queries of {@code append}, {@code submit} and {@code query}, and runs the callbacks of their futures. That is
- * faster than handing them from thread to thread. Callbacks must not wait: the loop would wait for itself. All else is
- * as on the node.
+ * A view of a node's log for servers that run on an event loop. The loop's thread sends the requests of {@code append},
+ * {@code submit} and {@code query}, and runs the callbacks of their futures, which avoids thread handoffs. Callbacks
+ * must not block, or the loop would deadlock. Everything else behaves as on the node.
  */
 public final class LoopLog extends FutureLog
 {
@@ -83,13 +82,13 @@ public final class LoopLog extends FutureLog
     }
 
     /**
-     * Opens the log on an event loop. Call this from another thread than the loop's. If nobody could wake the loop for
-     * answers, because the media driver of the node has threads of its own, the futures are those of the node.
+     * Opens the log on an event loop. Do not call this from the loop's thread. If the node's media driver runs on
+     * separate threads, it cannot wake the loop, and the log uses the node's ordinary futures instead.
      *
-     * @param node stays open when this is closed, and closes it at its own end.
-     * @param loop runs one task after the other on one thread, and must not end before this is closed. The member's
-     *             own threads give it tasks, so taking one must never wait. An {@code EventLoop} of Netty is one.
-     * @return close it after use.
+     * @param node the node. Closing the log leaves the node open, and closing the node closes the log.
+     * @param loop a single-threaded executor, such as a Netty {@code EventLoop}, that outlives the log. The member's
+     *             threads submit tasks to it, so submitting must never block.
+     * @return a log that the caller must close.
      */
     public static OrderedLog on(final SynodNode node, final ScheduledExecutorService loop)
     {
@@ -146,7 +145,7 @@ public final class LoopLog extends FutureLog
         return node.awaitLeader(timeout);
     }
 
-    /** The node stays open. */
+    /** Closes this log. The node stays open. */
     @Override
     public void close()
     {

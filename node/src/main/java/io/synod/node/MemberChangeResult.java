@@ -3,49 +3,49 @@ package io.synod.node;
 
 import io.synod.protocol.Proposal;
 
-/** What has come of a change of members. */
+/** The outcome of a membership change. */
 public enum MemberChangeResult
 {
-    /** It is decided. */
+    /** The change is decided. */
     DONE(0),
 
-    /** No member leads, or none has answered in time. It may be done yet. */
+    /** There is no leader, or it did not respond in time. The change may still take effect. */
     NO_LEADER(Proposal.NOT_LEADER),
 
     /** The leader is busy with another change. */
     BUSY(Proposal.WINDOW_FULL),
 
-    /** The leader's disk has no room. */
+    /** The leader's disk is full. */
     DISK_FULL(Proposal.JOURNAL_FULL),
 
-    /** Leadership can only be handed to another voter. */
+    /** Leadership can be transferred only to another voter. */
     NOT_A_VOTER(Proposal.NOT_A_VOTER),
 
-    /** A member of a release takes part that knows only the first members: upgrade it first. */
+    /** A member runs a release that does not support membership changes. Upgrade it first. */
     OLDER_MEMBER(Proposal.OLDER_MEMBER),
 
-    /** The member leads, and no other voter can take over. */
+    /** The member is the leader, and no other voter can take over. */
     LEADER_LEAVES(Proposal.LEADER_LEAVES),
 
-    /** Too many voters would change at once. */
+    /** Too many voters would change at the same time. */
     TOO_MANY_AT_ONCE(Proposal.QUORUMS_APART),
 
-    /** The member has not got the whole log yet, or is not heard. */
+    /** The member has not caught up with the log, or is unreachable. */
     NOT_CAUGHT_UP(Proposal.NOT_CAUGHT_UP),
 
-    /** Too many of the members that would vote are away: the cluster would stand still. */
+    /** Too many of the resulting voters are down, so the cluster would lose its quorum. */
     NO_QUORUM(Proposal.NO_QUORUM),
 
-    /** Nobody asks to be admitted under this id. */
+    /** No node is asking to join with this id. */
     NO_APPLICANT(Proposal.NO_APPLICANT),
 
     /** There is no such member. */
     NO_CHANGE(Proposal.NO_CHANGE),
 
-    /** Another member has the address of the one that asks to be admitted. */
+    /** Another member already has the joining node's address. */
     ADDRESS_TAKEN(Proposal.ADDRESS_TAKEN),
 
-    /** A voter that stays is away since the last change, and would not find the others again. */
+    /** A remaining voter has been down since the last change, and would be unable to find the cluster again. */
     LEFT_BEHIND(Proposal.LEFT_BEHIND);
 
     private final long code;
@@ -55,7 +55,7 @@ public enum MemberChangeResult
         this.code = code;
     }
 
-    /** Of {@link Proposal}; 0 if it is done. */
+    /** Returns the corresponding {@link Proposal} code, or 0 for {@link #DONE}. */
     long code()
     {
         return code;
@@ -73,7 +73,7 @@ public enum MemberChangeResult
         return BUSY;
     }
 
-    /** Whether it is of no use to ask again. */
+    /** Returns true if retrying cannot change the outcome. */
     boolean isFinal()
     {
         return switch (this)

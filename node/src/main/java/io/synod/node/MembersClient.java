@@ -9,7 +9,7 @@ import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Changes the members of a cluster while it runs.
+ * Changes the membership of a running cluster.
  *
  * @deprecated Use {@link ClusterAdmin}.
  */
@@ -28,31 +28,27 @@ public final class MembersClient implements AutoCloseable
     /**
      * Opens a connection to all members.
      *
-     * @param config names the members, or some of them.
-     * @return a client; close it after use.
+     * @param config lists some or all of the members.
+     * @return a client that the caller must close.
      */
     public static MembersClient open(final ClientConfig config)
     {
         return new MembersClient(ClusterAdmin.connect(config));
     }
 
-    /**
-     * The status of the member that leads.
-     *
-     * @return null if none is known now.
-     */
+    /** Returns the leader's status, or null if no leader is known. */
     public MemberStatus leader()
     {
         return StatusClient.uninterrupted(() -> admin.leader(ANSWER).orElse(null));
     }
 
     /**
-     * Makes a change, and waits until it is decided. What the leader refuses now but may take later is asked for again.
+     * Changes the membership, and waits until the change is decided. Transient rejections are retried.
      *
-     * @param change    what is to be done.
-     * @param memberId  with which member.
-     * @param timeoutNs the longest time to try.
-     * @return 0 if it is done; else a code of {@link Proposal}: why not yet.
+     * @param change    the kind of change.
+     * @param memberId  the affected member.
+     * @param timeoutNs how long to keep trying.
+     * @return 0 on success; otherwise a {@link Proposal} code.
      * @throws InterruptedException if this thread is interrupted.
      */
     public long change(final MemberChange change, final int memberId, final long timeoutNs) throws InterruptedException
@@ -61,11 +57,11 @@ public final class MembersClient implements AutoCloseable
     }
 
     /**
-     * Makes a change, as {@link #change(MemberChange, int, long)}.
+     * Changes the membership, like {@link #change(MemberChange, int, long)}.
      *
-     * @param order     what is to be done with which member.
-     * @param timeoutNs the longest time to try.
-     * @return 0 if it is done; else a code of {@link Proposal}: why not yet.
+     * @param order     the change and the affected member.
+     * @param timeoutNs how long to keep trying.
+     * @return 0 on success; otherwise a {@link Proposal} code.
      * @throws InterruptedException if this thread is interrupted.
      */
     public long change(final MemberOrder order, final long timeoutNs) throws InterruptedException

@@ -25,22 +25,22 @@ import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * The configuration of a node. {@link NodeSetup} has this and all newer options.
+ * The basic configuration of a node. Prefer {@link SynodNode#builder}, which can set every option.
  *
- * @param memberId         id of this member, one of {@code members}.
- * @param members          all members with their addresses: the same on every member.
- * @param dataDirectory    a directory for this member alone; made if it does not exist.
- * @param clusterName      keeps clusters apart: the same on every member and client; not empty.
- * @param timing           intervals and timeouts of the protocol.
- * @param limits           limits of memory, batches and sessions.
- * @param priority         0 to 8: the higher, the longer a member waits before it tries to lead. 0 for members that
- *                         should lead.
- * @param durability       what a member does with a command before it counts for the quorum.
- * @param segmentLength    bytes of each journal file; only the value of the first start of a directory counts.
+ * @param memberId         this member's id, which must appear in {@code members}.
+ * @param members          all members and their addresses; the same on every member.
+ * @param dataDirectory    a directory used only by this member; created if it does not exist.
+ * @param clusterName      separates clusters. It must not be empty, and must be the same on every member and client.
+ * @param timing           the protocol's intervals and timeouts.
+ * @param limits           limits on memory, batches and sessions.
+ * @param priority         0 to 8. A member with a higher number waits longer before it campaigns, so use 0 for
+ *                         preferred leaders.
+ * @param durability       whether the member syncs a command to disk before it acknowledges it.
+ * @param segmentLength    the size of each journal file in bytes. It is fixed when the directory is first used.
  * @param transport        sockets, buffers and the media driver.
- * @param sessionTimeoutNs silence after which the session of a client expires.
- * @param maxConnections   number of clients that may be connected at once. Appenders and subscriptions of one process
- *                         count as one.
+ * @param sessionTimeoutNs how long a client can be silent before its session expires.
+ * @param maxConnections   the maximum number of connected clients. All appenders and subscriptions of one process count
+ *                         as one client.
  * @param idleMode         how the node's threads wait for work.
  */
 public record NodeConfig(
@@ -58,7 +58,7 @@ public record NodeConfig(
     int maxConnections,
     IdleMode idleMode)
 {
-    /** Name of the cluster if none is configured. */
+    /** The default cluster name. */
     public static final String DEFAULT_CLUSTER_NAME = "synod";
 
     /** Bytes of a frame that are not payload, rounded up. */
@@ -124,14 +124,13 @@ public record NodeConfig(
     }
 
     /**
-     * Defaults for a machine with few cores: commands are forced to disk, and times are those of
+     * Returns defaults that suit a machine with few cores: commands are synced to disk, and the timeouts are
      * {@link Timing#defaults}.
      *
-     * @param memberId      of this member.
-     * @param members       as {@code 0=host:port,1=host:port,...}.
-     * @param dataDirectory a directory for this member alone.
-     * @return a configuration.
-     * @throws ConfigException if a value is wrong; the message says how to correct it.
+     * @param memberId      this member's id.
+     * @param members       all members, as {@code 0=host:port,1=host:port,...}.
+     * @param dataDirectory a directory used only by this member.
+     * @throws ConfigException if a value is invalid; the message explains how to correct it.
      */
     public static NodeConfig defaults(final int memberId, final String members, final Path dataDirectory)
     {
@@ -142,11 +141,10 @@ public record NodeConfig(
     }
 
     /**
-     * Reads an options file, with one {@code name=value} in each line.
+     * Reads an options file, with one {@code name=value} per line.
      *
-     * @param properties the file; must set {@code memberId}, {@code members} and {@code dataDirectory}.
-     * @return a configuration.
-     * @throws ConfigException if an option is wrong or unknown; the message says how to correct it.
+     * @param properties the file, which must set {@code memberId}, {@code members} and {@code dataDirectory}.
+     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static NodeConfig load(final Path properties)
     {
@@ -154,11 +152,10 @@ public record NodeConfig(
     }
 
     /**
-     * Reads options.
+     * Reads options from properties.
      *
-     * @param properties named after the components of this record, as in {@code timing.heartbeatInterval=50ms}.
-     * @return a configuration.
-     * @throws ConfigException if an option is wrong or unknown; the message says how to correct it.
+     * @param properties options named after this record's components, as in {@code timing.heartbeatInterval=50ms}.
+     * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
     public static NodeConfig load(final Properties properties)
     {
@@ -234,10 +231,9 @@ public record NodeConfig(
     }
 
     /**
-     * The id of a cluster in messages and in the journal: the FNV-1a hash of its name.
+     * Returns the cluster id used in messages and in the journal: the FNV-1a hash of the name, and never 0.
      *
-     * @param clusterName not empty.
-     * @return never 0.
+     * @param clusterName a non-empty name.
      */
     public static long clusterIdOf(final String clusterName)
     {
@@ -249,41 +245,25 @@ public record NodeConfig(
         return hash == 0 ? 1 : hash;
     }
 
-    /**
-     * What clients and members put into each message, so that other clusters ignore it.
-     *
-     * @return the same for all clients and members of this cluster.
-     */
+    /** Returns the cluster identity that every client message carries, so that other clusters ignore it. */
     public ClientIdentity clientIdentity()
     {
         return new ClientIdentity(clusterIdOf(clusterName), GROUP_ID);
     }
 
-    /**
-     * Configuration of the protocol core.
-     *
-     * @return with the member id as seed of its random numbers.
-     */
+    /** Returns the configuration of the protocol core, with the member id as its random seed. */
     public ReplicaConfig replicaConfig()
     {
         return toReplicaConfig(memberId, members, timing, limits, priority);
     }
 
-    /**
-     * Configuration of the journal.
-     *
-     * @return with the cluster and member ids, which the journal checks when it is opened.
-     */
+    /** Returns the journal's configuration, with the cluster and member ids that it verifies when it is opened. */
     public JournalConfig journalConfig()
     {
         return toJournalConfig(clusterName, memberId, segmentLength, durability);
     }
 
-    /**
-     * Limits for clients.
-     *
-     * @return configuration of the member's part that serves clients.
-     */
+    /** Returns the limits that this member applies to its clients. */
     public DeskConfig deskConfig()
     {
         return toDeskConfig(durability, sessionTimeoutNs, maxConnections, limits);

@@ -9,12 +9,12 @@ import org.agrona.concurrent.AtomicBuffer;
 import io.synod.process.MetricsFile;
 
 /**
- * The file {@code node.dat} in a node's data directory, with its counters and errors. It can be read while the node
- * runs and afterwards. {@link NodeReport} copies all of it.
+ * The file {@code node.dat} in a node's data directory, which holds its counters and errors. It can be read while the
+ * node is running and after it has stopped. {@link NodeReport} takes a copy of its contents.
  */
 public final class NodeFile implements AutoCloseable
 {
-    /** Name of the file. */
+    /** The file name. */
     public static final String NAME = MetricsFile.NAME;
 
     private final MetricsFile file;
@@ -25,11 +25,10 @@ public final class NodeFile implements AutoCloseable
     }
 
     /**
-     * Opens the file of a node, which may be running.
+     * Maps the file of a node read-only. The node may be running.
      *
-     * @param directory data directory of the node.
-     * @return the file, mapped read-only.
-     * @throws IOException if there is no such file, or it is not a node's.
+     * @param directory the node's data directory.
+     * @throws IOException if the file does not exist or is not a node file.
      */
     public static NodeFile open(final Path directory) throws IOException
     {
@@ -57,37 +56,25 @@ public final class NodeFile implements AutoCloseable
         return file.startMs();
     }
 
-    /**
-     * Names of the counters.
-     *
-     * @return in the layout of Agrona's CountersManager.
-     */
+    /** Returns the counter names, in the layout of Agrona's {@code CountersManager}. */
     public AtomicBuffer countersMetadata()
     {
         return file.countersMetadata();
     }
 
-    /**
-     * Values of the counters.
-     *
-     * @return in the layout of Agrona's CountersManager.
-     */
+    /** Returns the counter values, in the layout of Agrona's {@code CountersManager}. */
     public AtomicBuffer countersValues()
     {
         return file.countersValues();
     }
 
-    /**
-     * Distinct errors.
-     *
-     * @return in the layout of Agrona's DistinctErrorLog.
-     */
+    /** Returns the distinct errors, in the layout of Agrona's {@code DistinctErrorLog}. */
     public AtomicBuffer errors()
     {
         return file.errors();
     }
 
-    /** Does nothing: the file is unmapped when no buffer refers to it any more. */
+    /** Does nothing. The file is unmapped when its buffers are garbage collected. */
     @Override
     public void close()
     {

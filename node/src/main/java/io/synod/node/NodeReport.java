@@ -16,13 +16,13 @@ import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The content of the {@link NodeFile} of a node on this machine. It can be read while the node runs and afterwards.
+ * A copy of the {@link NodeFile} of a node on this machine, which may be running or stopped.
  *
- * @param memberId of the node's member.
- * @param pid      of the node's process.
+ * @param memberId the member's id.
+ * @param pid      the node's process id.
  * @param start    when the node started.
- * @param counters values by name, in the order in which the node made them.
- * @param errors   distinct errors, oldest first.
+ * @param counters the counter values by name, in order of creation.
+ * @param errors   the distinct errors, oldest first.
  */
 public record NodeReport(int memberId, long pid, Instant start, Map<String, Long> counters, List<Problem> errors)
 {
@@ -33,20 +33,16 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     private static final Duration CLOCK_SLACK = Duration.ofSeconds(2);
 
     /**
-     * An error of the node.
+     * A distinct error that the node has logged.
      *
-     * @param count how often it happened.
-     * @param first time of the first one.
-     * @param last  time of the last one.
-     * @param text  message and stack trace.
+     * @param count how often it occurred.
+     * @param first when it first occurred.
+     * @param last  when it last occurred.
+     * @param text  the message and stack trace.
      */
     public record Problem(int count, Instant first, Instant last, String text)
     {
-        /**
-         * The message without the stack trace.
-         *
-         * @return the first line of the text.
-         */
+        /** Returns the first line of the text, without the stack trace. */
         public String headline()
         {
             return text.lines().findFirst().orElse("");
@@ -54,11 +50,10 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     }
 
     /**
-     * Reads the file of a node.
+     * Reads the current contents of a node's file.
      *
-     * @param directory data directory of the node.
-     * @return a copy, which does not change later.
-     * @throws IOException if there is no such file, or it is not a node's.
+     * @param directory the node's data directory.
+     * @throws IOException if the file does not exist or is not a node file.
      */
     public static NodeReport read(final Path directory) throws IOException
     {
@@ -98,10 +93,9 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     }
 
     /**
-     * Value of a counter.
+     * Returns the value of a counter, or 0 if there is no such counter.
      *
      * @param name a key of {@link #counters}.
-     * @return 0 if there is no such counter.
      */
     public long counter(final String name)
     {
@@ -109,9 +103,9 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     }
 
     /**
-     * Whether the node's process lives. A later process with the same pid does not count.
+     * Returns whether the node's process is alive. A later process that reuses the pid is not mistaken for it.
      *
-     * @return false also if the node runs where this process cannot see it, as in another container.
+     * @return false also if the process is not visible from here, for example in another container.
      */
     public boolean isRunning()
     {

@@ -12,34 +12,34 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotAnswer;
 
 /**
- * Asks all members for their status at once, or one for a snapshot.
+ * Requests the status of all members, or a snapshot from one.
  *
  * @deprecated Use {@link ClusterAdmin}.
  */
 @Deprecated
 public final class StatusClient implements AutoCloseable
 {
-    /** How far the connection to a member got. */
+    /** Whether a member could be reached. */
     public enum Reach
     {
-        /** There is no node at the address, or its messages do not arrive here. */
+        /** No node is running at the address, or its messages do not arrive here. */
         NOBODY,
 
         /**
-         * There is a node, but it does not answer: it waits for members that it has not met yet, or its process hangs.
+         * A node is running but does not respond: it is waiting for the other members at first startup, or it hangs.
          */
         SILENT,
 
-        /** The member answered. */
+        /** The member responded. */
         ANSWERED
     }
 
     /**
-     * The answer of one member.
+     * One member's response to a status request.
      *
-     * @param address of the member.
-     * @param reach   how far the connection got.
-     * @param status  null if it did not answer.
+     * @param address the member's address.
+     * @param reach   whether the member could be reached.
+     * @param status  null if the member did not respond.
      */
     public record Answer(MemberAddress address, Reach reach, MemberStatus status)
     {
@@ -61,30 +61,26 @@ public final class StatusClient implements AutoCloseable
     /**
      * Opens a connection to all members.
      *
-     * @param config names the members.
-     * @return a client; close it after use.
+     * @param config lists the members.
+     * @return a client that the caller must close.
      */
     public static StatusClient open(final ClientConfig config)
     {
         return new StatusClient(config);
     }
 
-    /**
-     * The configuration with the members that are asked.
-     *
-     * @return the one that this was opened with, unless {@link #askPresent} has found other members.
-     */
+    /** Returns the configuration, updated with any other members that {@link #askPresent} has found. */
     public ClientConfig config()
     {
         return calls.config();
     }
 
     /**
-     * Asks the members that the cluster has now, if one of those that are configured tells who they are. Those that
-     * were removed are left out, unless they are still there.
+     * Requests the status of the cluster's current members, as reported by any of the configured ones. Removed members
+     * are omitted unless they are still running.
      *
-     * @param timeoutNs the longest time to wait for the answers of configured members, and then for those of others.
-     * @return one for each member, in the order of their ids.
+     * @param timeoutNs how long to wait for the configured members, and then again for the others.
+     * @return one response per member, ordered by id.
      */
     public List<Answer> askPresent(final long timeoutNs)
     {
@@ -92,10 +88,10 @@ public final class StatusClient implements AutoCloseable
     }
 
     /**
-     * Asks all members and waits for their answers.
+     * Requests the status of all configured members.
      *
-     * @param timeoutNs the longest time to wait.
-     * @return one for each member, in the order of their ids.
+     * @param timeoutNs how long to wait.
+     * @return one response per member, ordered by id.
      */
     public List<Answer> ask(final long timeoutNs)
     {
@@ -109,12 +105,12 @@ public final class StatusClient implements AutoCloseable
     }
 
     /**
-     * Has a member take a snapshot, and waits until that is written.
+     * Makes a member take a snapshot, and waits until it is written.
      *
-     * @param memberId  of the member.
-     * @param silenceNs the longest time to wait for a sign of life.
-     * @return the member's last answer, which says that the snapshot is under way if the member has fallen silent
-     *         since; null if it did not answer at all.
+     * @param memberId  the member's id.
+     * @param silenceNs how long to wait without any response from the member.
+     * @return the member's last response, which reports a snapshot in progress if the member then stopped responding;
+     *         null if it never responded.
      */
     public SnapshotAnswer takeSnapshot(final int memberId, final long silenceNs)
     {
@@ -122,12 +118,12 @@ public final class StatusClient implements AutoCloseable
     }
 
     /**
-     * Asks a member that leads for a change of the members.
+     * Requests a membership change from the leader.
      *
-     * @param leader    whom to ask.
-     * @param order     what is to be done with which member.
-     * @param timeoutNs the longest time to wait for the answer.
-     * @return the slot of the change; a code of {@code Proposal}; or null without an answer.
+     * @param leader    the leader's id.
+     * @param order     the change and the affected member.
+     * @param timeoutNs how long to wait for the response.
+     * @return the slot of the change, a {@code Proposal} code, or null if there was no response.
      */
     public Long changeMember(final int leader, final MemberOrder order, final long timeoutNs)
     {

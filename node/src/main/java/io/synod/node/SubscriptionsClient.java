@@ -14,12 +14,12 @@ import java.util.List;
 public final class SubscriptionsClient implements AutoCloseable
 {
     /**
-     * Where a named subscription goes on.
+     * The saved position of a named subscription.
      *
-     * @param name         of the subscription.
-     * @param nextSequence the next command that it needs.
-     * @param behind       number of commands in the log from there on.
-     * @param savedAgoNs   how long ago its position was saved last.
+     * @param name         the subscription's name.
+     * @param nextSequence the next command that it will receive.
+     * @param behind       its lag, in commands.
+     * @param savedAgoNs   the time since its position was last saved.
      */
     public record Position(String name, long nextSequence, long behind, long savedAgoNs)
     {
@@ -35,8 +35,8 @@ public final class SubscriptionsClient implements AutoCloseable
     /**
      * Opens a connection to all members.
      *
-     * @param config names the members.
-     * @return a client; close it after use.
+     * @param config lists the members.
+     * @return a client that the caller must close.
      */
     public static SubscriptionsClient open(final ClientConfig config)
     {
@@ -44,10 +44,10 @@ public final class SubscriptionsClient implements AutoCloseable
     }
 
     /**
-     * Asks the leader for all positions.
+     * Requests all positions from the leader.
      *
-     * @param timeoutNs the longest time to wait.
-     * @return in the order of their names; null if no leader has answered in time.
+     * @param timeoutNs how long to wait.
+     * @return the positions, ordered by name; null if no leader responded in time.
      */
     public List<Position> list(final long timeoutNs)
     {
@@ -58,12 +58,12 @@ public final class SubscriptionsClient implements AutoCloseable
     }
 
     /**
-     * Removes a name: nothing is kept for it any more. If a subscription of the name is open, its next position makes
-     * the name anew.
+     * Removes a named subscription, so that the log is no longer retained for it. If a subscription with this name is
+     * still open, it recreates the name when it next saves its position.
      *
-     * @param name      of the subscription.
-     * @param timeoutNs the longest time to wait.
-     * @return false if no leader has answered in time.
+     * @param name      the subscription's name.
+     * @param timeoutNs how long to wait.
+     * @return false if no leader responded in time.
      */
     public boolean remove(final String name, final long timeoutNs)
     {

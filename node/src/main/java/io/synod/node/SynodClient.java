@@ -20,11 +20,12 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * A client for a cluster that runs in other processes. It has no threads: all appenders and subscriptions share one
- * connection, and whichever thread polls one of them does the work of the media driver. Handlers that block hold up
- * nobody else. Only {@link #append}, {@link #submit}, {@link #query} and {@link #admin} start threads. These are
- * daemons: the JVM ends when the program's own threads have ended, though the client is open. {@link AtExit} closes it
- * then.
+ * A client of a cluster that runs in other processes.
+ * <p>
+ * <b>Threads.</b> Appenders and subscriptions need no background thread. They share one connection, and whichever
+ * thread polls one of them also runs the media driver. A handler that blocks does not delay the others. Only
+ * {@link #append}, {@link #submit}, {@link #query} and {@link #admin} start threads. These are daemon threads, so an
+ * open client does not keep the JVM alive; use {@link AtExit} to close it on exit.
  */
 public final class SynodClient extends FutureLog
 {
@@ -47,12 +48,11 @@ public final class SynodClient extends FutureLog
     }
 
     /**
-     * Makes a client. It connects when an appender or a subscription is opened, or a command appended.
+     * Creates a client. It connects on first use.
      *
-     * @param config names the members.
-     * @return a client; close it after use.
-     * @throws io.synod.protocol.ConfigException if the JVM was started without a flag that is needed; the message names
-     *                                           it.
+     * @param config lists the members.
+     * @return a client that the caller must close.
+     * @throws io.synod.protocol.ConfigException if the JVM was started without a required flag; the message names it.
      */
     public static SynodClient connect(final ClientConfig config)
     {
@@ -117,9 +117,10 @@ public final class SynodClient extends FutureLog
     }
 
     /**
-     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use.
+     * Returns an administration interface that shares the connection of {@link #append}, {@link #submit} and
+     * {@link #query}.
      *
-     * @return always the same. It works until this client is closed; to close it does nothing.
+     * @return the same instance on every call. It works until this client is closed, and closing it has no effect.
      */
     public synchronized ClusterAdmin admin()
     {
@@ -144,9 +145,9 @@ public final class SynodClient extends FutureLog
     }
 
     /**
-     * Closes all appenders and subscriptions of this client. Waits until running handlers have returned, and some
-     * seconds at most for those that another thread is closing. If a handler calls this, its own appender or
-     * subscription closes when the handler returns.
+     * Closes this client with all its appenders and subscriptions. Waits for running handlers to return, and at most a
+     * few seconds for those that another thread is closing. If a handler calls this, its own appender or subscription
+     * closes when the handler returns.
      */
     @Override
     public void close()

@@ -37,11 +37,11 @@ import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.TransportConfig;
 
 /**
- * Runs a member of a cluster in this process. Appenders send commands to the leader, on whatever member that is.
- * Subscriptions read this member's own journal.
+ * Runs a cluster member in this process; start one with {@link #builder}. Commands go to the leader, whichever member
+ * that is. Subscriptions read this member's local journal.
  * <p>
- * As a server does, a node keeps its JVM until it is closed, also when {@code main} has ended or thrown. {@link AtExit}
- * closes it when the process is told to end.
+ * Like a server, a node keeps the JVM alive until it is closed, even after {@code main} has returned or thrown. Use
+ * {@link AtExit} to close it when the process is terminated.
  */
 public final class SynodNode extends FutureLog
 {
@@ -79,16 +79,16 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Begins to configure a node; {@link NodeBuilder#start} starts it:
+     * Returns a builder for a node:
      * <pre>{@code
      * SynodNode node = SynodNode.builder(0, "0=10.0.0.1:20110,1=10.0.0.2:20110,2=10.0.0.3:20110", Path.of("data"))
      *     .stateMachine(new StoreMachine())
      *     .start();
      * }</pre>
      *
-     * @param memberId      of this member.
-     * @param members       all members as {@code 0=host:port,1=host:port,...}: the same text on every member.
-     * @param dataDirectory a directory for this member alone; made if it does not exist.
+     * @param memberId      this member's id.
+     * @param members       all members, as {@code 0=host:port,1=host:port,...}; the same on every member.
+     * @param dataDirectory a directory used only by this member; created if it does not exist.
      */
     public static NodeBuilder builder(final int memberId, final String members, final Path dataDirectory)
     {
@@ -96,14 +96,14 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Starts a node. At the first start of a cluster, a member takes part only when all members have met; later it does
-     * so at once.
+     * Starts a node without a state machine. At a cluster's first startup, a member participates only once all members
+     * have contacted each other. After a restart, it participates immediately.
      *
-     * @param config configuration of the node.
-     * @return a running node; close it at the end.
-     * @throws ConfigException                  if the configuration is wrong, the directory belongs to another member,
-     *                                          or the JVM was started without a flag that is needed.
-     * @throws io.synod.journal.StorageFault if the journal is damaged so badly that the member must not take part.
+     * @param config the node's configuration.
+     * @return a running node, which the caller must close.
+     * @throws ConfigException if the configuration is invalid, the directory belongs to another member, or the JVM was
+     *         started without a required flag.
+     * @throws io.synod.journal.StorageFault if the journal is too damaged for the member to participate.
      */
     public static SynodNode launch(final NodeConfig config)
     {
@@ -111,15 +111,15 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Starts a node with a state machine. At each start the machine restores its newest snapshot and gets the commands
-     * behind it. A machine without snapshots gets all commands again, from the first one on.
+     * Starts a node with a state machine. At every startup, the state machine restores its newest snapshot and applies
+     * the commands after it. Without snapshots, it replays the entire log.
      *
-     * @param config  configuration of the node.
-     * @param machine a new one, used only by this node.
-     * @return a running node; close it at the end.
-     * @throws ConfigException               if the configuration is wrong, the directory belongs to another member, or
-     *                                       the JVM was started without a flag that is needed.
-     * @throws io.synod.journal.StorageFault if the journal is damaged so badly that the member must not take part.
+     * @param config  the node's configuration.
+     * @param machine a new instance, used only by this node.
+     * @return a running node, which the caller must close.
+     * @throws ConfigException if the configuration is invalid, the directory belongs to another member, or the JVM was
+     *         started without a required flag.
+     * @throws io.synod.journal.StorageFault if the journal is too damaged for the member to participate.
      */
     public static SynodNode launch(final NodeConfig config, final ReplicatedStateMachine machine)
     {
@@ -127,13 +127,13 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Starts a node with all options.
+     * Starts a node from a complete set of options.
      *
-     * @param setup   all options of the node.
-     * @param machine a new one, used only by this node; null for none.
-     * @return a running node; close it at the end.
-     * @throws ConfigException               as {@link #launch(NodeConfig)}.
-     * @throws io.synod.journal.StorageFault as {@link #launch(NodeConfig)}.
+     * @param setup   the node's options.
+     * @param machine a new instance, used only by this node; null for none.
+     * @return a running node, which the caller must close.
+     * @throws ConfigException as for {@link #launch(NodeConfig)}.
+     * @throws io.synod.journal.StorageFault as for {@link #launch(NodeConfig)}.
      */
     public static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine)
     {
@@ -229,9 +229,10 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Looks after the cluster over the connection that {@link #append}, {@link #submit} and {@link #query} use.
+     * Returns an administration interface that shares the connection of {@link #append}, {@link #submit} and
+     * {@link #query}.
      *
-     * @return always the same. It works until this node is closed; to close it does nothing.
+     * @return the same instance on every call. It works until this node is closed, and closing it has no effect.
      */
     public synchronized ClusterAdmin admin()
     {
@@ -250,9 +251,9 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Waits until this member takes part in the cluster.
+     * Waits until this member participates in the cluster.
      *
-     * @return false if it does not after that time.
+     * @return false if the timeout expired first.
      * @throws InterruptedException if this thread is interrupted.
      */
     public boolean awaitTakingPart(final Duration timeout) throws InterruptedException
@@ -261,7 +262,7 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Waits until this member takes part in the cluster.
+     * Waits until this member participates in the cluster.
      *
      * @deprecated use {@link #awaitTakingPart(Duration)}.
      */
@@ -272,16 +273,16 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Members that this one has not met yet. At the first start of a cluster it waits for all of them.
+     * Returns the members that this one is still waiting for at the cluster's first startup.
      *
-     * @return a set with one bit for each member id; 0 if this member takes part.
+     * @return a bit set indexed by member id; 0 once this member participates.
      */
     public long membersNotMet()
     {
         return process.membersNotMet();
     }
 
-    /** Waits until this member knows a leader, which may be itself. */
+    /** Waits until this member knows of a leader, which may be itself. */
     @Override
     public boolean awaitLeader(final Duration timeout) throws InterruptedException
     {
@@ -289,11 +290,11 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Adds a listener for changes of the leader. If a leader is known now, the listener is called soon. When the node
-     * stops, it is called without a leader.
+     * Adds a listener for leader changes. If a leader is already known, the listener is called shortly. When the node
+     * stops, it is called with no leader.
      * <p>
-     * Each listener has a daemon thread of its own, so it may block, throw, append, and close the node. If it blocks
-     * while more than 64 changes wait, it misses the oldest ones. Its exceptions are written to the node's error log.
+     * Each listener has a dedicated daemon thread, so it may block, throw, append, and close the node. If more than 64
+     * changes queue up while it blocks, the oldest are dropped. Its exceptions go to the node's error log.
      *
      * @param listener called until the node has stopped.
      */
@@ -303,11 +304,7 @@ public final class SynodNode extends FutureLog
         process.onLeaderChange(ballot -> listener.onLeaderChange(memberIdOf(ballot), ballot));
     }
 
-    /**
-     * Id of the leader, as far as this member knows.
-     *
-     * @return -1 if none is known.
-     */
+    /** Returns the leader's id as far as this member knows, or -1 if it knows of no leader. */
     public int leaderMemberId()
     {
         return memberIdOf(leaderBallot());
@@ -318,52 +315,40 @@ public final class SynodNode extends FutureLog
         return ballot == Ballot.NONE ? -1 : Ballot.memberId(ballot);
     }
 
-    /**
-     * The ballot of the leader, which is greater for each new leadership.
-     *
-     * @return 0 if no leader is known.
-     */
+    /** Returns the leader's ballot, which increases with every election, or 0 if no leader is known. */
     public long leaderBallot()
     {
         return process.member().metrics().get(Metric.LEADER_BALLOT);
     }
 
-    /**
-     * Number of times that the journal of this member was opened, this time included.
-     *
-     * @return at least 1.
-     */
+    /** Returns how many times this member's journal has been opened, including this time. */
     public int life()
     {
         return process.member().life();
     }
 
     /**
-     * The last slot in the journal when this member began to take part.
+     * Returns the last slot that was in the journal when this member began to participate.
      *
-     * @return 0 if the journal was empty or is not read yet.
+     * @return 0 if the journal was empty or has not been read yet.
      */
     public long slotsAtStart()
     {
         return process.slotsAtStart();
     }
 
-    /**
-     * The last sequence that this member knows to be decided.
-     *
-     * @return 0 if there is none.
-     */
+    /** Returns the last sequence that this member knows to be decided, or 0 if there is none. */
     public long decidedSequence()
     {
         return process.member().metrics().get(Metric.DECIDED_SEQUENCE);
     }
 
     /**
-     * Sequence of the last command that the state machine has applied. All that the machine wrote up to that command is
-     * visible to the caller. So a thread can wait until this reaches the sequence of its own command, and then read the
-     * state.
+     * Returns the sequence of the last command that the state machine has applied. Everything that the state machine
+     * wrote up to that command is visible to the calling thread. So a thread can wait until this reaches its own
+     * command's sequence, and then read the state.
      *
-     * @return 0 without a state machine, and after each start until the first command is applied again.
+     * @return 0 without a state machine, and after a restart until the first command has been applied again.
      */
     public long appliedSequence()
     {
@@ -371,15 +356,16 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Says that the application of this member needs the commands up to a sequence no longer. The log is truncated
-     * behind what the applications of all members have released, and what two snapshots stand for.
+     * Declares that this member's application no longer needs the commands up to a sequence. A command is truncated
+     * once the applications on all members have released it and two snapshots cover it.
      * <p>
-     * A release holds until the member ends: call this again after each start. Until all members have been told, the
-     * log is kept. A member whose application reads nothing releases {@link Long#MAX_VALUE}.
+     * A release is not persisted, so call this again after every restart. The log is retained until every member has
+     * made a release. If a member's application reads nothing, release {@link Long#MAX_VALUE} there.
      *
-     * @param sequence of the last command that is not needed, at least 1. A lower one than before changes nothing.
-     * @throws IllegalStateException if this node hosts a state machine, or has {@code retention.bytes} or
-     *                               {@code retention.age}: then these decide what is kept.
+     * @param sequence the last command that is no longer needed, at least 1. A value below an earlier one has no
+     *                 effect.
+     * @throws IllegalStateException if this node hosts a state machine, or sets {@code retention.bytes} or
+     *         {@code retention.age}, since those determine retention instead.
      */
     public void releaseThrough(final long sequence)
     {
@@ -392,9 +378,9 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * The fault that has stopped this node.
+     * Returns the fault that stopped this node.
      *
-     * @return null while the node runs, and after {@link #close}.
+     * @return null while the node is running, and after a normal {@link #close}.
      */
     public Throwable fault()
     {
@@ -402,9 +388,9 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Adds an action that runs when a fault stops this node. It has a thread of its own, so it may close the node.
+     * Adds an action to run when a fault stops this node. It runs on a separate thread, so it may close the node.
      *
-     * @param action run once; at once if there was a fault already.
+     * @param action runs once; immediately if the node has already failed.
      */
     public void onFault(final Runnable action)
     {
@@ -412,10 +398,10 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * What {@code /metrics} shows of this member, in the text format of Prometheus. An application with an endpoint of
-     * its own can add it there. For Micrometer there is the artifact {@code synod-micrometer}.
+     * Returns this member's metrics in the Prometheus text format, as served at {@code /metrics}. An application can
+     * add them to its own endpoint. For Micrometer, use the artifact {@code synod-micrometer}.
      *
-     * @throws IllegalStateException if the node was closed.
+     * @throws IllegalStateException if the node is closed.
      */
     public String metrics()
     {
@@ -424,7 +410,8 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Who the members are, as the option {@code members} says it. It follows when members come, go or move.
+     * Returns the current members in the syntax of the option {@code members}. The value follows membership and address
+     * changes.
      */
     public String members()
     {
@@ -444,13 +431,12 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Changes options while the node runs: how much of the log is kept ({@code retention}), how much clients may
-     * append ({@code clients}), and which events are logged ({@code logLevel}). What it does is logged, whatever that
-     * level is. {@code synod node} calls this at a SIGHUP, with its file of options read anew; keys and certificates
-     * need no call, because changed files are read by themselves.
+     * Applies changed options to the running node. {@code retention.*}, {@code clients.*} and {@code logLevel} take
+     * effect immediately, and the changes are logged at any log level. {@code synod node} rereads its options file and
+     * calls this on SIGHUP. Key files and certificates are reloaded automatically when they change.
      *
-     * @param changed all options, of which those that may not change count from the next start on.
-     * @return the names of these, if their values differ from those with which the node was started; empty if none do.
+     * @param changed all options. Those that cannot be reloaded take effect at the next restart.
+     * @return the names of the options that cannot be reloaded and differ from their startup values; may be empty.
      */
     public synchronized List<String> reload(final NodeSetup changed)
     {
@@ -472,10 +458,10 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Configures other clients in this process for the same cluster, such as a {@link ClusterAdmin}: they have the same
-     * keys, and get their answers at an address of this machine.
+     * Returns a configuration for other clients of this cluster in this process, such as a {@link ClusterAdmin}. They
+     * use the node's key file, and receive responses at an address of this machine.
      *
-     * @throws ConfigException if the node listens at all addresses, and none is found on the way to the members now.
+     * @throws ConfigException if the node listens on all addresses, and there is currently no route to the members.
      */
     public ClientConfig clientConfig()
     {
@@ -486,12 +472,13 @@ public final class SynodNode extends FutureLog
     }
 
     /**
-     * Stops the node. If this member leads, it hands over to another one first. The data stays in its directory. Waits
-     * until running handlers have returned, and some seconds at most for appenders that another thread is closing. If
-     * the handler of an appender calls this, that appender closes when the handler returns.
+     * Stops the node, first transferring leadership if this member is the leader. The data stays in its directory.
+     * <p>
+     * Waits for running handlers to return, and at most a few seconds for appenders that another thread is closing. If
+     * an appender's handler calls this, that appender closes when the handler returns.
      *
-     * @throws IllegalStateException if a handler of a subscription or the state machine calls this, because it would
-     *                               wait for itself.
+     * @throws IllegalStateException if called from a subscription's handler or from the state machine, which would
+     *         deadlock.
      */
     @Override
     public void close()

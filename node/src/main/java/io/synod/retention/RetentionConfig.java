@@ -4,17 +4,17 @@ package io.synod.retention;
 import io.synod.protocol.ConfigException;
 
 /**
- * How much of the log a member keeps, and how often it takes a snapshot.
+ * How much of the log a member retains, and how often it takes a snapshot.
  *
- * @param bytes            of the log that are kept at least; {@link #ALL} for everything.
- * @param ageNs            how long commands are kept at least; {@link #ALL} for ever.
- * @param snapshotInterval bytes of the log between two snapshots.
- * @param subscriptionBytes of the log that named subscriptions can hold: one that is further behind is cut off;
- *                         {@link #ALL} for any length.
+ * @param bytes             the minimum size of log to retain; {@link #ALL} for everything.
+ * @param ageNs             the minimum time for which commands are retained; {@link #ALL} for forever.
+ * @param snapshotInterval  the bytes of log between two snapshots.
+ * @param subscriptionBytes the maximum size of log retained for named subscriptions; {@link #ALL} for no limit. A
+ *                          subscription that lags further loses commands.
  */
 public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, long subscriptionBytes)
 {
-    /** Nothing is removed. */
+    /** No limit: nothing is deleted. */
     public static final long ALL = Long.MAX_VALUE;
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 256L << 20;
@@ -37,7 +37,7 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
         }
     }
 
-    /** With the default for named subscriptions. */
+    /** Creates a configuration with the default limit for named subscriptions. */
     public RetentionConfig(final long bytes, final long ageNs, final long snapshotInterval)
     {
         this(bytes, ageNs, snapshotInterval, DEFAULT_SUBSCRIPTION_BYTES);
@@ -51,20 +51,20 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
         }
     }
 
-    /** Keeps the whole log, unless a state machine takes snapshots. */
+    /** Returns a configuration that retains the entire log, unless a state machine takes snapshots. */
     public static RetentionConfig all()
     {
         return new RetentionConfig(ALL, ALL, DEFAULT_SNAPSHOT_INTERVAL);
     }
 
     /**
-     * The same for one member. Without a state machine snapshots are small, so they are taken as often as it needs to
-     * keep little more of the log than was asked for. On a small disk they are taken before it is full.
+     * Adapts the snapshot interval to one member. Without a state machine, snapshots are small, so they are taken often
+     * enough to retain little more than requested. On a small disk, they are taken before the disk fills up.
      *
      * @param isMachineHosted whether the member hosts a state machine.
-     * @param segmentLength   bytes of each file of the log: only whole ones are removed.
-     * @param diskBytes       size of the disk; {@link #ALL} if that is not known.
-     * @return with the same interval or a shorter one.
+     * @param segmentLength   the size of each journal file, which is the unit of truncation.
+     * @param diskBytes       the size of the disk; {@link #ALL} if it is unknown.
+     * @return a configuration with the same or a shorter interval.
      */
     public RetentionConfig fittedTo(final boolean isMachineHosted, final int segmentLength, final long diskBytes)
     {
@@ -87,9 +87,9 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     }
 
     /**
-     * Whether the user wants old commands to be removed.
+     * Returns whether a size or age limit is set.
      *
-     * @return false if all are kept, unless a state machine takes snapshots.
+     * @return false if all commands are retained, unless a state machine takes snapshots.
      */
     public boolean isLimited()
     {
