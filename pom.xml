@@ -91,6 +91,10 @@
         <synod.nothingAlone>true</synod.nothingAlone>
         <!-- Tags of tests that are left out, separated by commas. -->
         <excludedGroups/>
+        <!-- The quick tier leaves out classes with the tag "slow", and the checks of the packages and of the README's
+             project. The profile "full" runs them too. -->
+        <synod.quick>true</synod.quick>
+        <synod.tierExcludes>slow</synod.tierExcludes>
         <!-- One test, or what comes before it, hangs when it takes longer. Tests that may take longer say so. -->
         <synod.testLimit>5 m</synod.testLimit>
 
@@ -400,7 +404,7 @@
                         <execution>
                             <id>default-test</id>
                             <configuration>
-                                <excludedGroups>alone,${excludedGroups}</excludedGroups>
+                                <excludedGroups>alone,${synod.tierExcludes},${excludedGroups}</excludedGroups>
                             </configuration>
                         </execution>
                         <execution>
@@ -412,7 +416,7 @@
                             <configuration>
                                 <forkCount>1</forkCount>
                                 <groups>alone</groups>
-                                <excludedGroups>${excludedGroups}</excludedGroups>
+                                <excludedGroups>${synod.tierExcludes},${excludedGroups}</excludedGroups>
                                 <skipExec>${synod.nothingAlone}</skipExec>
                             </configuration>
                         </execution>
@@ -629,6 +633,19 @@
 
     <profiles>
         <profile>
+            <!-- The full test tier. Naming tests with -Dtest implies it, so that a slow one is not silently left out. -->
+            <id>full</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <synod.quick>false</synod.quick>
+                <synod.tierExcludes/>
+            </properties>
+        </profile>
+        <profile>
             <!-- All that a repository wants to have which others take Synod from. CONTRIBUTING.md has the command. -->
             <id>release</id>
             <properties>
@@ -810,6 +827,8 @@
                 </property>
             </activation>
             <properties>
+                <synod.quick>false</synod.quick>
+                <synod.tierExcludes/>
                 <synod.testLimit>1 h</synod.testLimit>
                 <synod.testCompiler/>
             </properties>
@@ -823,6 +842,8 @@
                 </property>
             </activation>
             <properties>
+                <synod.quick>false</synod.quick>
+                <synod.tierExcludes/>
                 <synod.testLimit>30 d</synod.testLimit>
                 <synod.testCompiler/>
             </properties>

@@ -74,6 +74,7 @@
                                 <condition property="isLeftOut">
                                     <or>
                                         <istrue value="${skipTests}"/>
+                                        <istrue value="${synod.quick}"/>
                                         <contains string="${excludedGroups}" substring="once"/>
                                     </or>
                                 </condition>
@@ -85,6 +86,23 @@
                                     <arg file="${maven.home}/bin/mvn"/>
                                     <arg file="${settings.localRepository}"/>
                                     <arg value="${synod.gradle}"/>
+                                </exec>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- Here, because this module is built last. -->
+                        <id>name-slow-tests</id>
+                        <phase>verify</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target xmlns:if="ant:if">
+                                <exec executable="${java.home}/bin/java" dir="../.." failonerror="true"
+                                      taskname="quick tier" if:true="${synod.quick}">
+                                    <arg line="tools/src/test/java/io/synod/tools/TestReports.java slow ."/>
+                                    <arg value="${maven.build.timestamp}"/>
                                 </exec>
                             </target>
                         </configuration>

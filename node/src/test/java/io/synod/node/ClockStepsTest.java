@@ -108,7 +108,7 @@ final class ClockStepsTest
     void goOnWhenTheWallClockIsSet() throws IOException
     {
         final String library = findLibrary();
-        Assumptions.assumeFalse(library.isEmpty(), "the clock of a process can't be set: that takes faketime");
+        Assumptions.assumeFalse(library.isEmpty(), "needs faketime");
         final Path offset = directory.resolve("offset");
         Files.writeString(offset, "+0\n");
         final ProcessBuilder builder = newProcess();

@@ -45,12 +45,12 @@ final class Namespaces implements AutoCloseable
         final String probe = "synod" + ProcessHandle.current().pid() + "p";
         if (!isDone("", "ip", "netns", "add", probe))
         {
-            return "namespaces can't be made: that takes root, and ip";
+            return "needs root and ip";
         }
         try
         {
             return isDone(table(List.of("ip saddr 10.0.0.1 numgen random mod 100 < 20 drop")),
-                "ip", "netns", "exec", probe, "nft", "-f", "-") ? "" : "frames can't be dropped: that takes nft";
+                "ip", "netns", "exec", probe, "nft", "-f", "-") ? "" : "needs nft";
         }
         finally
         {

@@ -32,7 +32,7 @@ final class PageTest
     @BeforeEach
     void startBrowser() throws IOException
     {
-        assumeTrue(Browser.find().isPresent(), "there is no chromium on the PATH");
+        assumeTrue(Browser.find().isPresent(), "needs chromium");
         Files.createDirectories(PICTURES);
         browser = new Browser(Browser.find().orElseThrow(), Files.createDirectory(directory.resolve("browser")));
     }

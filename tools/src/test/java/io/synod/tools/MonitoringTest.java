@@ -64,7 +64,7 @@ final class MonitoringTest
     @Test
     void everyAlertIsSeenToFire() throws Exception
     {
-        assumeTrue(PrometheusRules.hasPromtool(), "there is no promtool on the PATH");
+        assumeTrue(PrometheusRules.hasPromtool(), "needs promtool");
         PrometheusRules.promtool("", "check", "rules", ALERTS.toString());
         PrometheusRules.promtool("", "test", "rules", TESTS.toString());
     }

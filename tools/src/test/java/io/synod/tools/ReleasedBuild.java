@@ -69,7 +69,7 @@ final class ReleasedBuild
     {
         final Path archive = directory.resolve("commit.tar");
         assumeTrue(run("git", "-C", "..", "archive", "--output", archive.toString(), COMMIT) == 0,
-            "this checkout does not have the history back to the released commit " + COMMIT);
+            "needs the git history back to the released commit " + COMMIT);
         assertEquals(0, run("tar", "-xf", archive.toString(), "-C", sources.toString()));
     }
 

@@ -78,7 +78,7 @@ class LostMemberTest
     static void start() throws IOException
     {
         assumeFalse(Boolean.getBoolean("synod.short"), "left out in short form");
-        assumeTrue(GatewayProcess.canBeFrozen(), "there is no command 'kill' to freeze processes with");
+        assumeTrue(GatewayProcess.canBeFrozen(), "needs the command kill");
         members = GatewayProcess.cluster(MEMBERS, directory);
         for (final GatewayProcess member : members)
         {

@@ -76,7 +76,7 @@ class SideBySideTest
 
     private static void assumeEtcd()
     {
-        assumeTrue(etcd != null, "there is no etcd to compare with: install Debian's etcd-server");
+        assumeTrue(etcd != null, "needs etcd (Debian: etcd-server)");
     }
 
     private static List<String> lines(final String resource) throws IOException
@@ -148,7 +148,7 @@ class SideBySideTest
     void etcdctlPrintsTheSame() throws Exception
     {
         assumeEtcd();
-        assumeTrue(EtcdProcess.isInstalled("etcdctl"), "there is no etcdctl: install Debian's etcd-client");
+        assumeTrue(EtcdProcess.isInstalled("etcdctl"), "needs etcdctl (Debian: etcd-client)");
         final List<String> differences = new ArrayList<>();
         for (final String line : lines("/etcdctl.txt"))
         {
@@ -196,7 +196,7 @@ class SideBySideTest
         assumeEtcd();
         assumeTrue(Files.exists(Path.of(DEBIAN_PYTHON)) &&
             run(List.of(DEBIAN_PYTHON, "-c", "import etcd3"), "").equals("exit code 0\n"),
-            "there is no client for Python: install Debian's python3-etcd3");
+            "needs the Python client (Debian: python3-etcd3)");
         final Path program = directory.resolve("program.py");
         try (InputStream in = SideBySideTest.class.getResourceAsStream("/program.py"))
         {
@@ -317,7 +317,7 @@ class SideBySideTest
     void keysOfAnEtcdAreImported() throws Exception
     {
         assumeEtcd();
-        assumeTrue(EtcdProcess.isInstalled("etcdctl"), "there is no etcdctl: install Debian's etcd-client");
+        assumeTrue(EtcdProcess.isInstalled("etcdctl"), "needs etcdctl (Debian: etcd-client)");
         try (Caller toEtcd = new Caller(etcd.port()); Caller toSynod = new Caller(synod.port()))
         {
             toEtcd.call("Lease/LeaseGrant TTL: 500 ID: 5001");

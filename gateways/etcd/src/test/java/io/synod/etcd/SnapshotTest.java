@@ -83,7 +83,7 @@ class SnapshotTest
     void anEtcdRestoresWhatWasSavedWhileOthersWrite() throws Exception
     {
         assumeTrue(EtcdProcess.isInstalled("etcd") && EtcdProcess.isInstalled("etcdctl"),
-            "there is no etcd to restore it: install Debian's etcd-server and etcd-client");
+            "needs etcd and etcdctl (Debian: etcd-server, etcd-client)");
         final Path saved = directory.resolve("saved");
         try (SynodServer synod = SynodServer.start(directory); Caller caller = new Caller(synod.port()))
         {

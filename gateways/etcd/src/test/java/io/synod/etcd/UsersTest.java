@@ -41,7 +41,7 @@ class UsersTest
     @Test
     void etcdAnswersAsItWasRecorded() throws Exception
     {
-        assumeTrue(EtcdProcess.isInstalled("etcd"), "there is no etcd to compare with: install Debian's etcd-server");
+        assumeTrue(EtcdProcess.isInstalled("etcd"), "needs etcd (Debian: etcd-server)");
         try (EtcdProcess etcd = EtcdProcess.start(directory))
         {
             SideBySideTest.compareWithRecorded(etcd.port(), "/auth.txt");

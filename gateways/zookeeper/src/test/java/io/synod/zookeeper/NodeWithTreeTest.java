@@ -130,7 +130,7 @@ class NodeWithTreeTest
     @Test
     void etcdsClientsUseTheSameMembers() throws Exception
     {
-        assumeTrue(Files.exists(ETCD), "its jar is not built: ./mvnw package -pl gateways/etcd -am");
+        assumeTrue(Files.exists(ETCD), "needs the etcd gateway: ./mvnw package -pl gateways/etcd -am");
         final String members = FreePorts.members(1);
         final String both = System.getProperty("java.class.path") + File.pathSeparator + ETCD;
         final String key = "{\"key\":\"a2V5\"}";
