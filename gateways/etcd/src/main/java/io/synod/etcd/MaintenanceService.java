@@ -139,7 +139,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     @Override
     public void snapshot(final SnapshotRequest request, final StreamObserver<SnapshotResponse> observer)
     {
-        SnapshotCall.answer(log, cluster, checkAdmin(), (ServerCallStreamObserver<SnapshotResponse>)observer);
+        SnapshotCall.answer(log, cluster, access, checkAdmin(), (ServerCallStreamObserver<SnapshotResponse>)observer);
     }
 
     private CompletableFuture<Void> checkAdmin()

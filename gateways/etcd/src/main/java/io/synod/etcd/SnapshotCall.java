@@ -20,6 +20,7 @@ import io.synod.transport.aeron.Daemon;
 record SnapshotCall(
     OrderedLog log,
     ClusterView cluster,
+    Access access,
     CompletableFuture<Void> allowed,
     ServerCallStreamObserver<SnapshotResponse> observer)
 {
@@ -27,10 +28,11 @@ record SnapshotCall(
     static void answer(
         final OrderedLog log,
         final ClusterView cluster,
+        final Access access,
         final CompletableFuture<Void> allowed,
         final ServerCallStreamObserver<SnapshotResponse> observer)
     {
-        final SnapshotCall call = new SnapshotCall(log, cluster, allowed, observer);
+        final SnapshotCall call = new SnapshotCall(log, cluster, access, allowed, observer);
         final Thread thread = new Daemon("synod-etcd-snapshot").newThread(call::run);
         observer.setOnReadyHandler(call::onReady);
         // Whatever it waits for then, it ends: also if the gateway closes, and ends its calls.
@@ -45,7 +47,7 @@ record SnapshotCall(
         {
             allowed.join();
             final long index = cluster.status().join().map(member -> member.decidedThrough).orElse(0L);
-            try (SnapshotFile file = new StoreCopy(store).make(index))
+            try (SnapshotFile file = new StoreCopy(store, access).make(index))
             {
                 file.writeTo(new Answer(file.length()));
             }

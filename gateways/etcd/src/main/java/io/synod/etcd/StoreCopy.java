@@ -38,7 +38,7 @@ import io.synod.store.Watch;
  * what each key had before; keys that have no such change are read page by page, each page as it is just then. The
  * store is for this copy alone: watches of a store wait for each other.
  */
-record StoreCopy(Store store)
+record StoreCopy(Store store, Access access)
 {
     /** The history is forgotten at its old end. If that overtakes the watch, the next copy has a quarter of it. */
     private static final int MAX_TRIES = 8;
@@ -81,6 +81,7 @@ record StoreCopy(Store store)
             }
             final long newest = await(store.status()).revision();
             await(CompletableFuture.anyOf(watch.toldThrough(newest), watch.end()));
+            file.add(await(access.users()).forSnapshot());
             file.end(newest, leases(), index);
         }
     }

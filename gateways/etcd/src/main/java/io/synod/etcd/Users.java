@@ -21,6 +21,8 @@ import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.Role;
 import io.etcd.jetcd.api.User;
 
+import io.synod.etcd.snapshot.EtcdUsers;
+
 /**
  * The users of a cluster and their roles, by the rules of an etcd. Immutable: each change gives the next version. The
  * store keeps them as {@link #toBytes}.
@@ -153,6 +155,11 @@ final class Users
             throw new UncheckedIOException(ex);
         }
         return written.toByteArray();
+    }
+
+    EtcdUsers forSnapshot()
+    {
+        return new EtcdUsers(isEnabled, revision, List.copyOf(users.values()), List.copyOf(roles.values()));
     }
 
     Users orNewer(final Users other)

@@ -30,8 +30,8 @@ final class Endpoints
     {
         if (endpoint.startsWith("https://"))
         {
-            throw new ConfigException("--endpoint=" + endpoint + " is encrypted, which this command does not know: " +
-                "start another gateway without encryption, as in synod etcd --members M --listen 127.0.0.1:12379");
+            throw new ConfigException("--endpoint=" + endpoint + " uses TLS, which this command does not support: " +
+                "start another gateway without TLS, as in synod etcd --members M --listen 127.0.0.1:12379");
         }
         return NettyChannelBuilder.forTarget(endpoint.startsWith(PLAIN) ? endpoint.substring(PLAIN.length()) : endpoint)
             .usePlaintext().keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS).build();
@@ -40,6 +40,10 @@ final class Endpoints
     /** Says why a call has failed, and returns the exit code for it. */
     static int complain(final ToolCommand command, final String endpoint, final StatusRuntimeException ex)
     {
+        if (String.valueOf(ex.getStatus().getDescription()).endsWith("user name is empty"))
+        {
+            return command.complain("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
+        }
         // What a gateway answers comes without a cause.
         final Throwable cause = ex.getStatus().getCause();
         final boolean hasAnswered = ex.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED &&

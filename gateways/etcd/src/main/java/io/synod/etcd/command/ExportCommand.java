@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -14,24 +15,27 @@ import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.etcd.snapshot.EtcdSnapshot;
+import io.synod.etcd.snapshot.EtcdUsers;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cluster.Exit;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.ToolCommand;
 
-/** Gives the keys and leases to an etcd. */
+/** Saves a snapshot for etcd. */
 @Command(
     name = "export",
     description = {
-        "Writes keys, leases and history into a file that an etcd can restore, by a gateway that runs.",
-        "The store can be changed meanwhile: the file has it as it is at one revision."
+        "Exports keys, leases, history, users and roles through a running gateway, into a file that etcd can restore.",
+        "Clients can continue to write: the file has the keys as of one revision."
     },
     footer = {
         "",
@@ -44,14 +48,17 @@ import io.synod.tools.cluster.ToolCommand;
     })
 final class ExportCommand extends ToolCommand implements Callable<Integer>
 {
-    @Parameters(paramLabel = "FILE", description = "Where to write it. A file that is there is replaced.")
+    @Parameters(paramLabel = "FILE", description = "The file to write. An existing file is replaced.")
     private Path file;
 
     @Option(
         names = "--endpoint",
         paramLabel = "HOST:PORT",
-        description = "A gateway without encryption. Default: 127.0.0.1:2379.")
+        description = "A gateway without TLS. Default: 127.0.0.1:2379.")
     private String endpoint = "127.0.0.1:2379";
+
+    @Mixin
+    private UserOption user = new UserOption();
 
     @Override
     public Integer call()
@@ -70,12 +77,15 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
         final ManagedChannel channel = Endpoints.connect(endpoint);
         try
         {
-            save(channel, part);
+            save(user.signIn(channel), part);
             EtcdSnapshot.checkHash(part);
+            final List<String> lockedOut = EtcdUsers.read(part).withoutBcrypt();
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
             out().println("synod etcd export: " + Files.size(file) + " bytes in " + file);
             out().flush();
-            return Exit.OK;
+            return lockedOut.isEmpty() ? Exit.OK : complain("warning: etcd cannot verify the passwords of " +
+                lockedOut + ", which were set by Synod 0.0.3 or have more than 72 bytes. Set them again with " +
+                "'etcdctl user passwd', then repeat the export", Exit.OK);
         }
         catch (final IOException ex)
         {
@@ -93,7 +103,7 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    private static void save(final ManagedChannel channel, final Path part) throws IOException
+    private static void save(final Channel channel, final Path part) throws IOException
     {
         // The snapshot itself may take any time.
         MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(Endpoints.CALL_SECONDS, TimeUnit.SECONDS)

@@ -21,26 +21,30 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.etcd.snapshot.EtcdSnapshot;
+import io.synod.etcd.snapshot.EtcdUsers;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cluster.Exit;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.ToolCommand;
 
-/** Takes over the keys and leases of an etcd. */
+/** Imports an etcd snapshot through a gateway. */
 @Command(
     name = "import",
     description = {
-        "Takes over the keys and leases of an etcd, by a gateway that runs.",
-        "Keys have their values and leases, in the order in which they came into being. They begin with new " +
-            "revisions, and without their history."
+        "Imports the keys, leases, users and roles of an etcd snapshot through a running gateway.",
+        "Keys keep their values, leases and creation order. They get new revisions, and their history is not " +
+            "imported. Users keep their passwords. If authentication is enabled in the snapshot, it is enabled " +
+            "before the first key is written."
     },
     footer = {
         "",
@@ -48,22 +52,31 @@ import io.synod.tools.cluster.ToolCommand;
         "  ETCDCTL_API=3 etcdctl --endpoints OLD:2379 snapshot save etcd.snapshot",
         "  synod etcd import etcd.snapshot --endpoint 127.0.0.1:2379",
         "",
-        "Exit codes: 0 all is taken over; 1 the snapshot cannot be read, or the gateway refuses; 2 wrong usage, or " +
-            "the store is not empty; 3 no gateway answers."
+        "Exit codes: 0 imported; 1 the snapshot cannot be read, or the gateway refuses; 2 wrong usage, or the " +
+            "cluster already has keys or users; 3 no gateway answers."
     })
 final class ImportCommand extends ToolCommand implements Callable<Integer>
 {
     private static final int MAX_UNDER_WAY = 200;
     private static final ByteString FIRST = ByteString.copyFrom(new byte[1]);
 
-    @Parameters(paramLabel = "SNAPSHOT", description = "What 'etcdctl snapshot save' has written.")
+    @Parameters(paramLabel = "SNAPSHOT", description = "A file written by 'etcdctl snapshot save'.")
     private Path snapshot;
 
     @Option(
         names = "--endpoint",
         paramLabel = "HOST:PORT",
-        description = "A gateway without encryption, whose store is empty. Default: 127.0.0.1:2379.")
+        description = "A gateway without TLS, whose store is empty. Default: 127.0.0.1:2379.")
     private String endpoint = "127.0.0.1:2379";
+
+    @Option(
+        names = "--without-users",
+        description = "Import only keys and leases. Unless the cluster has authentication enabled, every client can " +
+            "then read and write all keys.")
+    private boolean isWithoutUsers;
+
+    @Mixin
+    private UserOption user = new UserOption();
 
     @Override
     public Integer call()
@@ -72,9 +85,17 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         try
         {
             final EtcdSnapshot found = EtcdSnapshot.read(snapshot);
-            copy(found, channel);
+            final EtcdUsers users = isWithoutUsers ? EtcdUsers.NONE : EtcdUsers.read(snapshot);
+            final Channel signedIn = user.signIn(channel);
+            checkIsEmpty(signedIn);
+            new UserImport(signedIn, endpoint).copyBefore(users, to -> copy(found, to));
             out().println("synod etcd import: " + found.keys().size() + " keys and " +
                 found.leases().size() + " leases, as they were at revision " + found.revision());
+            if (!users.isEmpty())
+            {
+                out().println("synod etcd import: " + users.users().size() + " users and " + users.roles().size() +
+                    " roles; authentication is " + (users.isEnabled() ? "enabled" : "disabled"));
+            }
             out().flush();
             return Exit.OK;
         }
@@ -92,7 +113,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    private static void grant(final long id, final long ttl, final ManagedChannel channel)
+    private static void grant(final long id, final long ttl, final Channel channel)
     {
         try
         {
@@ -109,7 +130,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    private void copy(final EtcdSnapshot found, final ManagedChannel channel)
+    private void checkIsEmpty(final Channel channel)
     {
         final KVBlockingStub keys = KVGrpc.newBlockingStub(channel);
         final long present = keys.withDeadlineAfter(Endpoints.CALL_SECONDS, TimeUnit.SECONDS)
@@ -117,8 +138,12 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         if (present > 0)
         {
             throw new ConfigException("the store at " + endpoint + " has " + present + " keys, which would be mixed " +
-                "with those of the snapshot: take an empty one");
+                "with the snapshot's keys: import into an empty store");
         }
+    }
+
+    private static void copy(final EtcdSnapshot found, final Channel channel)
+    {
         found.leases().forEach((id, ttl) -> grant(id, ttl, channel));
         final KVFutureStub puts = KVGrpc.newFutureStub(channel);
         final Deque<Future<PutResponse>> underWay = new ArrayDeque<>();

@@ -36,6 +36,7 @@ public final class SnapshotFile implements AutoCloseable
     private final SortedEvents events;
     private boolean isEnded;
     private Map<Long, Long> leases = Map.of();
+    private EtcdUsers users = EtcdUsers.NONE;
     private long newest;
     private long index;
     private BoltWriter.Layout layout;
@@ -72,6 +73,12 @@ public final class SnapshotFile implements AutoCloseable
                 events.add(event);
             }
         }
+    }
+
+    /** Adds users and roles. Call it before {@link #end}. */
+    public void add(final EtcdUsers newUsers)
+    {
+        users = newUsers;
     }
 
     /**
@@ -127,6 +134,7 @@ public final class SnapshotFile implements AutoCloseable
     {
         final Map<Long, Long> all = new TreeMap<>(Long::compareUnsigned);
         all.putAll(leases);
+        users.write(writer);
         writer.begin("key");
         writeKeys(writer).forEach((id, keys) ->
         {
