@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 
 import io.synod.tools.cluster.GatewayCommand;
+import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.StandardOutput;
 
@@ -25,11 +26,16 @@ public final class GatewayMain
     {
         if (args.length > 0 && "node".equals(args[0]))
         {
-            // This jar has all of the other one, and what the option for this gateway needs.
             SynodCommand.main(args);
             return;
         }
-        System.exit(StandardOutput.execute(() -> newCommandLine(command.get()), withoutName(name, args)));
+        final String[] rest = withoutName(name, args);
+        // Subcommands such as import are not servers, and exit when their terminal is closed.
+        if (rest.length == 0 || rest[0].startsWith("-"))
+        {
+            Hangup.defer();
+        }
+        System.exit(StandardOutput.execute(() -> newCommandLine(command.get()), rest));
     }
 
     /** Runs the gateway's command in this process, and returns its exit code. */

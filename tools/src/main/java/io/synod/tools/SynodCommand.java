@@ -15,6 +15,7 @@ import io.synod.tools.cluster.AppendCommand;
 import io.synod.tools.cluster.BackupCommand;
 import io.synod.tools.cluster.CommandGroup;
 import io.synod.tools.cluster.DoctorCommand;
+import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
 import io.synod.tools.cluster.MemberCommand;
 import io.synod.tools.cluster.Mistakes;
@@ -47,6 +48,10 @@ public final class SynodCommand extends CommandGroup
     /** Ends the process with the exit code of the subcommand. */
     public static void main(final String[] args)
     {
+        if (args.length > 0 && "node".equals(args[0]))
+        {
+            Hangup.defer();
+        }
         System.exit(StandardOutput.execute(() -> commandLine(args), args));
     }
 
@@ -147,13 +152,13 @@ public final class SynodCommand extends CommandGroup
             case "member" -> new MemberCommand();
             case "simulate" -> new SimulateCommand();
             case "etcd" -> ElsewhereCommand.of(
-                "Lets etcd's clients use a cluster: ./synod etcd, or synod-etcd.jar.",
-                "the gateway for etcd's clients has a jar of its own: run java -jar synod-etcd.jar%s, or " +
-                    "./synod etcd in the source tree");
+                "Serves etcd clients, from a member or as a client of the members.",
+                "the etcd gateway is not on the class path: run synod etcd%1$s with the synod script, or " +
+                    "java -jar synod-etcd.jar%1$s");
             case "zookeeper" -> ElsewhereCommand.of(
-                "Lets ZooKeeper's clients use a cluster: ./synod zookeeper, or synod-zookeeper.jar.",
-                "the gateway for ZooKeeper's clients has a jar of its own: run java -jar synod-zookeeper.jar%s, or " +
-                    "./synod zookeeper in the source tree");
+                "Serves ZooKeeper clients, from a member or as a client of the members.",
+                "the ZooKeeper gateway is not on the class path: run synod zookeeper%1$s with the synod script, or " +
+                    "java -jar synod-zookeeper.jar%1$s");
             case "bench" -> ElsewhereCommand.of(
                 "Measures clusters under load; only in the source tree, as ./synod bench.",
                 "the benchmarks are not in synod.jar, they need the source tree: run ./synod bench%s there");

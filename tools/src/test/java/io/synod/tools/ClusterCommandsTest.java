@@ -166,7 +166,6 @@ final class ClusterCommandsTest
         final Run inUse = Processes.synod("node", "--id", "0", "--members", all(), "--dir", dirOf(0));
         assertEquals(2, inUse.exitCode());
         assertHolds(inUse.err(), "is in use by process " + members.get(0).pid());
-        assertEquals("10", System.getProperty("sun.net.httpserver.maxRspTime"), "seconds for who reads slowly");
         final Run port = Processes.synod("node", "--id", "0", "--members", all(), "--dir", dirOf(9));
         assertEquals(2, port.exitCode());
         assertHolds(port.err(), "synod node: address already in use: members: '" + addresses.get(0) + "'");
@@ -182,7 +181,7 @@ final class ClusterCommandsTest
     private void goesOnWhenItsTerminalIsClosed() throws IOException, InterruptedException
     {
         assertEquals(0, new ProcessBuilder("kill", "-HUP", Long.toString(members.get(0).pid())).start().waitFor());
-        Processes.await("it says nothing", () -> processes.log(logOf(0)).contains("goes on after SIGHUP"));
+        Processes.await("it says nothing", () -> processes.log(logOf(0)).contains("received SIGHUP"));
         Processes.await("it reads its options", () -> processes.log(logOf(0)).contains("none has changed"));
         assertTrue(members.get(0).isAlive());
     }
@@ -190,7 +189,7 @@ final class ClusterCommandsTest
     private void readsItsOptionsAnew() throws IOException, InterruptedException
     {
         hangUpWith("logLevel=error", "logLevel=error is now in effect, instead of info");
-        hangUpWith("logLevel=loud", "keeps the options that it has: logLevel=loud must be one of");
+        hangUpWith("logLevel=loud", "keeps its current options: logLevel=loud must be one of");
         hangUpWith("", "logLevel=info is now in effect, instead of error");
     }
 

@@ -5,29 +5,29 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.etcd.command.EtcdBeside;
 import io.synod.etcd.command.EtcdCommand;
 import io.synod.machines.MachineLog;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.processes.FreePorts;
-import io.synod.protocol.ConfigException;
 import io.synod.testkit.JavaProcess;
 import io.synod.tree.TreeMachine;
 import io.synod.tree.TreeRequest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code synod node --etcd}, as the jar with the gateway runs it. */
@@ -91,13 +91,32 @@ class NodeWithGatewayTest
         }
     }
 
+    /** Its standard output still begins with the line that scripts wait for. */
     @Test
-    void whatIsNoAddressIsRefusedBeforeTheMemberStarts()
+    void theGatewaysCommandLogsLeadersAndKeepsItsCommandLimit() throws Exception
     {
-        try (EtcdBeside gateway = new EtcdBeside())
+        final Path log = directory.resolve("log");
+        final Process process = JavaProcess.small(List.of("-Xmx512m"), EtcdCommand.class,
+            "etcd", "--id", "0", "--members", members, "--dir", directory.resolve("member").toString(),
+            "--listen", "127.0.0.1:0", "--set", "limits.maxSessions=100").redirectError(log.toFile()).start();
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8))
         {
-            assertEquals("--etcd=2379 must be an address and a port, as in 127.0.0.1:2379",
-                assertThrows(ConfigException.class, () -> gateway.prepare("2379")).getMessage());
+            final String first = out.readLine();
+            final Matcher port = Pattern.compile("synod etcd: listening on 127.0.0.1:(\\d+)\\. Try: .*").matcher(first);
+            assertTrue(port.matches(), first);
+            try (Caller caller = new Caller(Integer.parseInt(port.group(1))))
+            {
+                assertEquals("header { revision: 2 }",
+                    caller.call("KV/Put key: \"a\" value: \"" + "x".repeat(1400 << 10) + "\""));
+            }
+            process.toHandle().destroy();
+            assertEquals(0, process.waitFor(), "exit code");
+            final String logged = Files.readString(log);
+            assertTrue(logged.contains("ballot 1.0"), logged);
+        }
+        finally
+        {
+            process.destroyForcibly();
         }
     }
 }

@@ -31,13 +31,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 import io.synod.etcd.command.EtcdBeside;
+import io.synod.options.OptionValues;
 import io.synod.tools.cluster.GatewayOptions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Clients that encrypt, and who is let in. */
@@ -200,12 +199,10 @@ class SecureGatewayTest
     {
         try (EtcdBeside gateway = new EtcdBeside())
         {
-            assertNotNull(gateway.prepare("127.0.0.1:0"));
-            gateway.useOptions(CommandLine.populateCommand(new GatewayOptions(),
-                "--cert-file=" + file("gateway.pem"), "--key-file=" + file("gateway.key"),
-                "--trusted-ca-file=" + file("ca.pem")));
-            final String address = gateway.start(server.node());
-            final int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
+            gateway.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), OptionValues.DEFAULTS
+                .with(GatewayOptions.CERT_FILE, file("gateway.pem")).with(GatewayOptions.KEY_FILE, file("gateway.key"))
+                .with(GatewayOptions.TRUSTED_CA_FILE, file("ca.pem")));
+            final int port = gateway.start(server.node());
             assertEquals(Status.Code.OK, put(port, known));
             assertEquals(Status.Code.UNAVAILABLE, put(port, null));
         }

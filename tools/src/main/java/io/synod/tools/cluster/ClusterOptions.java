@@ -10,7 +10,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.node.ClientConfig;
-import io.synod.node.NodeSetup;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.OwnHost;
 
@@ -20,19 +19,19 @@ public final class ClusterOptions
     @Option(
         names = "--members",
         paramLabel = "ID=HOST:PORT,...",
-        description = "All members with their UDP addresses: the same list that the members have.")
+        description = "The members with their UDP addresses, as in their own --members.")
     private String members;
 
     @Option(
         names = "--cluster-name",
         paramLabel = "NAME",
-        description = "The name that the members have. Default: synod.")
+        description = "The cluster's name. Default: synod.")
     private String clusterName;
 
     @Option(
         names = "--response-host",
         paramLabel = "HOST",
-        description = "The address at which the members reach this machine. Default: the one it has towards them.")
+        description = "The address at which the members reach this machine. Default: detected from the route to them.")
     private String responseHost;
 
     @Mixin
@@ -41,30 +40,35 @@ public final class ClusterOptions
     /** Options that only clients have. */
     private static final String OF_CLIENTS = "responseHost|maxCommandLength|times\\..*";
 
-    /**
-     * The options of a member that serves the clients of a gateway. They may stand in a file, as those of
-     * {@code synod node}.
-     *
-     * @throws ConfigException if an option is wrong; the message says how to correct it.
-     */
-    NodeSetup toMember(final int id, final Path directory)
+    /** The options file and what overrides it, not yet parsed. */
+    Properties given()
+    {
+        return settings.ofMember(Map.of());
+    }
+
+    /** The options of a member with a gateway. The directory is null if the options file must name it. */
+    Properties toMember(final int id, final Path directory)
     {
         final Map<String, String> given = new HashMap<>();
         given.put("members", members);
         given.put("clusterName", clusterName);
         given.put("memberId", Integer.toString(id));
-        given.put("dataDirectory", directory.toString());
+        given.put("dataDirectory", directory == null ? null : directory.toString());
         final Properties properties = settings.ofMember(given);
+        if (!properties.containsKey("dataDirectory"))
+        {
+            throw new ConfigException("--dir is missing: the member needs a directory, as in --dir data/" + id);
+        }
         requireMembers(properties);
         properties.keySet().removeIf(name -> ((String)name).matches(OF_CLIENTS));
-        return NodeSetup.load(GatewayOptions.longRequests(properties));
+        return properties;
     }
 
     private static void requireMembers(final Properties properties)
     {
         if (properties.getProperty("members") == null)
         {
-            throw new ConfigException("--members is missing: give it as the members have it, as in " +
+            throw new ConfigException("--members is missing: give the list of members, as in " +
                 "--members 0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130");
         }
     }

@@ -2,149 +2,83 @@
 package io.synod.tools.cluster;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 import org.agrona.IoUtil;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.OrderedLog;
-import io.synod.ReplicatedStateMachine;
-import io.synod.http.PageServer;
-import io.synod.node.ClientConfig;
-import io.synod.node.NodeSetup;
-import io.synod.node.SynodNode;
+import io.synod.options.OptionValues;
 import io.synod.processes.FreePorts;
 import io.synod.protocol.ConfigException;
-import io.synod.protocol.ConfigException.Prospect;
 
 /**
- * Runs a gateway for clients of another protocol in the foreground: with a member inside, or as a client of the
- * members. Without options it starts a cluster of one member in a temporary directory.
+ * The flags that {@code synod etcd} and {@code synod zookeeper} share. They run a {@link Server} with their gateway:
+ * with a member, as a client of remote members, or, without options, with a temporary cluster of one.
+ * <p>
+ * The standard output has only the command's own few lines, which scripts read. The log goes to the standard error.
  */
 public abstract class GatewayCommand extends ToolCommand implements Callable<Integer>, ServiceCommand
 {
+    /** The end of the help text of {@code --listen}. */
+    protected static final String LISTEN_HELP =
+        " Unlike in 'synod node', this is not the member's UDP address: for that, use --set listen=HOST.";
+
+    /** The end of the help text of the command. */
+    public static final String EXIT_CODES = "Exit codes: 0 stopped on request; 2 an option, address or directory " +
+        "is unusable; 4 its member was removed from the cluster; 75 see --service; 127 a disk failure or an internal " +
+        "error.";
+
     private static final int LEADER_SECONDS = 10;
-    /** Kept in a field, because the JDK drops a logger with its level if nothing refers to it. */
-    private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
 
     @Option(
         names = "--id",
         paramLabel = "ID",
-        description = "Runs this one of --members inside, with the state that the gateway serves. Default: connects " +
-            "to them as a client, if the gateway can.")
+        description = "Runs this member of --members in the same process. Default: the gateway connects to the " +
+            "members as a client.")
     private Integer id;
 
     @Option(
         names = "--dir",
         paramLabel = "DIR",
-        description = "Where the member inside keeps its data. Default, if it is alone: a temporary directory, " +
-            "removed at the end.")
+        description = "Where the member stores its data. Default, without --members: a temporary directory that is " +
+            "deleted at exit.")
     private Path directory;
 
-    @Option(
-        names = "--service",
-        description = "For service managers: ends with exit code 75 instead of 2 if it may work when it is started " +
-            "again, because an address or its directory is in use, or a name is not known yet.")
+    @Option(names = "--service", description = HELP)
     private boolean isService;
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    private volatile OrderedLog log;
-    /** Reads the options of the member inside; null if there is none, or it is only for a trial. */
-    private volatile Supplier<NodeSetup> memberOptions;
-    private Path temporary;
-    /** Null as long as nothing but a signal can end this command. */
-    private volatile Integer exitCode;
-    private volatile boolean isStopping;
+    @Mixin
+    private GatewayFlags gatewayFlags = new GatewayFlags();
 
-    /** Where clients are to connect, before anything is opened. */
-    protected abstract InetSocketAddress address();
+    private final GatewayKind kind;
 
-    /** The state that the gateway serves, for a member inside. */
-    protected abstract ReplicatedStateMachine newMachine();
+    protected GatewayCommand(final GatewayKind kind)
+    {
+        this.kind = kind;
+    }
 
-    /** Connects to members that run elsewhere. */
-    protected abstract OrderedLog connect(ClientConfig config);
+    /** Overrides options with the flags that only this command has. */
+    protected abstract OptionValues applyFlags(OptionValues values);
 
-    /** Begins to serve, and returns the port. */
-    protected abstract int serve(InetSocketAddress address, OrderedLog openedLog) throws IOException;
-
-    /** A command to try with an endpoint; null if there is none. */
+    /** A client command to try with an endpoint without TLS. */
     protected abstract String example(String endpoint);
-
-    /** Done when a leader answers; failed if the members have not the state that the gateway serves. */
-    protected abstract CompletableFuture<?> status();
-
-    /** What the members need, as in "a store". */
-    protected abstract String state();
-
-    /** Ends what {@link #serve} has begun, if it has. */
-    protected abstract void stopServing();
-
-    /** How to reach the members. */
-    protected final ClientConfig clusterConfig()
-    {
-        return cluster.toConfig();
-    }
-
-    private String name()
-    {
-        return commandLine().getCommandSpec().qualifiedName();
-    }
 
     @Override
     public final Integer call() throws InterruptedException
     {
-        NODE_LOGGER.setLevel(Level.WARNING);
-        final InetSocketAddress address = address();
-        final CountDownLatch ending = new CountDownLatch(1);
-        Hangup.ignore(this::onHangup);
-        PageServer.limitSlowClients();
-        Runtime.getRuntime().addShutdownHook(new Thread(() ->
-        {
-            isStopping = true;
-            Runtime.getRuntime().halt(Mistakes.stop(() ->
-            {
-                stop();
-                return exitCode == null ? Exit.OK : exitCode;
-            }, commandLine()));
-        }, "synod-stop"));
-        try
-        {
-            start(address);
-            if (log instanceof SynodNode node)
-            {
-                Watchdog.watch(node::fault);
-                node.onFault(ending::countDown);
-            }
-            ending.await();
-            final Throwable fault = ((SynodNode)log).fault();
-            exitCode = Mistakes.exitCodeOf(fault, commandLine());
-            commandLine().getErr().println(name() + ": the member has ended by a fault: " + fault.getMessage());
-            return exitCode;
-        }
-        catch (final RuntimeException | Error ex)
-        {
-            exitCode = Mistakes.exitCodeOf(ex, commandLine());
-            throw ex;
-        }
+        return new Server(commandLine(), commandLine().getErr(), new GatewayFront()).run();
     }
 
     @Override
@@ -153,25 +87,15 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         return isService;
     }
 
-    /** Uses what has changed in the file of options, as far as that is possible while the member runs. */
-    private void onHangup()
+    private OptionValues applyAllFlags(final OptionValues given)
     {
-        final Supplier<NodeSetup> options = memberOptions;
-        if (options == null || !(log instanceof SynodNode node))
-        {
-            say("goes on after SIGHUP, with the same options: start it again for others");
-            return;
-        }
-        try
-        {
-            final List<String> waiting = node.reload(options.get());
-            say("goes on after SIGHUP, and has read the options of its member anew" +
-                (waiting.isEmpty() ? "" : ". These need a restart: " + String.join(", ", waiting)));
-        }
-        catch (final ConfigException | IllegalStateException ex)
-        {
-            say("goes on after SIGHUP with the options that it has: " + Mistakes.messageOf(ex));
-        }
+        final OptionValues values = applyFlags(gatewayFlags.applyTo(given));
+        return values.isSet(kind.listen) ? values : values.with(kind.listen, "--listen", kind.usualAddress);
+    }
+
+    private String name()
+    {
+        return commandLine().getCommandSpec().qualifiedName();
     }
 
     private void say(final String line)
@@ -180,119 +104,122 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         out().flush();
     }
 
-    private void start(final InetSocketAddress address) throws InterruptedException
+    /** Chooses among the three modes, and prints the command's lines. */
+    private final class GatewayFront implements Server.Front
     {
-        final OrderedLog opened = open();
-        final int port;
-        synchronized (this)
-        {
-            log = opened;
-            try
-            {
-                port = serve(address, log);
-            }
-            catch (final IOException ex)
-            {
-                throw new ConfigException(Prospect.LATER, "--listen=" + address.getHostString() + ":" +
-                    address.getPort() + " cannot be used: " + Mistakes.reasonOf(ex));
-            }
-        }
-        final String endpoint = address.getHostString() + ":" + port;
-        final String example = example(endpoint);
-        say("listening on " + endpoint + (temporary == null ? "" : ", data in " + temporary + " until it ends") +
-            (example == null ? "" : ". Try: " + example));
-        if (!awaitState())
-        {
-            say("no leader yet: a majority of the members must run. 'synod doctor' says more");
-        }
-    }
+        private volatile Path temporary;
+        /** The options of a cluster of one, which are chosen once; null in the other modes. */
+        private ServerOptions trial;
+        private boolean usesTls;
 
-    /** Returns false if nobody answers yet. */
-    private boolean awaitState() throws InterruptedException
-    {
-        try
+        @Override
+        public ServerOptions readOptions()
         {
-            status().get(LEADER_SECONDS, TimeUnit.SECONDS);
-            return true;
+            final ServerOptions options = trial == null ? read() : trial;
+            usesTls = GatewayOptions.usesTls(options.gateways());
+            return options;
         }
-        catch (final TimeoutException ex)
-        {
-            return false;
-        }
-        catch (final ExecutionException ex)
-        {
-            if (isStopping)
-            {
-                // The log was closed before it could answer.
-                return true;
-            }
-            if (ex.getCause() instanceof ConfigException own)
-            {
-                // As keys without the right to ask.
-                throw own;
-            }
-            throw new ConfigException("the members have no " + state() + ", but only a log: start them with '" +
-                name() + " --id 0 --members ... --dir ...'. They say: " + ex.getCause().getMessage());
-        }
-    }
 
-    private OrderedLog open()
-    {
-        final boolean hasCluster = Stream.of("--members", "--config", "--set")
-            .anyMatch(commandLine().getParseResult()::hasMatchedOption);
-        if (!hasCluster)
+        private ServerOptions read()
         {
+            final Properties given = cluster.given();
+            final Properties ofGateways = GatewayOptions.takeFrom(given);
+            if (Stream.of("--members", "--config").noneMatch(commandLine().getParseResult()::hasMatchedOption) &&
+                (given.isEmpty() || !commandLine().getParseResult().hasMatchedOption("--set")))
+            {
+                trial = readTrial(ofGateways);
+                return trial;
+            }
             if (id != null)
             {
-                throw new ConfigException("--id=" + id + " needs --members, which says who that is: " +
-                    "--members 0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130");
+                return ServerOptions.ofMember(cluster.toMember(id, directory), GatewayCommand.this::applyAllFlags);
             }
-            temporary = directory == null ? makeTemporary() : null;
-            final Properties options = new Properties();
-            options.putAll(Map.of("memberId", "0", "members", FreePorts.members(1), "dataDirectory",
-                (directory == null ? temporary.resolve("0") : directory).toString()));
-            return SynodNode.launch(NodeSetup.load(GatewayOptions.longRequests(options)), newMachine());
-        }
-        if (id == null)
-        {
             if (directory != null)
             {
                 throw new ConfigException("--dir=" + directory + " is for a member: add --id to run one");
             }
-            return connect(cluster.toConfig());
+            return ServerOptions.ofClient(cluster.toConfig(), kind, ofGateways, GatewayCommand.this::applyAllFlags);
         }
-        if (directory == null)
-        {
-            throw new ConfigException("--dir is missing: the member needs a directory, as in --dir data/" + id);
-        }
-        memberOptions = () -> cluster.toMember(id, directory);
-        return SynodNode.launch(memberOptions.get(), newMachine());
-    }
 
-    private Path makeTemporary()
-    {
-        try
+        private ServerOptions readTrial(final Properties options)
         {
-            return Files.createTempDirectory(name().replace(' ', '-'));
+            if (id != null)
+            {
+                throw new ConfigException("--id=" + id + " needs --members, as in " +
+                    "--members 0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130");
+            }
+            temporary = directory == null ? makeTemporary() : null;
+            options.putAll(Map.of("memberId", "0", "members", FreePorts.members(1), "logLevel", "warning",
+                "dataDirectory", (directory == null ? temporary.resolve("0") : directory).toString()));
+            return ServerOptions.ofMember(options, GatewayCommand.this::applyAllFlags);
         }
-        catch (final IOException ex)
-        {
-            throw new ConfigException(
-                "no temporary directory can be made, " + Mistakes.reasonOf(ex) + ": name another one with --dir");
-        }
-    }
 
-    private synchronized void stop()
-    {
-        stopServing();
-        if (log != null)
+        private Path makeTemporary()
         {
-            log.close();
+            try
+            {
+                return Files.createTempDirectory(name().replace(' ', '-'));
+            }
+            catch (final IOException ex)
+            {
+                throw new ConfigException(
+                    "cannot create a temporary directory, " + Mistakes.reasonOf(ex) + ": name a directory with --dir");
+            }
         }
-        if (temporary != null)
+
+        @Override
+        public boolean isTrial()
         {
-            IoUtil.delete(temporary.toFile(), ex ->
-                System.err.println(name() + ": " + temporary + " could not be removed: " + ex.getMessage()));
+            return trial != null;
+        }
+
+        @Override
+        public void onListening(final GatewayKind listening, final String endpoint, final NodeLines log)
+        {
+            if (listening != kind)
+            {
+                log.sayListening(listening, endpoint);
+                return;
+            }
+            // Scripts wait for this line.
+            say("listening on " + endpoint + (temporary == null ? "" : ", data in " + temporary + " until it ends") +
+                (usesTls ? "" : ". Try: " + example(endpoint)));
+        }
+
+        @Override
+        public void onStarted(final MemberGateway gateway) throws InterruptedException
+        {
+            try
+            {
+                if (gateway.kind() == kind)
+                {
+                    gateway.status().get(LEADER_SECONDS, TimeUnit.SECONDS);
+                }
+            }
+            catch (final TimeoutException ex)
+            {
+                say("no leader yet: a majority of the members must be running. 'synod doctor' shows the details");
+            }
+            catch (final ExecutionException ex)
+            {
+                if (ex.getCause() instanceof ConfigException own)
+                {
+                    // For instance, credentials without the right to read.
+                    throw own;
+                }
+                throw new ConfigException("the members host no " + kind.state + ", only a log: start them with '" +
+                    name() + " --id 0 --members ... --dir ...'. Their response: " + ex.getCause().getMessage());
+            }
+        }
+
+        @Override
+        public void onStopped()
+        {
+            if (temporary != null)
+            {
+                IoUtil.delete(temporary.toFile(), ex ->
+                    System.err.println(name() + ": " + temporary + " could not be deleted: " + ex.getMessage()));
+            }
         }
     }
 }

@@ -2,102 +2,150 @@
 package io.synod.tools.cluster;
 
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
-import picocli.CommandLine.Option;
-
+import io.synod.options.Option;
+import io.synod.options.OptionType;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 
-/** Who may use a gateway for clients of another protocol, and how: the options that users of etcd know. */
+import static io.synod.options.OptionType.BOOLEAN;
+import static io.synod.options.OptionType.DURATION;
+import static io.synod.options.OptionType.PATH;
+
+/**
+ * Declares the options of the gateways. They share an options file with those of the member, and
+ * {@code docs/reference/options.md} is generated from both.
+ */
 public final class GatewayOptions
 {
-    /** Options that say how long commands may be, or must fit to that. */
-    private static final String LENGTHS = "limits\\..*|transport\\..*|segmentLength";
+    private static final List<Option<?>> ALL = new ArrayList<>();
+    private static final OptionType<String> ADDRESS = OptionType.text("`host:port`");
+    private static final OptionType<List<String>> URLS = OptionType.list("`id=url,...`");
 
-    @Option(
-        names = "--cert-file",
-        paramLabel = "PEM",
-        description = "Encrypts, with this certificate and --key-file. When the files change, the next connection " +
-            "gets the new certificate.")
-    private Path certificate;
+    public static final Option<String> ETCD_LISTEN = add(Option.of("etcd.listen", ADDRESS,
+        "Enables the etcd gateway at this TCP address."));
+    public static final Option<Map<Integer, String>> ETCD_CLIENT_URLS = add(Option.of("etcd.clientUrls",
+        new OptionType<>(URLS.form(), GatewayOptions::parseUrls, GatewayOptions::formatUrls),
+        "The members' gateway URLs, which clients get in the member list.")
+        .byDefault("this gateway only", values -> Map.of()));
+    public static final Option<List<String>> ETCD_CORS = add(Option.of("etcd.cors",
+        OptionType.list("`origin,...` or `*`"),
+        "Web origins whose scripts may call the gateway.")
+        .byDefault(List.of("*")));
 
-    @Option(names = "--key-file", paramLabel = "PEM", description = "The key of the certificate, as PKCS #8.")
-    private Path key;
+    public static final Option<String> ZOOKEEPER_LISTEN = add(Option.of("zookeeper.listen", ADDRESS,
+        "Enables the ZooKeeper gateway at this TCP address."));
+    public static final Option<String> ZOOKEEPER_ADMIN = add(Option.of("zookeeper.admin", ADDRESS,
+        "Serves the read-only HTTP commands of ZooKeeper's admin server."));
+    public static final Option<String> ZOOKEEPER_SUPER_DIGEST = add(Option.of("zookeeper.superDigest",
+        OptionType.text("`name:hash`"),
+        "The digest identity that passes every ACL check.")
+        .secret());
+    public static final Option<Long> ZOOKEEPER_MAX_SESSION_TIMEOUT = add(
+        Option.of("zookeeper.maxSessionTimeout", DURATION,
+        "Upper limit of session timeouts. Set the same value on all gateways.")
+        .byDefault(TimeUnit.SECONDS.toNanos(40)).range("4s", "34560min"));
+    public static final Option<List<String>> ZOOKEEPER_ALLOWED_WORDS = add(Option.of("zookeeper.allowedWords",
+        OptionType.list("`word,...` or `*`"),
+        "Allowed four-letter words and admin commands, like `4lw.commands.whitelist`. `srvr` is always allowed.")
+        .byDefault(List.of("*")));
+    public static final Option<Long> ZOOKEEPER_CONTAINER_CHECK_INTERVAL = add(
+        Option.of("zookeeper.containerCheckInterval", DURATION,
+        "How often empty containers and expired TTL nodes are deleted. The shortest value of all gateways applies.")
+        .byDefault(TimeUnit.MINUTES.toNanos(1)).range("10ms", "1min"));
 
-    @Option(
-        names = "--trusted-ca-file",
-        paramLabel = "PEM",
-        description = "Refuses clients without a certificate for which one of these authorities vouches.")
-    private Path authorities;
+    public static final Option<Path> CERT_FILE = add(Option.of("gateway.certFile", PATH,
+        "PEM certificate. Enables TLS on the gateways."));
+    public static final Option<Path> KEY_FILE = add(Option.of("gateway.keyFile", PATH,
+        "The certificate's private key, as PKCS #8."));
+    public static final Option<Path> TRUSTED_CA_FILE = add(Option.of("gateway.trustedCaFile", PATH,
+        "Clients need a certificate from one of these authorities."));
+    public static final Option<Boolean> CLIENT_CERT_AUTH = add(Option.of("gateway.clientCertAuth", BOOLEAN,
+        "The common name of a client certificate is the etcd user. Needs `gateway.trustedCaFile`.")
+        .byDefault(false));
 
-    @Option(
-        names = "--client-cert-auth",
-        description = "Refuses clients without a certificate, as --trusted-ca-file does, which it needs.")
-    private boolean needsClients;
-
-    @Option(
-        names = "--cors",
-        paramLabel = "ORIGIN",
-        split = ",",
-        description = "Web pages whose programs may use the gateway, as in http://app:8080. Default: *, which are all.")
-    private Set<String> origins = new HashSet<>(Set.of("*"));
-
-    /** Lets a member take what clients of a gateway send, unless its options say how long commands may be. */
-    static Properties longRequests(final Properties ofMember)
+    private GatewayOptions()
     {
-        if (ofMember.stringPropertyNames().stream().noneMatch(name -> name.matches(LENGTHS)))
+    }
+
+    private static <T> Option<T> add(final Option<T> option)
+    {
+        ALL.add(option);
+        return option;
+    }
+
+    /** In the order of the manual. */
+    public static List<Option<?>> all()
+    {
+        return List.copyOf(ALL);
+    }
+
+    /** Removes the options of the gateways from an options file, and returns them. */
+    static Properties takeFrom(final Properties properties)
+    {
+        final Properties taken = new Properties();
+        for (final Option<?> option : ALL)
         {
-            // Requests have up to 1.5 MiB from etcd's clients, and 1 MiB from ZooKeeper's.
-            ofMember.putAll(Map.of("limits.maxCommandLength", "1600k", "limits.maxBatchLength", "1604k"));
+            if (properties.containsKey(option.name()))
+            {
+                taken.put(option.name(), properties.remove(option.name()));
+            }
         }
-        return ofMember;
+        return taken;
     }
 
     /**
-     * Whether there is to be encryption: false if none of its options was given.
+     * Whether the gateways use TLS.
      *
-     * @throws ConfigException if one is missing.
+     * @throws ConfigException if the TLS options are incomplete.
      */
-    public boolean isEncrypted()
+    public static boolean usesTls(final OptionValues values)
     {
-        if (certificate == null && key == null && authorities == null && !needsClients)
+        final boolean hasCertificate = values.get(CERT_FILE) != null;
+        final boolean hasKey = values.get(KEY_FILE) != null;
+        final boolean hasAuthorities = values.get(TRUSTED_CA_FILE) != null;
+        if (!hasCertificate && !hasKey && !hasAuthorities && !values.get(CLIENT_CERT_AUTH))
         {
             return false;
         }
-        if (certificate == null || key == null)
+        if (!hasCertificate || !hasKey)
         {
-            throw new ConfigException("encryption needs both --cert-file and --key-file");
+            throw new ConfigException("TLS needs both --cert-file and --key-file (" + CERT_FILE + " and " + KEY_FILE +
+                " in an options file)");
+        }
+        if (values.get(CLIENT_CERT_AUTH) && !hasAuthorities)
+        {
+            throw new ConfigException(values.labelOf(CLIENT_CERT_AUTH) + " needs --trusted-ca-file (" +
+                TRUSTED_CA_FILE + " in an options file), with the authorities that issue client certificates");
         }
         return true;
     }
 
-    public Path certificate()
+    private static Map<Integer, String> parseUrls(final String name, final String text)
     {
-        return certificate;
+        final Map<Integer, String> urls = new TreeMap<>();
+        for (final String part : URLS.parser().apply(name, text))
+        {
+            if (!part.matches("[0-9]{1,2}=.+"))
+            {
+                throw new ConfigException(
+                    name + " has '" + part + "', must be a member id and a URL, as in 0=http://10.0.0.1:2379");
+            }
+            final int equals = part.indexOf('=');
+            urls.put(Integer.valueOf(part.substring(0, equals)), part.substring(equals + 1));
+        }
+        return urls;
     }
 
-    public Path key()
+    private static String formatUrls(final Map<Integer, String> urls)
     {
-        return key;
-    }
-
-    /** Null if clients need no certificates. */
-    public Path authorities()
-    {
-        return authorities;
-    }
-
-    public boolean needsClients()
-    {
-        return needsClients;
-    }
-
-    /** Of web pages; {@code *} stands for all. */
-    public Set<String> origins()
-    {
-        return origins;
+        return new TreeMap<>(urls).entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
     }
 }

@@ -2,30 +2,77 @@
 package io.synod.tools.cluster;
 
 import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+import io.synod.transport.aeron.Daemon;
 
 /**
- * SIGHUP: comes when a terminal is closed, and from habit, because other servers read their options anew then. Java
- * would end the process.
+ * Handles SIGHUP, which a server receives when it is to reload its options or when its terminal is closed. By default
+ * the JVM would exit.
+ * <p>
+ * The launcher script cannot cover the JVM's own startup by ignoring the signal, because the JVM refuses a handler for
+ * a signal that was ignored when it started. So {@code synod.service} waits for the thread {@value #THREAD} instead.
  */
 public final class Hangup
 {
+    private static final String THREAD = "synod-reload";
+    private static final Semaphore SIGNALS = new Semaphore(0);
+    private static final CompletableFuture<Runnable> LISTENER = new CompletableFuture<>();
+    private static boolean isInstalled;
+
     private Hangup()
     {
     }
 
-    /** Lets the process go on after a SIGHUP, and calls the listener at each, on a thread of its own. */
-    public static void ignore(final Runnable listener)
+    /** From now on the process survives SIGHUP, and keeps the signal for the listener. Call it as early as possible. */
+    public static synchronized void defer()
+    {
+        if (!isInstalled)
+        {
+            isInstalled = true;
+            install();
+            Daemon.start(THREAD, Hangup::deliver);
+        }
+    }
+
+    /** Sets the one listener of this process. It is called once for all signals that have arrived so far. */
+    static void listen(final Runnable listener)
+    {
+        LISTENER.complete(listener);
+    }
+
+    private static void deliver()
+    {
+        final Runnable listener = LISTENER.join();
+        while (true)
+        {
+            SIGNALS.acquireUninterruptibly();
+            SIGNALS.drainPermits();
+            try
+            {
+                listener.run();
+            }
+            catch (final RuntimeException ex)
+            {
+                // The next signal must still be served.
+                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), ex);
+            }
+        }
+    }
+
+    private static void install()
     {
         try
         {
-            // By reflection, because the compiler warns at each use of this class, and has no way to say that it is
-            // meant. There is no other one for signals.
+            // By reflection, because the compiler warns at each use of this class, and the warning cannot be
+            // suppressed. The JDK has no other API for signals.
             final Class<?> signal = Class.forName("sun.misc.Signal");
             final Class<?> handler = Class.forName("sun.misc.SignalHandler");
             final Object onSignal = Proxy.newProxyInstance(
                 Hangup.class.getClassLoader(), new Class<?>[]{handler}, (proxy, method, args) ->
                 {
-                    listener.run();
+                    SIGNALS.release();
                     return null;
                 });
             signal.getMethod("handle", signal, handler)

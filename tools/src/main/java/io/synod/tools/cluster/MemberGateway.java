@@ -2,87 +2,52 @@
 package io.synod.tools.cluster;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Map;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 
 /**
- * Serves clients of another protocol beside a member, in its process. Jars above this one provide it, for
+ * Internal. A gateway as {@link Server} runs it. The gateways' jars provide it through
  * {@link java.util.ServiceLoader}.
  */
 public interface MemberGateway extends AutoCloseable
 {
-    /** The option of {@code synod node} that starts it, with its address. */
-    default String option()
-    {
-        return "--etcd";
-    }
-
-    /** Whose clients it serves, as in "etcd's clients". */
-    default String clients()
-    {
-        return "etcd's clients";
-    }
+    GatewayKind kind();
 
     /**
-     * Takes the address as given on the command line, before the member starts. Returns the state machine that the
-     * member has to host.
+     * Takes the values of {@link GatewayOptions}, before anything is opened.
      *
-     * @throws ConfigException if it is no address.
+     * @throws ConfigException if they cannot work.
      */
-    ReplicatedStateMachine prepare(String address);
+    void configure(InetSocketAddress address, OptionValues options);
+
+    /** Creates the state machine that a member in this process must host. */
+    ReplicatedStateMachine newMachine();
 
     /**
-     * Takes where clients reach the gateways, by member id, before the member starts. Clients are not told of members
-     * that are missing.
-     */
-    void useClientUrls(Map<Integer, String> urls);
-
-    /**
-     * Takes who may use it, after the address and before the member starts.
+     * Starts serving from a member in this process, and returns the port.
      *
-     * @throws ConfigException if there is to be encryption that this gateway does not know.
+     * @throws IOException if the address cannot be bound.
      */
-    default void useOptions(final GatewayOptions options)
-    {
-        if (options.isEncrypted())
-        {
-            throw new ConfigException("--cert-file: this gateway does not encrypt");
-        }
-    }
+    int start(SynodNode node) throws IOException;
 
     /**
-     * Takes the address, as given on the command line, where the gateway shows operators its state over HTTP. Called
-     * after {@link #prepare} and before the member starts.
+     * Starts serving as a client of remote members, and returns the port.
      *
-     * @throws ConfigException if it is no address, or this gateway has nothing to show.
+     * @throws IOException if the address cannot be bound.
      */
-    default void useAdmin(final String address)
-    {
-        throw new ConfigException(option() + " has no commands over HTTP");
-    }
+    int start(SynodClient client, ClientConfig config) throws IOException;
 
-    /**
-     * Takes the greatest timeout that sessions of clients get, after the address and before the member starts.
-     *
-     * @throws ConfigException if it cannot work, or this gateway has no sessions.
-     */
-    default void useMaxSessionTimeout(final Duration timeout)
-    {
-        throw new ConfigException(option() + " has no sessions");
-    }
+    /** Completes when a leader responds; fails if the members do not host the state that this gateway serves. */
+    CompletableFuture<?> status();
 
-    /**
-     * Begins to serve, beside the node that hosts the state machine.
-     *
-     * @throws IOException if it cannot listen there.
-     */
-    String start(SynodNode node) throws IOException;
-
-    /** Ends all calls. Does nothing if it was not started. */
+    /** Closes all connections. Does nothing if the gateway was not started. */
     @Override
     void close();
 }

@@ -12,7 +12,7 @@ import io.synod.protocol.ConfigException;
 /** Which member a command runs or makes, and its other options. */
 final class MemberSettings extends OptionSettings
 {
-    @Option(names = "--id", paramLabel = "ID", description = "Which of --members this one is.")
+    @Option(names = "--id", paramLabel = "ID", description = "This member's id in --members.")
     private String id;
 
     @Option(
@@ -24,13 +24,13 @@ final class MemberSettings extends OptionSettings
     @Option(
         names = "--dir",
         paramLabel = "DIR",
-        description = "Where this member keeps its data: a directory for it alone. It is made if it does not exist.")
+        description = "Where this member stores its data. Created if it does not exist.")
     private String directory;
 
     @Option(
         names = "--cluster-name",
         paramLabel = "NAME",
-        description = "Keeps clusters in one network apart. Give all members and clients the same name. " +
+        description = "Separates clusters on one network. Must be the same on all members and clients. " +
             "Default: synod.")
     private String clusterName;
 
@@ -54,7 +54,7 @@ final class MemberSettings extends OptionSettings
         if (properties.getProperty(name) == null)
         {
             throw new ConfigException(example.substring(0, example.indexOf(' ')) + " is missing: give it, as in " +
-                example + ", or " + name + " in the file of options");
+                example + ", or " + name + " in the options file");
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.logging.Logger;
  * 2026-01-31T09:30:00.125Z INFO    member 0: this member leads, ballot 1.0: the first election of this cluster
  * </pre>
  */
-record NodeLines(int memberId, PrintWriter out, Clock clock)
+record NodeLines(String subject, PrintWriter out, Clock clock)
 {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -31,10 +31,21 @@ record NodeLines(int memberId, PrintWriter out, Clock clock)
         NODE_LOGGER.setFilter(this::print);
     }
 
-    /** Prints a line of the process itself. */
+    /** Prints a line of the process itself, whatever {@code logLevel} is. */
     void say(final String text)
     {
-        print(clock.instant(), Level.INFO, "member " + memberId + ": " + text);
+        print(clock.instant(), Level.INFO, subject + ": " + text);
+    }
+
+    void warn(final String text)
+    {
+        print(clock.instant(), Level.WARNING, subject + ": " + text);
+    }
+
+    /** Scripts wait for this line, and read the port from it. */
+    void sayListening(final GatewayKind kind, final String endpoint)
+    {
+        say(kind.product + "'s clients connect to " + endpoint);
     }
 
     private boolean print(final LogRecord line)

@@ -20,22 +20,21 @@ class OptionSettings
     @Option(
         names = "--config",
         paramLabel = "FILE",
-        description = "Reads options from a file with name=value in each line; a member's file will do for clients " +
-            "too. Options on the command line override it.")
+        description = "Reads options from a file with name=value in each line. Clients can use a member's file. " +
+            "The command line overrides the file.")
     private Path file;
 
     @Option(
         names = "--keys",
         paramLabel = "FILE",
-        description = "The keys of a cluster that has some, as 'synod keys' makes them. Default: none; then " +
-            "everybody who reaches a member can do everything.")
+        description = "The key file, from 'synod keys'. Default: none; in a cluster without keys, anyone who can " +
+            "reach a member has all rights.")
     private String keys;
 
     @Option(
         names = "--set",
         paramLabel = "NAME=VALUE",
-        description = "Sets one more option, by the name that it has in such a file: " +
-            "--set timing.heartbeatInterval=20ms.")
+        description = "Sets any option of docs/reference/options.md, as in --set timing.heartbeatInterval=20ms.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     /**
@@ -49,7 +48,7 @@ class OptionSettings
 
     /**
      * As {@link #ofMember}, for a client. If the file is that of a member, only the options that both have in common
-     * are used.
+     * are used. Options of gateways are left out.
      */
     Properties ofClient(final Map<String, String> commandLine)
     {
@@ -59,7 +58,8 @@ class OptionSettings
         {
             properties.keySet().retainAll(SHARED);
         }
-        return overridden(properties, commandLine);
+        GatewayOptions.takeFrom(overridden(properties, commandLine));
+        return properties;
     }
 
     private Properties overridden(final Properties properties, final Map<String, String> commandLine)

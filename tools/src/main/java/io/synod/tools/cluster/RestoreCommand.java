@@ -20,7 +20,6 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.NodeConfig;
-import io.synod.node.NodeSetup;
 import io.synod.protocol.ConfigException;
 
 /** Makes the directory of a new member from a backup. */
@@ -92,7 +91,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     private void restore(final PrintWriter out) throws IOException
     {
         final Properties properties = settings.read(Map.of());
-        final NodeConfig config = NodeSetup.load(properties).config();
+        final NodeConfig config = ServerOptions.ofMember(properties, values -> values).member().config();
         final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
         out.println(config.dataDirectory() + " has all commands to " +
             StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());

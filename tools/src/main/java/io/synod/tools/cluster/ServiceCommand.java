@@ -4,6 +4,10 @@ package io.synod.tools.cluster;
 /** A command that a service manager may run. */
 public interface ServiceCommand
 {
-    /** Whether {@code --service} was given: then the exit code tells passing problems from mistakes. */
+    /** Help text of {@code --service}. */
+    String HELP = "For service managers: exits with 75 instead of 2 if a later attempt may succeed, because an " +
+        "address or the directory is in use, or a host name does not resolve yet.";
+
+    /** Whether {@code --service} was given: then the exit code distinguishes temporary problems from mistakes. */
     boolean isService();
 }

@@ -3,8 +3,8 @@
  * The commands that run a member, use a cluster, or show its state.
  *
  * <pre>
- *   NodeCommand --&gt; SynodNode          AppendCommand, TailCommand --&gt; SynodClient
- *     --&gt; MemberGateway                    provided by jars above, for clients of other protocols
+ *   NodeCommand, GatewayCommand --&gt; Server --&gt; SynodNode, MemberGateway (provided by the gateways' jars)
+ *   AppendCommand, TailCommand --&gt; SynodClient
  *   StatusCommand, DoctorCommand --&gt; ClusterAdmin, NodeReport
  *   BackupCommand --&gt; BackupClient       RestoreCommand --&gt; io.synod.backup
  *   RecoverCommand --&gt; Survivor

@@ -39,6 +39,12 @@ final class OptionSettingsTest
     }
 
     @Test
+    void clientsIgnoreTheOptionsOfGateways() throws IOException
+    {
+        assertEquals(Map.of("members", "0=a:1"), ofClient("members=0=a:1", "etcd.listen=a:2379"));
+    }
+
+    @Test
     void aFileOfClientsIsTakenWhole() throws IOException
     {
         assertEquals(Map.of("members", "0=a:1", "responseHost", "b"), ofClient("members=0=a:1", "responseHost=b"));

@@ -4,74 +4,89 @@ package io.synod.etcd.command;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.etcd.ClusterView;
 import io.synod.etcd.EtcdGateway;
 import io.synod.etcd.GatewayConfig;
 import io.synod.etcd.Tls;
-import io.synod.http.Addresses;
 import io.synod.machines.MainMachine;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.options.OptionValues;
 import io.synod.store.StoreMachine;
+import io.synod.tools.cluster.GatewayKind;
 import io.synod.tools.cluster.GatewayOptions;
 import io.synod.tools.cluster.MemberGateway;
 import io.synod.tree.TreeMachine;
 
-/** The gateway of {@code synod node --etcd}. */
+/** The etcd gateway of {@code synod node} and {@code synod etcd}. */
 public final class EtcdBeside implements MemberGateway
 {
     /** It would report each call that a client has given up. Kept in a field, else the JDK drops it with its level. */
     private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
 
-    private InetSocketAddress address;
-    private Map<Integer, String> clientUrls = Map.of();
+    private Map<Integer, String> clientUrls;
     private GatewayConfig config;
     private EtcdGateway gateway;
 
     @Override
-    public ReplicatedStateMachine prepare(final String text)
+    public GatewayKind kind()
     {
-        address = Addresses.parse("--etcd", text, "127.0.0.1:2379");
-        config = GatewayConfig.listen(address);
-        return newMachine();
+        return GatewayKind.ETCD;
+    }
+
+    @Override
+    public void configure(final InetSocketAddress address, final OptionValues options)
+    {
+        GRPC_LOGGER.setLevel(Level.SEVERE);
+        clientUrls = options.get(GatewayOptions.ETCD_CLIENT_URLS);
+        config = GatewayConfig.listen(address).withOrigins(Set.copyOf(options.get(GatewayOptions.ETCD_CORS)));
+        if (GatewayOptions.usesTls(options))
+        {
+            config = config.withTls(new Tls(options.get(GatewayOptions.CERT_FILE), options.get(GatewayOptions.KEY_FILE),
+                options.get(GatewayOptions.TRUSTED_CA_FILE), options.get(GatewayOptions.CLIENT_CERT_AUTH)));
+        }
     }
 
     /**
-     * The store, and a tree for ZooKeeper's clients: other members may let those in, and all must know what they do.
-     * Until then the store has the heap for itself.
+     * The store, and a tree: other members may serve ZooKeeper clients, and all must apply their commands. Until then
+     * the store can use the whole heap.
      */
-    static ReplicatedStateMachine newMachine()
+    @Override
+    public ReplicatedStateMachine newMachine()
     {
         return new MainMachine(new StoreMachine()).add(TreeMachine.NAME, new TreeMachine());
     }
 
     @Override
-    public void useClientUrls(final Map<Integer, String> urls)
+    public int start(final SynodNode node) throws IOException
     {
-        clientUrls = Map.copyOf(urls);
+        return serve(node, ClusterView.of(node));
     }
 
     @Override
-    public void useOptions(final GatewayOptions options)
+    public int start(final SynodClient client, final ClientConfig clientConfig) throws IOException
     {
-        config = with(options, config);
+        return serve(client, ClusterView.of(clientConfig));
     }
 
-    static GatewayConfig with(final GatewayOptions options, final GatewayConfig config)
+    private int serve(final OrderedLog log, final ClusterView view) throws IOException
     {
-        return config.withOrigins(options.origins()).withTls(options.isEncrypted() ?
-            new Tls(options.certificate(), options.key(), options.authorities(), options.needsClients()) : null);
+        gateway = EtcdGateway.start(config.withCluster(view.withClientUrls(clientUrls)), log);
+        return gateway.port();
     }
 
     @Override
-    public String start(final SynodNode node) throws IOException
+    public CompletableFuture<?> status()
     {
-        GRPC_LOGGER.setLevel(Level.SEVERE);
-        gateway = EtcdGateway.start(config.withCluster(ClusterView.of(node).withClientUrls(clientUrls)), node);
-        return address.getHostString() + ":" + gateway.port();
+        return gateway.status();
     }
 
     @Override

@@ -1,38 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd.command;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.OrderedLog;
-import io.synod.ReplicatedStateMachine;
-import io.synod.etcd.ClusterView;
-import io.synod.etcd.EtcdGateway;
-import io.synod.etcd.GatewayConfig;
-import io.synod.http.Addresses;
-import io.synod.node.ClientConfig;
-import io.synod.node.SynodClient;
-import io.synod.node.SynodNode;
+import io.synod.options.OptionValues;
 import io.synod.tools.GatewayMain;
 import io.synod.tools.cluster.GatewayCommand;
+import io.synod.tools.cluster.GatewayFlags;
+import io.synod.tools.cluster.GatewayKind;
 import io.synod.tools.cluster.GatewayOptions;
 
-/** Runs a gateway for etcd's clients in the foreground. */
+/** The flags of {@code synod etcd}. */
 @Command(
     name = "synod etcd",
     subcommands = {ImportCommand.class, ExportCommand.class},
     description = {
-        "Lets etcd's clients use Synod, until you press Ctrl-C or kill it.",
-        "Without options it starts a cluster of one member in a temporary directory, to try things."
+        "Serves etcd clients until Ctrl-C or SIGTERM.",
+        "Without options it starts a one-member cluster in a temporary directory, for a first try."
     },
     footer = {
         "",
@@ -42,35 +29,33 @@ import io.synod.tools.cluster.GatewayOptions;
         "With three members, each with its own --id, --dir and --listen:",
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod etcd --id 0 --members $M --dir data/0 --listen 127.0.0.1:2379",
-        "Beside them, as a client:",
+        "An additional gateway, as a client of these members:",
         "  synod etcd --members $M --listen 127.0.0.1:12379",
         "",
-        "Exit codes: 0 you asked it to end; 2 its options, its address or its directory cannot work; 4 its member " +
-            "was removed from the cluster; 75 see --service; 127 it has ended by a fault."
+        "All options are listed in docs/reference/options.md.",
+        "",
+        GatewayCommand.EXIT_CODES
     })
 public final class EtcdCommand extends GatewayCommand
 {
-    /** It would report each call that a client has given up. */
-    private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
-
     @Option(
         names = "--listen",
         paramLabel = "HOST:PORT",
-        description = "Where etcd's clients connect, with gRPC or JSON. Default: 127.0.0.1:2379.")
-    private String listen = "127.0.0.1:2379";
+        description = "The TCP address for etcd clients, gRPC or JSON. Default: 127.0.0.1:2379." + LISTEN_HELP)
+    private String listen;
 
     @Option(
         names = "--client-urls",
         paramLabel = "ID=URL",
         split = ",",
-        description = "How clients reach the gateways of the members, as in 0=http://10.0.0.1:2379,1=... : clients " +
-            "that ask for the members go on there. Default: only this one, if it runs a member.")
-    private Map<Integer, String> clientUrls = new LinkedHashMap<>();
+        description = "The members' gateway URLs, which clients get in the member list, as in " +
+            "0=http://10.0.0.1:2379,1=... Default: this gateway only, if it runs a member.")
+    private Map<Integer, String> clientUrls;
 
-    @Mixin
-    private GatewayOptions options = new GatewayOptions();
-
-    private EtcdGateway gateway;
+    public EtcdCommand()
+    {
+        super(GatewayKind.ETCD);
+    }
 
     /**
      * Ends the process with the exit code of the command. The arguments are options, with or without the name of the
@@ -88,57 +73,15 @@ public final class EtcdCommand extends GatewayCommand
     }
 
     @Override
-    protected InetSocketAddress address()
+    protected OptionValues applyFlags(final OptionValues given)
     {
-        GRPC_LOGGER.setLevel(Level.SEVERE);
-        return Addresses.parse("--listen", listen, "127.0.0.1:2379");
-    }
-
-    @Override
-    protected ReplicatedStateMachine newMachine()
-    {
-        return EtcdBeside.newMachine();
-    }
-
-    @Override
-    protected OrderedLog connect(final ClientConfig config)
-    {
-        return SynodClient.connect(config);
-    }
-
-    @Override
-    protected int serve(final InetSocketAddress address, final OrderedLog log) throws IOException
-    {
-        final ClusterView view = log instanceof SynodNode node ? ClusterView.of(node) : ClusterView.of(clusterConfig());
-        gateway = EtcdGateway.start(EtcdBeside.with(options, GatewayConfig.listen(address))
-            .withCluster(view.withClientUrls(clientUrls)), log);
-        return gateway.port();
+        final OptionValues values = GatewayFlags.with(given, GatewayOptions.ETCD_LISTEN, "--listen", listen);
+        return GatewayFlags.with(values, GatewayOptions.ETCD_CLIENT_URLS, "--client-urls", clientUrls);
     }
 
     @Override
     protected String example(final String endpoint)
     {
-        return options.isEncrypted() ? null : "ETCDCTL_API=3 etcdctl --endpoints " + endpoint + " put hello world";
-    }
-
-    @Override
-    protected CompletableFuture<?> status()
-    {
-        return gateway.status();
-    }
-
-    @Override
-    protected String state()
-    {
-        return "store";
-    }
-
-    @Override
-    protected void stopServing()
-    {
-        if (gateway != null)
-        {
-            gateway.close();
-        }
+        return "ETCDCTL_API=3 etcdctl --endpoints " + endpoint + " put hello world";
     }
 }

@@ -4,95 +4,81 @@ package io.synod.zookeeper.command;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.connections.PemFiles;
 import io.synod.http.Addresses;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
-import io.synod.protocol.ConfigException;
+import io.synod.options.OptionValues;
+import io.synod.tools.cluster.GatewayKind;
 import io.synod.tools.cluster.GatewayOptions;
 import io.synod.tools.cluster.MemberGateway;
 import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.GatewayConfig;
 import io.synod.zookeeper.ZooKeeperGateway;
 
-/** The gateway of {@code synod node --zookeeper}. */
+/** The ZooKeeper gateway of {@code synod node} and {@code synod zookeeper}. */
 public final class ZooKeeperBeside implements MemberGateway
 {
-    static final String ADMIN_EXAMPLE = "127.0.0.1:8080";
-
-    private final TreeMachine tree = new TreeMachine();
-    private InetSocketAddress address;
+    private TreeMachine tree;
     private GatewayConfig config;
     private ZooKeeperGateway gateway;
 
     @Override
-    public String option()
+    public GatewayKind kind()
     {
-        return "--zookeeper";
+        return GatewayKind.ZOOKEEPER;
     }
 
     @Override
-    public String clients()
+    public void configure(final InetSocketAddress address, final OptionValues options)
     {
-        return "ZooKeeper's clients";
+        config = GatewayConfig.listen(address)
+            .withSuperDigest(options.get(GatewayOptions.ZOOKEEPER_SUPER_DIGEST))
+            .withMaxSessionTimeout(Duration.ofNanos(options.get(GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT)))
+            .withAllowedWords(options.get(GatewayOptions.ZOOKEEPER_ALLOWED_WORDS))
+            .withContainerCheckInterval(
+                Duration.ofNanos(options.get(GatewayOptions.ZOOKEEPER_CONTAINER_CHECK_INTERVAL)));
+        if (options.isSet(GatewayOptions.ZOOKEEPER_ADMIN))
+        {
+            config = config.withAdmin(Addresses.parse(options.labelOf(GatewayOptions.ZOOKEEPER_ADMIN),
+                options.get(GatewayOptions.ZOOKEEPER_ADMIN), "127.0.0.1:8080"));
+        }
+        if (GatewayOptions.usesTls(options))
+        {
+            config = config.withTls(new PemFiles(options.get(GatewayOptions.CERT_FILE),
+                options.get(GatewayOptions.KEY_FILE), options.get(GatewayOptions.TRUSTED_CA_FILE)));
+        }
     }
 
     @Override
-    public ReplicatedStateMachine prepare(final String text)
+    public ReplicatedStateMachine newMachine()
     {
-        address = Addresses.parse(option(), text, ZooKeeperCommand.EXAMPLE);
-        config = GatewayConfig.listen(address);
+        tree = new TreeMachine();
         return ZooKeeperGateway.host(tree);
     }
 
-    /** ZooKeeper's clients have a list of all addresses themselves. */
     @Override
-    public void useClientUrls(final Map<Integer, String> urls)
-    {
-        // Those are of etcd's clients.
-    }
-
-    @Override
-    public void useOptions(final GatewayOptions options)
-    {
-        config = with(options, config);
-    }
-
-    @Override
-    public void useAdmin(final String text)
-    {
-        config = config.withAdmin(adminAddress("--zookeeper-admin", text));
-    }
-
-    @Override
-    public void useMaxSessionTimeout(final Duration timeout)
-    {
-        config = config.withMaxSessionTimeout(timeout);
-    }
-
-    /** Null if there is to be none. */
-    static InetSocketAddress adminAddress(final String option, final String text)
-    {
-        return text == null ? null : Addresses.parse(option, text, ADMIN_EXAMPLE);
-    }
-
-    static GatewayConfig with(final GatewayOptions options, final GatewayConfig config)
-    {
-        if (options.isEncrypted() && options.needsClients() && options.authorities() == null)
-        {
-            throw new ConfigException("--client-cert-auth needs --trusted-ca-file, which says who vouches for clients");
-        }
-        return !options.isEncrypted() ? config :
-            config.withTls(new PemFiles(options.certificate(), options.key(), options.authorities()));
-    }
-
-    @Override
-    public String start(final SynodNode node) throws IOException
+    public int start(final SynodNode node) throws IOException
     {
         gateway = ZooKeeperGateway.start(config, node, tree);
-        return address.getHostString() + ":" + gateway.port();
+        return gateway.port();
+    }
+
+    @Override
+    public int start(final SynodClient client, final ClientConfig clientConfig) throws IOException
+    {
+        gateway = ZooKeeperGateway.start(config, client);
+        return gateway.port();
+    }
+
+    @Override
+    public CompletableFuture<?> status()
+    {
+        return gateway.status();
     }
 
     @Override

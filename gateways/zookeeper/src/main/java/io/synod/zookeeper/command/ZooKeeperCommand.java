@@ -1,35 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper.command;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.OrderedLog;
-import io.synod.ReplicatedStateMachine;
-import io.synod.http.Addresses;
-import io.synod.node.ClientConfig;
-import io.synod.node.SynodClient;
-import io.synod.node.SynodNode;
+import io.synod.options.OptionValues;
 import io.synod.tools.GatewayMain;
 import io.synod.tools.cluster.GatewayCommand;
+import io.synod.tools.cluster.GatewayFlags;
+import io.synod.tools.cluster.GatewayKind;
 import io.synod.tools.cluster.GatewayOptions;
-import io.synod.tree.TreeMachine;
-import io.synod.zookeeper.GatewayConfig;
-import io.synod.zookeeper.ZooKeeperGateway;
 
-/** Runs a gateway for ZooKeeper's clients in the foreground. */
+/** The flags of {@code synod zookeeper}. */
 @Command(
     name = "synod zookeeper",
     subcommands = ImportCommand.class,
     description = {
-        "Lets ZooKeeper's clients use Synod, until you press Ctrl-C or kill it.",
-        "Without options it starts a cluster of one member in a temporary directory, to try things."
+        "Serves ZooKeeper clients until Ctrl-C or SIGTERM.",
+        "Without options it starts a one-member cluster in a temporary directory, for a first try."
     },
     footer = {
         "",
@@ -39,49 +27,45 @@ import io.synod.zookeeper.ZooKeeperGateway;
         "With three members, each with its own --id, --dir and --listen:",
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod zookeeper --id 0 --members $M --dir data/0 --listen 127.0.0.1:2181",
-        "Beside them, as a client:",
+        "An additional gateway, as a client of these members:",
         "  synod zookeeper --members $M --listen 127.0.0.1:12181",
         "",
-        "Exit codes: 0 you asked it to end; 2 its options, its address or its directory cannot work; 4 its member " +
-            "was removed from the cluster; 75 see --service; 127 it has ended by a fault."
+        "All options are listed in docs/reference/options.md.",
+        "",
+        GatewayCommand.EXIT_CODES
     })
 public final class ZooKeeperCommand extends GatewayCommand
 {
-    static final String EXAMPLE = "127.0.0.1:2181";
-
     @Option(
         names = "--listen",
         paramLabel = "HOST:PORT",
-        description = "Where ZooKeeper's clients connect. Default: " + EXAMPLE + ".")
-    private String listen = EXAMPLE;
+        description = "The TCP address for ZooKeeper clients. Default: 127.0.0.1:2181." + LISTEN_HELP)
+    private String listen;
 
     @Option(
         names = "--super-digest",
         paramLabel = "NAME:HASH",
-        description = "Lets a client do everything that proves this identity, as ZooKeeper's superDigest. Default: " +
-            "nobody may.")
+        description = "The digest identity that passes every ACL check. Other local users can see a command line, " +
+            "so prefer zookeeper.superDigest in the options file. Default: none.")
     private String superDigest;
 
     @Option(
         names = "--admin",
         paramLabel = "HOST:PORT",
-        description = "Answers the HTTP commands of ZooKeeper's admin server there, as in " +
-            ZooKeeperBeside.ADMIN_EXAMPLE + ", those that only show things. Everybody who reaches the address sees " +
-            "them. Default: nowhere.")
+        description = "Serves the read-only HTTP commands of ZooKeeper's admin server, as at 127.0.0.1:8080, to " +
+            "anyone who can reach that address. Default: none.")
     private String admin;
 
     @Option(
         names = "--max-session-timeout",
         paramLabel = "SECONDS",
-        description = "The greatest timeout that a session gets, as ZooKeeper's maxSessionTimeout, but in seconds. " +
-            "Give all gateways the same. Default: 40.")
+        description = "The upper limit of session timeouts. Set the same value on all gateways. Default: 40.")
     private Integer maxTimeoutSeconds;
 
-    @Mixin
-    private GatewayOptions options = new GatewayOptions();
-
-    private final TreeMachine tree = new TreeMachine();
-    private ZooKeeperGateway gateway;
+    public ZooKeeperCommand()
+    {
+        super(GatewayKind.ZOOKEEPER);
+    }
 
     /**
      * Ends the process with the exit code of the command. The arguments are options, with or without the name of the
@@ -93,61 +77,18 @@ public final class ZooKeeperCommand extends GatewayCommand
     }
 
     @Override
-    protected InetSocketAddress address()
+    protected OptionValues applyFlags(final OptionValues given)
     {
-        return Addresses.parse("--listen", listen, EXAMPLE);
-    }
-
-    @Override
-    protected ReplicatedStateMachine newMachine()
-    {
-        return ZooKeeperGateway.host(tree);
-    }
-
-    @Override
-    protected OrderedLog connect(final ClientConfig config)
-    {
-        return SynodClient.connect(config);
-    }
-
-    @Override
-    protected int serve(final InetSocketAddress address, final OrderedLog log) throws IOException
-    {
-        GatewayConfig config = ZooKeeperBeside.with(options, GatewayConfig.listen(address))
-            .withSuperDigest(superDigest).withAdmin(ZooKeeperBeside.adminAddress("--admin", admin));
-        if (maxTimeoutSeconds != null)
-        {
-            config = config.withMaxSessionTimeout(Duration.ofSeconds(maxTimeoutSeconds));
-        }
-        gateway = log instanceof SynodNode node ? ZooKeeperGateway.start(config, node, tree) :
-            ZooKeeperGateway.start(config, (SynodClient)log);
-        return gateway.port();
+        OptionValues values = GatewayFlags.with(given, GatewayOptions.ZOOKEEPER_LISTEN, "--listen", listen);
+        values = GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_SUPER_DIGEST, "--super-digest", superDigest);
+        values = GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_ADMIN, "--admin", admin);
+        return GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT, "--max-session-timeout",
+            GatewayFlags.nanosOf(maxTimeoutSeconds));
     }
 
     @Override
     protected String example(final String endpoint)
     {
-        return options.isEncrypted() ? null : "zkCli.sh -server " + endpoint + " create /hello world";
-    }
-
-    @Override
-    protected CompletableFuture<?> status()
-    {
-        return gateway.status();
-    }
-
-    @Override
-    protected String state()
-    {
-        return "tree";
-    }
-
-    @Override
-    protected void stopServing()
-    {
-        if (gateway != null)
-        {
-            gateway.close();
-        }
+        return "zkCli.sh -server " + endpoint + " create /hello world";
     }
 }

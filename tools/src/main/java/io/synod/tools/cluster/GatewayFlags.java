@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import picocli.CommandLine.Option;
+
+import io.synod.options.OptionValues;
+
+/** The flags that all servers have for their gateways, under the names that etcd uses. */
+public final class GatewayFlags
+{
+    @Option(
+        names = "--cert-file",
+        paramLabel = "PEM",
+        description = "Enables TLS on the gateways, with this certificate and --key-file. Changed files are used " +
+            "from the next connection on.")
+    private Path certificate;
+
+    @Option(names = "--key-file", paramLabel = "PEM", description = "The certificate's private key, as PKCS #8.")
+    private Path key;
+
+    @Option(
+        names = "--trusted-ca-file",
+        paramLabel = "PEM",
+        description = "Rejects gateway clients without a certificate from one of these authorities.")
+    private Path authorities;
+
+    @Option(
+        names = "--client-cert-auth",
+        description = "Takes the common name of a client certificate as the etcd user. Needs --trusted-ca-file.")
+    private Boolean needsClients;
+
+    @Option(
+        names = "--cors",
+        paramLabel = "ORIGIN",
+        split = ",",
+        description = "Web origins whose scripts may call the etcd gateway, as in http://app:8080. Default: *, any.")
+    private List<String> origins;
+
+    OptionValues applyTo(final OptionValues given)
+    {
+        OptionValues values = with(given, GatewayOptions.CERT_FILE, "--cert-file", certificate);
+        values = with(values, GatewayOptions.KEY_FILE, "--key-file", key);
+        values = with(values, GatewayOptions.TRUSTED_CA_FILE, "--trusted-ca-file", authorities);
+        values = with(values, GatewayOptions.CLIENT_CERT_AUTH, "--client-cert-auth", needsClients);
+        return with(values, GatewayOptions.ETCD_CORS, "--cors", origins);
+    }
+
+    /** Overrides an option with a flag, whose value is null if the flag was not given. */
+    public static <T> OptionValues with(
+        final OptionValues values, final io.synod.options.Option<T> option, final String flag, final T value)
+    {
+        return value == null ? values : values.with(option, flag, value);
+    }
+
+    /** The value of a duration option for a flag in seconds, which is null if it was not given. */
+    public static Long nanosOf(final Integer seconds)
+    {
+        return seconds == null ? null : TimeUnit.SECONDS.toNanos(seconds);
+    }
+}

@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.CloseHelper;
+import picocli.CommandLine;
+
+import io.synod.OrderedLog;
+import io.synod.ReplicatedStateMachine;
+import io.synod.handle.Closing;
+import io.synod.member.Release;
+import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
+import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.ConfigException.Prospect;
+
+/**
+ * Runs a member with any gateways, or a gateway without a member, until the process is told to stop or the member
+ * fails. {@code synod node}, {@code synod etcd} and {@code synod zookeeper} differ only in their {@link Front}.
+ */
+final class Server
+{
+    /** A node that is out of memory may have a fault, and no thread that could report it. */
+    private static final long POLL_INTERVAL_MS = 50;
+
+    /** What a command contributes: its flags, and the lines that it prints. */
+    interface Front
+    {
+        /** Reads the options file and the command line, at startup and at each SIGHUP. */
+        ServerOptions readOptions();
+
+        /** Reports that a gateway accepts connections. */
+        void onListening(GatewayKind kind, String endpoint, NodeLines log);
+
+        /** Whether the member only exists for a first try, and so is not announced in the log. */
+        default boolean isTrial()
+        {
+            return false;
+        }
+
+        /** Called for each gateway once all are listening. A {@link ConfigException} stops the server. */
+        default void onStarted(final MemberGateway gateway) throws InterruptedException
+        {
+        }
+
+        /** Called when everything is closed. */
+        default void onStopped()
+        {
+        }
+    }
+
+    private final CommandLine commandLine;
+    private final PrintWriter logWriter;
+    private final Front front;
+    private final List<MemberGateway> gateways = new ArrayList<>();
+    private final CountDownLatch ending = new CountDownLatch(1);
+    private final Thread stopHook = new Thread(this::onExit, "synod-stop");
+    /** As at startup. */
+    private ServerOptions options;
+    private NodeLines lines;
+    /** The member or the client; null until it has started. */
+    private volatile OrderedLog log;
+    private volatile int exitCode = Exit.OK;
+    private volatile boolean isStopping;
+
+    Server(final CommandLine commandLine, final PrintWriter logWriter, final Front front)
+    {
+        this.commandLine = commandLine;
+        this.logWriter = logWriter;
+        this.front = front;
+    }
+
+    /** Returns the exit code. */
+    int run() throws InterruptedException
+    {
+        Hangup.defer();
+        Runtime.getRuntime().addShutdownHook(stopHook);
+        try
+        {
+            start();
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            exitCode = Mistakes.exitCodeOf(ex, commandLine);
+            tryClose();
+            removeStopHook();
+            throw ex;
+        }
+        boolean isEnding = false;
+        while (!isEnding && fault() == null)
+        {
+            isEnding = ending.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        }
+        return fault() == null ? close() : onFault();
+    }
+
+    /** Makes {@link #run} stop everything and return. Any thread may call it. */
+    void requestStop()
+    {
+        ending.countDown();
+    }
+
+    private void start() throws InterruptedException
+    {
+        options = front.readOptions();
+        final List<InetSocketAddress> addresses = new ArrayList<>();
+        for (final GatewayKind kind : options.kinds())
+        {
+            final MemberGateway gateway = kind.load(options.gateways());
+            final InetSocketAddress address = kind.address(options.gateways());
+            gateway.configure(address, options.gateways());
+            addresses.add(address);
+            synchronized (this)
+            {
+                gateways.add(gateway);
+            }
+        }
+        final NodeSetup member = options.member();
+        lines = new NodeLines(
+            member == null ? "gateway" : "member " + member.config().memberId(), logWriter, Clock.systemUTC());
+        lines.takeLog();
+        log = member == null ? SynodClient.connect(options.client()) : launch(member);
+        for (int i = 0; i < gateways.size(); i++)
+        {
+            final int port = listen(gateways.get(i));
+            front.onListening(gateways.get(i).kind(), addresses.get(i).getHostString() + ":" + port, lines);
+        }
+        Hangup.listen(this::reload);
+        checkGateways();
+    }
+
+    private SynodNode launch(final NodeSetup setup)
+    {
+        final NodeConfig config = setup.config();
+        if (!front.isTrial())
+        {
+            lines.say("synod " + Release.NAME + ", member " + config.memberId() + " of cluster '" +
+                config.clusterName() + "' at " + config.members().address(config.memberId()).endpoint() +
+                " (UDP)" + (setup.listen().isEmpty() ? "" : ", listens at " + setup.listen()) + ", process " +
+                ProcessHandle.current().pid());
+        }
+        if (options.warning() != null)
+        {
+            lines.warn(options.warning());
+        }
+        final ReplicatedStateMachine machine =
+            gateways.isEmpty() ? null : gateways.get(gateways.size() - 1).newMachine();
+        final SynodNode node = SynodNode.launch(setup, machine);
+        Watchdog.watch(node::fault);
+        node.onFault(ending::countDown);
+        return node;
+    }
+
+    private synchronized int listen(final MemberGateway gateway)
+    {
+        try
+        {
+            return log instanceof SynodNode node ?
+                gateway.start(node) : gateway.start((SynodClient)log, options.client());
+        }
+        catch (final IOException ex)
+        {
+            throw new ConfigException(Prospect.LATER,
+                gateway.kind().setting(options.gateways()) + " cannot be used: " + Mistakes.reasonOf(ex));
+        }
+    }
+
+    private void checkGateways() throws InterruptedException
+    {
+        try
+        {
+            for (final MemberGateway gateway : gateways)
+            {
+                front.onStarted(gateway);
+            }
+        }
+        catch (final ConfigException ex)
+        {
+            // Requests also fail when the log stops, and then that is what must be reported.
+            if (!isStopping && fault() == null)
+            {
+                throw ex;
+            }
+        }
+    }
+
+    /** Applies the reloadable options, and logs the changed ones that need a restart. */
+    private void reload()
+    {
+        if (!(log instanceof SynodNode node))
+        {
+            lines.say("ignores SIGHUP: without a member, all options need a restart");
+            return;
+        }
+        lines.say("received SIGHUP, reloading the options");
+        try
+        {
+            final ServerOptions changed = front.readOptions();
+            node.reload(changed.member());
+            options.gateways().changesTo(changed.gateways(), GatewayOptions.all())
+                .forEach(change -> lines.warn(change.message()));
+        }
+        catch (final ConfigException | IllegalStateException ex)
+        {
+            lines.warn("keeps its current options: " + Mistakes.messageOf(ex));
+        }
+    }
+
+    /** Null unless a fault has stopped the member. */
+    private Throwable fault()
+    {
+        return log instanceof SynodNode node ? node.fault() : null;
+    }
+
+    /** If another thread is closing the server already, this waits for it. */
+    private synchronized int close()
+    {
+        isStopping = true;
+        Closing.closeAll(() -> CloseHelper.closeAll(gateways), log, front::onStopped);
+        return exitCode;
+    }
+
+    /** Runs when the process exits. A clean stop after a signal has exit code 0. */
+    private void onExit()
+    {
+        Runtime.getRuntime().halt(Mistakes.stop(this::close, commandLine));
+    }
+
+    private void removeStopHook()
+    {
+        try
+        {
+            Runtime.getRuntime().removeShutdownHook(stopHook);
+        }
+        catch (final IllegalStateException exiting)
+        {
+            // The hook is running, and ends the process.
+            return;
+        }
+    }
+
+    private int onFault()
+    {
+        exitCode = Mistakes.exitCodeOf(fault(), commandLine);
+        final boolean isReported = tryReport();
+        tryClose();
+        if (!isReported)
+        {
+            tryReport();
+        }
+        return exitCode;
+    }
+
+    private void tryClose()
+    {
+        try
+        {
+            close();
+        }
+        catch (final Throwable ex)
+        {
+            // The error that stops the server is the one to report.
+            return;
+        }
+    }
+
+    /** Returns false if there was no memory for the message: closing the member frees some. */
+    private boolean tryReport()
+    {
+        try
+        {
+            final NodeConfig config = options.member().config();
+            final String command = commandLine.getCommandSpec().qualifiedName();
+            final PrintWriter err = commandLine.getErr();
+            err.println(
+                command + ": member " + config.memberId() + " has ended by a fault: " + Mistakes.messageOf(fault()));
+            if (exitCode == Exit.FAULT)
+            {
+                err.println(command + ": for the stack trace, run: synod status --dir " + config.dataDirectory());
+            }
+            err.flush();
+            return true;
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            return false;
+        }
+    }
+}
