@@ -60,7 +60,9 @@ public interface OrderedLog extends AutoCloseable
      * <p>
      * The position is saved about once a second, on close, and by {@link Subscription#savePosition}. After a crash,
      * commands after the saved position are delivered again. Use each name for one subscription at a time. If two share
-     * a name, both receive all commands, and the next subscription resumes from the higher position.
+     * a name, both receive all commands, and the next subscription resumes from the higher position. In a cluster with
+     * credentials, a name belongs to the client that first used it. For any other client without the right
+     * {@code administer}, {@link Subscription#poll} throws {@link IllegalStateException}.
      *
      * @param name    1 to 64 printable ASCII characters, without spaces.
      * @param handler receives the commands.

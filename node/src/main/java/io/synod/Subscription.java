@@ -15,7 +15,8 @@ public interface Subscription extends AutoCloseable
      * @throws LogTruncatedException if the next command is no longer in the log. Every later call throws it too, so
      *         nothing is skipped silently.
      * @throws IllegalStateException if the cluster was replaced by a new one, for example by a restore from a backup,
-     *         so that commands could be missed. Subscribe again.
+     *         so that commands could be missed; subscribe again. Also if the subscription's name belongs to another
+     *         client.
      */
     int poll(int limit);
 
@@ -38,6 +39,7 @@ public interface Subscription extends AutoCloseable
      *         subscription is closed or has not yet looked up its position.
      * @throws InterruptedException if this thread is interrupted.
      * @throws UnsupportedOperationException if the subscription has no name.
+     * @throws IllegalStateException if the name belongs to another client.
      */
     default boolean savePosition(final Duration timeout) throws InterruptedException
     {

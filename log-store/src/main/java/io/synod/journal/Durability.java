@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-/** Where a record must be before the member vouches for it ({@code docs/internals/protocol.md}, durability). */
+/** How durably a member stores a record before it acknowledges it. See {@code docs/internals/journal.md}. */
 public enum Durability
 {
-    /** Forced to the disk: survives a power failure. */
+    /** Synced to disk with fsync. The record survives a power failure. */
     FLUSHED,
 
     /**
-     * In the page cache: survives a crash of the process, but not one of the machine. That holds for promises too:
-     * after a crash of the machine the directory is refused, whatever has reached the disk.
+     * Written to the page cache. The record survives a process crash, but not a machine crash. This includes the
+     * member's promises, so after a machine crash the member refuses to start from its directory, and must be replaced.
      */
     WRITTEN
 }

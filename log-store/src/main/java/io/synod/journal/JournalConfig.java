@@ -8,14 +8,14 @@ import io.synod.protocol.ConfigException;
 /**
  * The configuration of a journal.
  *
- * @param clusterId     any number; the directory of another cluster is refused.
- * @param memberId      id of the member; the directory of another member is refused.
- * @param group         that the records belong to.
- * @param segmentLength bytes of a file, a power of two in {@code [2^12, 2^30]}. A directory keeps the length that it
- *                      was first used with.
- * @param durability    that a record needs before the member vouches for it.
- * @param startPosition of the first segment, a multiple of its length; 0 except in tests.
- * @param indexPageSlots number of slots in one page of the slot index, a power of two.
+ * @param clusterId      any number. Another cluster's directory is rejected.
+ * @param memberId       the member's id. Another member's directory is rejected.
+ * @param group          the group to which the records belong.
+ * @param segmentLength  the size of each file in bytes, a power of two in {@code [2^12, 2^30]}. It is fixed when the
+ *                       directory is first used.
+ * @param durability     how durably a record is stored before it is acknowledged.
+ * @param startPosition  the position of the first segment, a multiple of its length; 0 except in tests.
+ * @param indexPageSlots the number of slots per page of the slot index, a power of two.
  */
 public record JournalConfig(
     long clusterId,
@@ -53,11 +53,10 @@ public record JournalConfig(
     }
 
     /**
-     * The default configuration: segments of 64 MiB, and {@link Durability#FLUSHED}.
+     * Returns the default configuration: 64 MiB segments and {@link Durability#FLUSHED}.
      *
-     * @param clusterId of the cluster.
-     * @param memberId  of the member.
-     * @return a new configuration.
+     * @param clusterId the cluster's id.
+     * @param memberId  the member's id.
      */
     public static JournalConfig defaults(final long clusterId, final int memberId)
     {
@@ -66,10 +65,10 @@ public record JournalConfig(
     }
 
     /**
-     * Checks that the longest batch fits into a segment, beside the header and the room reserved for promises. To be
-     * called before anything is opened. It checks the configured length; an existing directory keeps its own.
+     * Checks that the largest batch fits in a segment, together with the header and the space reserved for promises.
+     * Call this before opening anything. It checks the configured length; an existing directory keeps its original one.
      *
-     * @param maxBatchLength bytes of the longest batch, from the limits of the member.
+     * @param maxBatchLength the member's maximum batch length in bytes.
      * @return this.
      * @throws ConfigException if such a batch does not fit.
      */

@@ -2,8 +2,8 @@
 package io.synod.journal;
 
 /**
- * The disk has failed, or a file is damaged or missing. The member stops and does not try again, because after a failed
- * force it is unknown what is on the disk.
+ * Signals that the disk has failed, or that a file is damaged or missing. The member stops without retrying, because
+ * the contents of the disk are unknown after a failed fsync.
  */
 public final class StorageFault extends RuntimeException
 {
@@ -18,9 +18,9 @@ public final class StorageFault extends RuntimeException
     /**
      * Creates a fault.
      *
-     * @param file     name of the file in the journal's directory.
-     * @param position in the journal, or {@link #NO_POSITION}.
-     * @param found    what is wrong and what to do.
+     * @param file     the name of the file in the journal's directory.
+     * @param position the position in the journal, or {@link #NO_POSITION}.
+     * @param found    what is wrong and what to do about it.
      * @param cause    may be null.
      */
     public StorageFault(final String file, final long position, final String found, final Throwable cause)
@@ -45,11 +45,7 @@ public final class StorageFault extends RuntimeException
         return file;
     }
 
-    /**
-     * The place of the fault.
-     *
-     * @return position in the journal, or {@link #NO_POSITION}.
-     */
+    /** Returns the position of the fault in the journal, or {@link #NO_POSITION}. */
     public long position()
     {
         return position;

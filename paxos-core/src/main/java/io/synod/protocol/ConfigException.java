@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
-/** A configuration that cannot work. The message names the option, its value and the limit; nothing was opened yet. */
+/** Signals an invalid configuration. The message names the option, its value and the limit. Nothing has been opened. */
 public final class ConfigException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
-    /** Whether a member with the same configuration may be started again. */
+    /** Whether restarting with the same configuration could succeed. */
     public enum Prospect
     {
-        /** Somebody has to change the configuration first. */
+        /** No: the configuration must be changed first. */
         WRONG,
 
-        /** It may work later: something else uses the address or the directory now, or a name is not known yet. */
+        /** Possibly: the address or directory is currently in use, or a host name does not resolve yet. */
         LATER,
 
-        /** The member was removed from its cluster. */
+        /** No: the member was removed from its cluster. */
         REMOVED
     }
 

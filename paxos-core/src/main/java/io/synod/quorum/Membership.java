@@ -5,12 +5,13 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 
 /**
- * The members of a group. Voters count for quorums; learners get the log without a vote. Both are {@link MemberSet}s.
+ * The members of a group. Voters count toward quorums; learners replicate the log without voting. Both are
+ * {@link MemberSet}s.
  *
- * @param epoch    number of this membership, at least 1.
+ * @param epoch    the number of this membership, at least 1.
  * @param voters   the members that vote.
  * @param learners the members that do not vote.
- * @param quorum   sizes of the quorums, for so many voters.
+ * @param quorum   the quorum sizes for this number of voters.
  */
 public record Membership(int epoch, long voters, long learners, Quorum quorum)
 {
@@ -33,10 +34,9 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
     }
 
     /**
-     * The set of one member: the same as {@link MemberSet#of}.
+     * Returns the set that contains one member, like {@link MemberSet#of}.
      *
      * @param memberId from 0 to {@link io.synod.protocol.Ballot#MAX_MEMBER_ID}.
-     * @return a set of size 1.
      */
     public static long bit(final int memberId)
     {
@@ -44,10 +44,9 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
     }
 
     /**
-     * A membership of voters alone, with ids from 0 on, and with majorities as quorums.
+     * Returns a membership with epoch 1, majority quorums, no learners, and voters numbered from 0.
      *
      * @param memberCount from 1 to 64.
-     * @return a membership with epoch 1.
      */
     public static Membership ofVoters(final int memberCount)
     {
@@ -55,22 +54,13 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
         return new Membership(1, MemberSet.ofFirst(memberCount), 0, quorum);
     }
 
-    /**
-     * Voters and learners.
-     *
-     * @return all of them.
-     */
+    /** Returns the set of all voters and learners. */
     public long members()
     {
         return voters | learners;
     }
 
-    /**
-     * All members but one.
-     *
-     * @param memberId the one left out.
-     * @return the others.
-     */
+    /** Returns the set of all members except the given one. */
     public long peersOf(final int memberId)
     {
         return MemberSet.without(members(), memberId);
@@ -81,25 +71,22 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
         return MemberSet.contains(voters, memberId);
     }
 
-    /**
-     * Whether a number is the id of a voter or a learner.
-     *
-     * @param memberId any number.
-     * @return true if it is.
-     */
+    /** Returns whether a number is the id of a voter or a learner. */
     public boolean isMember(final int memberId)
     {
         return MemberSet.contains(members(), memberId);
     }
 
     /**
-     * Whether quorums of this membership and of the next one meet. A phase-1 quorum of this one meets each phase-2
-     * quorum of the next: so a candidate that knows only this one finds out that there is a next one, before it can
-     * undo what that has decided. A phase-1 quorum of the next one meets each phase-2 quorum of this one: so a
-     * candidate hears of the last leader before the change, and takes nothing from the chain of an older one.
+     * Returns whether the quorums of this membership and the next one intersect in both directions.
+     * <p>
+     * Each phase-1 quorum of this membership must intersect each phase-2 quorum of the next, so that a candidate that
+     * knows only this one discovers the next before it can undo its decisions. Each phase-1 quorum of the next must
+     * intersect each phase-2 quorum of this one, so that a candidate learns of the last leader before the change, and
+     * recovers nothing from an older leader's chain.
      *
-     * @param next may replace this membership.
-     * @return false if two quorums could miss each other.
+     * @param next a proposed successor of this membership.
+     * @return false if two such quorums could be disjoint.
      */
     public boolean meets(final Membership next)
     {
@@ -116,12 +103,7 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
         return inCommon + nextInCommon > MemberSet.size(common);
     }
 
-    /**
-     * Counts the voters in a set.
-     *
-     * @param members the set.
-     * @return from 0 to the number of voters.
-     */
+    /** Returns the number of voters in a set of members. */
     public int countVoters(final long members)
     {
         return MemberSet.size(members & voters);

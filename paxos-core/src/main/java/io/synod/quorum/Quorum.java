@@ -4,12 +4,12 @@ package io.synod.quorum;
 import io.synod.protocol.ConfigException;
 
 /**
- * Sizes of the quorums of both phases. Each phase-1 quorum shares a member with each phase-2 quorum, because
+ * The quorum sizes of both Paxos phases. Every phase-1 quorum intersects every phase-2 quorum, because
  * {@code phase1 + phase2 > memberCount} (Howard, Malkhi, Spiegelman: "Flexible Paxos", 2016, section 4).
  *
- * @param memberCount number of voters, from 1 to 64.
- * @param phase1      voters that must promise, from 1 to {@code memberCount}.
- * @param phase2      voters that must accept, from 1 to {@code memberCount}.
+ * @param memberCount the number of voters, from 1 to 64.
+ * @param phase1      the number of voters that must promise, from 1 to {@code memberCount}.
+ * @param phase2      the number of voters that must accept, from 1 to {@code memberCount}.
  */
 public record Quorum(int memberCount, int phase1, int phase2)
 {
@@ -26,21 +26,16 @@ public record Quorum(int memberCount, int phase1, int phase2)
     }
 
     /**
-     * Majorities in both phases.
+     * Returns majority quorums for both phases: {@code memberCount / 2 + 1}.
      *
-     * @param memberCount number of voters.
-     * @return quorums of {@code memberCount / 2 + 1}.
+     * @param memberCount the number of voters.
      */
     public static Quorum majority(final int memberCount)
     {
         return new Quorum(memberCount, memberCount / 2 + 1, memberCount / 2 + 1);
     }
 
-    /**
-     * Number of voters that a member must reach to become leader and then to decide.
-     *
-     * @return the greater of the two sizes.
-     */
+    /** Returns the number of voters that a member must reach both to be elected and to decide: the greater size. */
     public int both()
     {
         return Math.max(phase1, phase2);

@@ -10,12 +10,12 @@ import io.synod.role.Timing;
 /**
  * The configuration of a replica.
  *
- * @param memberId   id of this member, which belongs to the membership.
+ * @param memberId   this member's id, which must be in the membership.
  * @param membership voters, learners and quorums.
  * @param timing     timeouts and intervals.
  * @param limits     sizes of windows, batches and tables.
- * @param priority   from 0 to 8: for each step a member waits a quarter of a leader timeout longer before it campaigns.
- * @param seed       for the random part of those waits; must differ between members.
+ * @param priority   from 0 to 8. Each increment delays this member's campaigns by a quarter of the leader timeout.
+ * @param seed       the seed for the random part of election delays; must differ between members.
  */
 public record ReplicaConfig(
     int memberId, Membership membership, Timing timing, Limits limits, int priority, long seed)
@@ -34,11 +34,10 @@ public record ReplicaConfig(
     }
 
     /**
-     * The default configuration, with a heartbeat each 50 ms and the member id as seed.
+     * Returns the default configuration, with a heartbeat every 50 ms and the member id as the seed.
      *
-     * @param memberId   id of this member.
+     * @param memberId   this member's id.
      * @param membership voters, learners and quorums.
-     * @return a new config.
      */
     public static ReplicaConfig defaults(final int memberId, final Membership membership)
     {

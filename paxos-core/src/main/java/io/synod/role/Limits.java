@@ -5,16 +5,16 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.ConfigException;
 
 /**
- * Sizes of windows, batches and tables. A replica allocates their memory at its start.
+ * Sizes of windows, batches and tables. A replica allocates their memory at startup.
  *
- * @param windowSlots        undecided slots that a leader may have, a power of two, from 1 to 65,536.
- * @param windowBytes        bytes of commands in these slots; at least one batch.
- * @param maxBatchLength     bytes of one batch.
- * @param maxCommandLength   bytes of one command; must fit into a batch with its header.
- * @param maxSessions        sessions that may be open at once.
- * @param rememberedRequests last requests of each session whose sequence is kept for retries, a power of two.
- * @param fetchSlots         slots that one fetch asks for.
- * @param decidedMarkSlots   decided slots between two notes in the journal of how far the log is decided.
+ * @param windowSlots        the maximum number of undecided slots on the leader; a power of two from 1 to 65,536.
+ * @param windowBytes        the maximum size of the commands in those slots; at least one batch.
+ * @param maxBatchLength     the maximum length of a batch in bytes.
+ * @param maxCommandLength   the maximum length of a command in bytes. It must fit in a batch with its header.
+ * @param maxSessions        the maximum number of open sessions.
+ * @param rememberedRequests how many recent requests per session are remembered to deduplicate retries; a power of two.
+ * @param fetchSlots         the number of slots that a lagging member requests at a time.
+ * @param decidedMarkSlots   how many slots are decided between two journal records of the decided position.
  */
 public record Limits(
     int windowSlots,
@@ -50,11 +50,7 @@ public record Limits(
         inRange("decidedMarkSlots", decidedMarkSlots, 1, 1 << 30);
     }
 
-    /**
-     * Limits for a server: a window of 1,024 slots and 16 MiB, batches of 2 MiB, commands of 1 MiB, 1,024 sessions.
-     *
-     * @return the defaults.
-     */
+    /** Returns the defaults: a window of 1,024 slots and 16 MiB, 2 MiB batches, 1 MiB commands and 1,024 sessions. */
     public static Limits defaults()
     {
         return new Limits(1024, 16L << 20, 2 << 20, 1 << 20, 1024, 64, 256, 1024);

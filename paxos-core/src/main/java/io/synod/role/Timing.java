@@ -4,13 +4,13 @@ package io.synod.role;
 import io.synod.protocol.ConfigException;
 
 /**
- * Intervals and timeouts of the protocol, in nanoseconds.
+ * The protocol's intervals and timeouts, in nanoseconds.
  *
- * @param heartbeatIntervalNs  time between two heartbeats to a peer.
- * @param leaderTimeoutNs      silence after which a member counts as lost; at least 3 heartbeats.
- * @param retransmitIntervalNs time without an answer after which a message is sent again.
- * @param diskStallLimitNs     time without progress of its own disk after which a leader steps down.
- * @param handOverTimeoutNs    time after which a leader gives up handing over, and goes on leading.
+ * @param heartbeatIntervalNs  the time between heartbeats to a peer.
+ * @param leaderTimeoutNs      how long a member can be silent before it is considered down; at least three heartbeats.
+ * @param retransmitIntervalNs how long to wait for a response before a message is resent.
+ * @param diskStallLimitNs     how long the leader's disk can stall before the leader steps down.
+ * @param handOverTimeoutNs    how long a leadership transfer can take before the leader abandons it and resumes.
  */
 public record Timing(
     long heartbeatIntervalNs,
@@ -35,11 +35,9 @@ public record Timing(
     }
 
     /**
-     * Times for shared machines: 60 ms between heartbeats, and a leader timeout of 300 ms. A leader that gets no
-     * processor for up to 240 ms stays the leader, and one that is killed is replaced in less than half a second
+     * Returns defaults that suit shared machines: a heartbeat every 60 ms and a leader timeout of 300 ms. A leader
+     * survives a pause of up to 240 ms, and a killed leader is replaced in under half a second
      * (docs/reference/performance.md, "Failover").
-     *
-     * @return the defaults.
      */
     public static Timing defaults()
     {
@@ -47,10 +45,9 @@ public record Timing(
     }
 
     /**
-     * Times in proportion to the heartbeat: a leader timeout of 5 heartbeats.
+     * Returns timeouts proportional to a heartbeat interval, with a leader timeout of five heartbeats.
      *
-     * @param heartbeatIntervalNs time between two heartbeats.
-     * @return all times.
+     * @param heartbeatIntervalNs the time between heartbeats.
      */
     public static Timing ofHeartbeat(final long heartbeatIntervalNs)
     {

@@ -5,21 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records what clients do, with the times of {@link System#nanoTime}. Any thread may use it.
+ * Records client operations, with timestamps from {@link System#nanoTime}. This class is thread-safe.
  *
- * @param <I> type of inputs.
- * @param <O> type of outputs.
+ * @param <I> the type of inputs.
+ * @param <O> the type of outputs.
  */
 public final class History<I, O>
 {
     private final List<Call<I, O>> calls = new ArrayList<>();
 
     /**
-     * A client is about to send an operation. If it never returns, its outcome counts as unknown.
+     * Records the invocation of an operation. Call this just before sending it. If the operation never returns, its
+     * outcome is treated as unknown.
      *
-     * @param client any number; it only appears in texts.
-     * @param input  what it asks for.
-     * @return takes the answer.
+     * @param client any number; used only in messages.
+     * @param input  the request.
+     * @return a handle with which to record the response.
      */
     public Call<I, O> call(final long client, final I input)
     {
@@ -31,11 +32,7 @@ public final class History<I, O>
         return call;
     }
 
-    /**
-     * What was recorded.
-     *
-     * @return a copy, in the order of the calls.
-     */
+    /** Returns a copy of the recorded operations, in invocation order. */
     public List<Operation<I, O>> operations()
     {
         synchronized (calls)
@@ -45,10 +42,10 @@ public final class History<I, O>
     }
 
     /**
-     * An operation that was sent.
+     * An operation that has been invoked.
      *
-     * @param <I> type of inputs.
-     * @param <O> type of outputs.
+     * @param <I> the type of inputs.
+     * @param <O> the type of outputs.
      */
     public static final class Call<I, O>
     {
@@ -64,11 +61,7 @@ public final class History<I, O>
             this.input = input;
         }
 
-        /**
-         * Its answer has come. Only the first one counts.
-         *
-         * @param output the answer.
-         */
+        /** Records the response. Later calls are ignored. */
         public synchronized void returned(final O output)
         {
             if (returned == null)
@@ -77,7 +70,9 @@ public final class History<I, O>
             }
         }
 
-        /** It is certain that the operation did not happen and never will: it is left out. */
+        /**
+         * Removes the operation from the history. Call this only if it certainly did not take effect and never will.
+         */
         public synchronized void withdraw()
         {
             isWithdrawn = true;

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that clients saw one system: that each operation seems to have happened at one moment between its call and its
- * return. A counter, for example, whose clients send "add" and get the sum:
- *
+ * Checks that a history is linearizable: that each operation appears to take effect atomically, at some point between
+ * its invocation and its response. For example, for a counter whose clients add a number and get the sum:
  * <pre>{@code
  * record Counter() implements SequentialModel<Long, Long, Long>
  * {
@@ -25,11 +24,10 @@ import java.util.Map;
  * Verdict<Long, Long> verdict = Linearizability.check(history.operations(), new Counter());
  * assertTrue(verdict.isLinearizable(), verdict::description);
  * }</pre>
- *
- * To decide this is hard in general (Gibbons and Korach, "Testing Shared Memories", 1997). Histories of thousands of
- * operations take less than a second if the clients' values differ, so that an answer tells which operation it has
- * seen. It helps to have many keys ({@link SequentialModel#keyOf}), few clients at a time, and few operations without
- * an answer.
+ * The problem is NP-complete in general (Gibbons and Korach, "Testing Shared Memories", 1997). Histories of thousands
+ * of operations take less than a second if clients use distinct values, so that each response identifies the operations
+ * it has observed. The check is faster with many keys ({@link SequentialModel#keyOf}), few concurrent clients, and few
+ * operations without a response.
  */
 public final class Linearizability
 {
@@ -38,15 +36,15 @@ public final class Linearizability
     }
 
     /**
-     * Looks for an order of the operations that explains all answers.
+     * Searches for an order of the operations that explains all responses.
      *
-     * @param operations in any order.
-     * @param model      how the system behaves with a single client.
-     * @param <S>        type of states.
-     * @param <I>        type of inputs.
-     * @param <O>        type of outputs.
-     * @return whether there is one, and if not, which operations contradict each other.
-     * @throws java.util.concurrent.CancellationException if this thread is interrupted, by the timeout of a test, say.
+     * @param operations the history, in any order.
+     * @param model      the system's behavior with a single client.
+     * @param <S>        the type of states.
+     * @param <I>        the type of inputs.
+     * @param <O>        the type of outputs.
+     * @return whether there is such an order and, if not, which operations contradict each other.
+     * @throws java.util.concurrent.CancellationException if this thread is interrupted, for example by a test timeout.
      */
     public static <S, I, O> Verdict<I, O> check(
         final Collection<Operation<I, O>> operations, final SequentialModel<S, I, O> model)

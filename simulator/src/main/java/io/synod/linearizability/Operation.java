@@ -4,23 +4,23 @@ package io.synod.linearizability;
 import java.util.Objects;
 
 /**
- * One operation, as its client saw it. All times of a history are read from one clock; which one does not matter.
+ * One operation, as observed by its client. All timestamps in a history must come from the same clock.
  *
- * @param client     any number; it only appears in texts.
- * @param calledAt   read before the operation was sent.
- * @param returnedAt read after its answer had come, or {@link #NEVER} if none came: then it may have happened at any
- *                   time since the call, or not at all.
- * @param input      what was asked for.
- * @param output     the answer; ignored if there was none.
- * @param <I>        type of inputs.
- * @param <O>        type of outputs, with {@code equals}.
+ * @param client     any number; used only in messages.
+ * @param calledAt   a timestamp taken before the operation was sent.
+ * @param returnedAt a timestamp taken after the response arrived; or {@link #NEVER}, in which case the operation may
+ *                   have taken effect at any time after the call, or not at all.
+ * @param input      the request.
+ * @param output     the response; ignored if there was none.
+ * @param <I>        the type of inputs.
+ * @param <O>        the type of outputs, which must implement {@code equals}.
  */
 public record Operation<I, O>(long client, long calledAt, long returnedAt, I input, O output)
 {
-    /** Stands for the time of an answer that has not come. */
+    /** The return time of an operation that has no response. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Refuses an answer that came before the query. */
+    /** Rejects a response time before the call time. */
     public Operation
     {
         Objects.requireNonNull(input, "input");
@@ -32,14 +32,13 @@ public record Operation<I, O>(long client, long calledAt, long returnedAt, I inp
     }
 
     /**
-     * An operation without an answer.
+     * Creates an operation without a response, whose outcome is unknown.
      *
-     * @param client   as above.
-     * @param calledAt as above.
-     * @param input    as above.
-     * @param <I>      type of inputs.
-     * @param <O>      type of outputs.
-     * @return one whose outcome is unknown.
+     * @param client   any number; used only in messages.
+     * @param calledAt a timestamp taken before the operation was sent.
+     * @param input    the request.
+     * @param <I>      the type of inputs.
+     * @param <O>      the type of outputs.
      */
     public static <I, O> Operation<I, O> withoutAnswer(final long client, final long calledAt, final I input)
     {

@@ -2,45 +2,41 @@
 package io.synod.linearizability;
 
 /**
- * How the system would behave if one client used it, one operation after the other. All methods are pure functions.
+ * Specifies how the system behaves when one client performs one operation at a time. All methods must be pure
+ * functions.
  *
- * @param <S> type of states: immutable, with {@code equals} and {@code hashCode}.
- * @param <I> type of inputs.
- * @param <O> type of outputs, with {@code equals}.
+ * @param <S> the type of states, which must be immutable and implement {@code equals} and {@code hashCode}.
+ * @param <I> the type of inputs.
+ * @param <O> the type of outputs, which must implement {@code equals}.
  */
 public interface SequentialModel<S, I, O>
 {
-    /**
-     * The state before the first operation.
-     *
-     * @return not null.
-     */
+    /** Returns the state before the first operation, which must not be null. */
     S initialState();
 
     /**
-     * The answer to an operation.
+     * Returns an operation's response, which may be null.
      *
-     * @param state before the operation.
-     * @param input of the operation.
-     * @return may be null.
+     * @param state the state before the operation.
+     * @param input the request.
      */
     O output(S state, I input);
 
     /**
-     * What an operation does.
+     * Returns the state after an operation.
      *
-     * @param state before the operation.
-     * @param input of the operation.
-     * @return the state behind it; the same one if it changes nothing.
+     * @param state the state before the operation.
+     * @param input the request.
+     * @return the new state; the same one if the operation changes nothing.
      */
     S next(S state, I input);
 
     /**
-     * The part of the system that an operation uses. Operations with different keys must not depend on each other: each
-     * key has a state of its own. A history of many keys is decided much faster than one of a single key.
+     * Returns the partition of the system that an operation uses. Each key has a separate state, so operations with
+     * different keys must be independent. A history with many keys is checked much faster than one with a single key.
      *
-     * @param input of the operation.
-     * @return any object with {@code equals} and {@code hashCode}.
+     * @param input the request.
+     * @return any object that implements {@code equals} and {@code hashCode}.
      */
     default Object keyOf(final I input)
     {

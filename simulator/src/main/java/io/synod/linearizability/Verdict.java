@@ -4,13 +4,13 @@ package io.synod.linearizability;
 import java.util.List;
 
 /**
- * What {@link Linearizability#check} has found.
+ * The result of {@link Linearizability#check}.
  *
- * @param unexplained a few operations that contradict each other, in the order of their calls. None of them can be left
- *                    out. Empty if the history is linearizable.
- * @param description the same in words.
- * @param <I>         type of inputs.
- * @param <O>         type of outputs.
+ * @param unexplained a minimal set of operations that contradict each other, in invocation order. Empty if the history
+ *                    is linearizable.
+ * @param description a readable explanation.
+ * @param <I>         the type of inputs.
+ * @param <O>         the type of outputs.
  */
 public record Verdict<I, O>(List<Operation<I, O>> unexplained, String description)
 {
@@ -25,7 +25,7 @@ public record Verdict<I, O>(List<Operation<I, O>> unexplained, String descriptio
         return unexplained.isEmpty();
     }
 
-    /** The description, for the message of an assertion. */
+    /** Returns the description, for use in an assertion message. */
     @Override
     public String toString()
     {

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.LoopbackPorts;
 
-/** Finds free UDP ports on the loopback address, below the range that systems assign automatically. */
+/** Finds free UDP ports on the loopback address, below the system's ephemeral port range. */
 public final class FreePorts
 {
     private FreePorts()
@@ -16,10 +16,7 @@ public final class FreePorts
     }
 
     /**
-     * Finds ports. Nobody reserves them, so use them soon.
-     *
-     * @param count of ports.
-     * @return different ones, free a moment ago.
+     * Returns the given number of distinct ports that are currently free. They are not reserved, so use them promptly.
      */
     public static List<Integer> find(final int count)
     {
@@ -34,10 +31,9 @@ public final class FreePorts
     }
 
     /**
-     * Members on such ports.
+     * Returns a member list on free ports, as {@code 0=127.0.0.1:port,1=127.0.0.1:port,...}.
      *
-     * @param count of members.
-     * @return {@code 0=127.0.0.1:port,1=127.0.0.1:port} and so on, as nodes and clients are told.
+     * @param count the number of members.
      */
     public static String members(final int count)
     {

@@ -6,8 +6,8 @@ import java.io.Serializable;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * Makes the state machine of a member, in the process of that member: a constructor, as {@code Bank::new}, or a lambda.
- * A lambda may use variables around it if they are serializable; each member gets copies.
+ * Creates a member's state machine inside that member's process. Use a constructor reference such as {@code Bank::new},
+ * or a lambda. A lambda may capture serializable variables, and each member gets a copy of them.
  */
 @FunctionalInterface
 public interface MachineFactory extends Serializable
@@ -15,7 +15,7 @@ public interface MachineFactory extends Serializable
     /**
      * Called once in each process.
      *
-     * @return a new state machine; null for a member that hosts none.
+     * @return a new state machine, or null to host none.
      */
     ReplicatedStateMachine newMachine();
 }

@@ -20,9 +20,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 
 /**
- * A cluster of real processes on this machine, for tests: each member is a JVM with your state machine, from the class
- * path of the test. Processes can be killed, stopped, paused and started again, and links between them can be cut.
- *
+ * A test cluster of real processes on this machine. Each member is a JVM that runs your state machine from the test's
+ * class path. You can kill, stop, pause and restart members, and cut the links between them.
  * <pre>{@code
  * try (ProcessCluster cluster = ProcessCluster.of(Bank::new).start(); SynodClient client = cluster.newClient())
  * {
@@ -33,11 +32,11 @@ import io.synod.protocol.MemberSet;
  *     cluster.start(leader);
  * }
  * }</pre>
- *
- * {@link #close} ends all processes and removes all files, also when a test fails. If this JVM is killed before, the
- * members end too, but for paused ones, and temporary files stay. A member that has ended by itself, because its state
- * machine threw an exception or came to another state than the others, makes the next wait or {@code close} fail with
- * what it has printed.
+ * {@link #close} terminates all processes and deletes all files, even if the test has failed. If the test JVM is killed
+ * first, the members also exit, except for paused ones, and the temporary files remain.
+ * <p>
+ * If a member exits unexpectedly, for example because its state machine threw an exception or diverged, the next wait
+ * or {@code close} fails with that member's output.
  */
 public final class ProcessCluster implements AutoCloseable
 {
@@ -71,37 +70,28 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * A cluster whose members host a state machine.
+     * Returns a builder for a cluster, with three members by default.
      *
-     * @param factory makes the machine of each member, as {@code Bank::new}.
-     * @return with three members; {@link Builder#start} starts them.
+     * @param factory creates each member's state machine, as in {@code Bank::new}.
      */
     public static Builder of(final MachineFactory factory)
     {
         return new Builder(Objects.requireNonNull(factory, "factory must not be null"));
     }
 
-    /** Number of members; their ids are the numbers below it. */
+    /** Returns the number of members. Their ids count from 0. */
     public int size()
     {
         return members.size();
     }
 
-    /**
-     * Ids and addresses of all members, for a {@link ClientConfig}.
-     *
-     * @return {@code 0=127.0.0.1:port,...}.
-     */
+    /** Returns the member list for a {@link ClientConfig}, as {@code 0=127.0.0.1:port,...}. */
     public String members()
     {
         return addresses;
     }
 
-    /**
-     * Opens a client of this cluster.
-     *
-     * @return closed with the cluster at the latest.
-     */
+    /** Opens a client of this cluster. Closing the cluster also closes the client. */
     public SynodClient newClient()
     {
         final SynodClient client = SynodClient.connect(ClientConfig.defaults(addresses));
@@ -110,65 +100,41 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Starts a member again after {@link #kill} or {@link #stop}, with the files that it had. Returns at once; see
+     * Restarts a member with its existing files, after {@link #kill} or {@link #stop}. Returns immediately; see
      * {@link #awaitMembers}.
-     *
-     * @param memberId of the member.
      */
     public void start(final int memberId)
     {
         member(memberId).start();
     }
 
-    /**
-     * Ends a member as a crash would, with SIGKILL. Returns when it is dead.
-     *
-     * @param memberId of the member.
-     */
+    /** Kills a member with SIGKILL, and waits until it is dead. */
     public void kill(final int memberId)
     {
         member(memberId).kill();
         member(memberId).awaitEnd();
     }
 
-    /**
-     * Ends a member in an orderly way: it hands over if it leads. Returns when it has ended.
-     *
-     * @param memberId of the member.
-     */
+    /** Shuts a member down cleanly, and waits until it has exited. A leader transfers leadership first. */
     public void stop(final int memberId)
     {
         member(memberId).stop();
         member(memberId).awaitEnd();
     }
 
-    /**
-     * Freezes a member until {@link #resume}, as a long pause of its machine would. On Linux and macOS.
-     *
-     * @param memberId of the member.
-     */
+    /** Suspends a member's process until {@link #resume}. Works on Linux and macOS. */
     public void pause(final int memberId)
     {
         member(memberId).pause();
     }
 
-    /**
-     * Lets a member go on after {@link #pause}.
-     *
-     * @param memberId of the member.
-     */
+    /** Resumes a member after {@link #pause}. */
     public void resume(final int memberId)
     {
         member(memberId).resume();
     }
 
-    /**
-     * Cuts the link between two members: all that one sends to the other is lost, until {@link #heal}. It stays cut
-     * when members are killed and started. Clients still reach both.
-     *
-     * @param memberA one member.
-     * @param memberB another one.
-     */
+    /** Drops all traffic between two members until {@link #heal}, even across restarts. Clients still reach both. */
     public void cut(final int memberA, final int memberB)
     {
         Objects.checkIndex(memberA, size());
@@ -181,12 +147,11 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Cuts a member off from all others, until {@link #heal}. Clients still reach it, as they do the others. If it led,
-     * another one soon leads, and clients follow that: what they had sent to the old leader has its effect once, and is
-     * answered a little later. A query with {@link io.synod.Consistency#LOCAL} may be answered by the member that is
-     * cut off, until that has noticed that it knows no leader.
-     *
-     * @param memberId of the member.
+     * Cuts a member off from all other members until {@link #heal}. Clients still reach it.
+     * <p>
+     * If it was the leader, the others soon elect a new one and clients follow. Commands sent to the old leader take
+     * effect once, and complete a little later. The isolated member may serve {@link io.synod.Consistency#LOCAL}
+     * queries until it notices that it has no leader.
      */
     public void isolate(final int memberId)
     {
@@ -195,29 +160,27 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Cuts a member off from all clients, of this process and others, until {@link #heal}. Other members still reach
-     * it. If it leads, it goes on to lead, and clients wait for their answers. After {@code sessionTimeout} without a
-     * word their sessions end, and what has no answer then is reported as unknown.
-     *
-     * @param memberId of the member.
+     * Cuts a member off from all clients, in any process, until {@link #heal}. Other members still reach it. If it is
+     * the leader, it remains the leader, and clients wait. After {@code sessionTimeout}, their sessions expire and
+     * pending requests report an unknown outcome.
      */
     public void cutClients(final int memberId)
     {
         links.cut(Objects.checkIndex(memberId, size()), CutLinks.CLIENTS);
     }
 
-    /** Mends all links. What was lost meanwhile is sent again. */
+    /** Restores all links. Lost messages are then retransmitted. */
     public void heal()
     {
         links.heal();
     }
 
     /**
-     * Waits until a member leads, of those that run and are not cut off from the majority.
+     * Waits until there is a leader among the running members that can reach a majority.
      *
-     * @return its id.
-     * @throws AssertionError if none does within two minutes, or a member has ended by itself. The message has the last
-     *                        lines of all members.
+     * @return the leader's id.
+     * @throws AssertionError if there is none within two minutes, or a member has exited unexpectedly. The message
+     *         includes the last lines of every member's output.
      */
     public int awaitLeader()
     {
@@ -231,9 +194,9 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Waits until each member that runs knows a leader, but for those that are cut off from it.
+     * Waits until every running member knows of a leader, except for members that are cut off from it.
      *
-     * @throws AssertionError as {@link #awaitLeader}.
+     * @throws AssertionError as for {@link #awaitLeader}.
      */
     public void awaitMembers()
     {
@@ -300,12 +263,7 @@ public final class ProcessCluster implements AutoCloseable
         }
     }
 
-    /**
-     * All that a member has printed, in all its lives. Print it when a test fails.
-     *
-     * @param memberId of the member.
-     * @return standard output and errors.
-     */
+    /** Returns a member's standard output and standard error, across all its restarts. Print it when a test fails. */
     public String output(final int memberId)
     {
         return member(memberId).output();
@@ -317,9 +275,9 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Ends all processes and clients, and removes all files but those in a directory of yours.
+     * Terminates all processes, closes all clients, and deletes all files unless you set a directory.
      *
-     * @throws AssertionError if a member had ended by itself.
+     * @throws AssertionError if a member had exited unexpectedly.
      */
     @Override
     public void close()
@@ -354,7 +312,7 @@ public final class ProcessCluster implements AutoCloseable
         }
     }
 
-    /** What is to be started. */
+    /** Configures a cluster before it starts. */
     public static final class Builder
     {
         private final MachineFactory factory;
@@ -374,7 +332,7 @@ public final class ProcessCluster implements AutoCloseable
         /**
          * Sets the number of members.
          *
-         * @param count at least 1; 3 if this is not called.
+         * @param count at least 1; the default is 3.
          * @return this.
          */
         public Builder members(final int count)
@@ -388,10 +346,10 @@ public final class ProcessCluster implements AutoCloseable
         }
 
         /**
-         * Sets an option of all members, as an options file does.
+         * Sets an option on all members, with the syntax of an options file.
          *
-         * @param name  as {@code timing.leaderTimeout}.
-         * @param value as {@code 2s}.
+         * @param name  for example, {@code timing.leaderTimeout}.
+         * @param value for example, {@code 2s}.
          * @return this.
          */
         public Builder option(final String name, final String value)
@@ -401,9 +359,9 @@ public final class ProcessCluster implements AutoCloseable
         }
 
         /**
-         * Adds options to the command line of each JVM. They have {@code -Xmx128m} and the flags that Synod needs.
+         * Adds options to each JVM's command line, which already has {@code -Xmx128m} and the flags that Synod needs.
          *
-         * @param more as {@code -Xmx1g} or {@code -Dname=value}.
+         * @param more for example, {@code -Xmx1g} or {@code -Dname=value}.
          * @return this.
          */
         public Builder jvmOptions(final String... more)
@@ -413,10 +371,10 @@ public final class ProcessCluster implements AutoCloseable
         }
 
         /**
-         * Sets where the files of the members are, and stay, to look at them after a failure. What an earlier cluster
-         * has left there is removed.
+         * Keeps the members' files in a given directory, so that you can inspect them after a failure. Files from an
+         * earlier cluster are deleted. By default, a temporary directory is used.
          *
-         * @param newDirectory made if it does not exist. Without this, a temporary one is used.
+         * @param newDirectory created if it does not exist.
          * @return this.
          */
         public Builder directory(final Path newDirectory)
@@ -426,10 +384,10 @@ public final class ProcessCluster implements AutoCloseable
         }
 
         /**
-         * Starts all members, and waits until each knows a leader.
+         * Starts all members, and waits until each knows of a leader.
          *
-         * @return a running cluster; close it at the end.
-         * @throws AssertionError if they do not come up. The message has the last lines of each.
+         * @return a running cluster, which the caller must close.
+         * @throws AssertionError if the members do not start. The message includes the last lines of their output.
          */
         public ProcessCluster start()
         {

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.OrderedLog;
 
 /**
- * Client code of yours in a {@link Simulation}: it submits, looks at the answer, decides, waits, and gives up. It runs
- * on the code that runs in production, in virtual time, while members crash and links are cut.
+ * Your client code in a {@link Simulation}. It can submit commands, inspect results, wait and time out. It runs against
+ * Synod's production client code, in virtual time, while members crash and links fail.
  * <pre>{@code
  * class Counting implements Program
  * {
@@ -18,13 +18,13 @@ import io.synod.OrderedLog;
  *     }
  * }
  * }</pre>
- * The process of a program may stand still for a while: nothing of it runs, but time goes on, and then everything that
- * was due happens late. It may also die. Then nothing of it ever runs again, its log says nothing more, and soon a new
- * program is started in its place.
+ * <b>Faults.</b> A program's process may be paused: none of its code runs while time advances, and then everything that
+ * was due runs late. The process may also crash. Its code never runs again, its pending futures never complete, and a
+ * new program is soon started in its place.
  * <p>
- * All programs run in one thread, so they must not block: not wait for a future, not sleep, not start threads. Chance
- * comes from {@link ProgramHost#random}, time from {@link ProgramHost#clock}, and {@code Async} methods of futures run
- * on {@link ProgramHost#executor}.
+ * <b>Determinism.</b> All programs run on one thread, so they must not block on a future, sleep or start threads. Take
+ * randomness from {@link ProgramHost#random} and time from {@link ProgramHost#clock}, and pass
+ * {@link ProgramHost#executor} to the {@code Async} methods of futures.
  */
 @FunctionalInterface
 public interface Program
@@ -32,10 +32,10 @@ public interface Program
     /**
      * Starts the program.
      *
-     * @param host has all that the program needs: {@link OrderedLog}, executor, clock, chance.
-     * @return done when the program has ended; its process ends then. If it ends with an exception, the run fails. It
-     * also fails if any task or callback throws an {@link AssertionError}.
-     * @throws Exception fails the run, too.
+     * @param host provides the {@link OrderedLog}, an executor, a clock and randomness.
+     * @return a future that completes when the program has finished, which terminates its process. The run fails if the
+     *         future fails, or if any task or callback throws an {@link AssertionError}.
+     * @throws Exception also fails the run.
      */
     CompletableFuture<?> start(ProgramHost host) throws Exception;
 }

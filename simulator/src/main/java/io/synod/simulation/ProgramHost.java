@@ -10,64 +10,51 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.OrderedLog;
 import io.synod.simulator.ProgramLog;
 
-/** The process that a {@link Program} runs in. Each start gets a new one; all that one gives is always the same. */
+/**
+ * The simulated process in which a {@link Program} runs. Each restart gets a new host. A host returns the same log,
+ * executor, clock and random generator on every call.
+ */
 public interface ProgramHost
 {
-    /**
-     * The number of the program.
-     *
-     * @return from 1; the same when it starts again after its process has died.
-     */
+    /** Returns the program's number, counting from 1. It stays the same when the program restarts after a crash. */
     int number();
 
     /**
-     * An {@link OrderedLog}. It has {@code submit}, {@code append}, {@code query} and {@code close}; the other methods
-     * need a thread and throw an {@link UnsupportedOperationException}.
-     *
-     * @return a log of this process.
+     * Returns this process's {@link OrderedLog}. It supports {@code submit}, {@code append}, {@code query} and
+     * {@code close}. The other methods would need a thread, and throw {@link UnsupportedOperationException}.
      */
     ProgramLog log();
 
-    /**
-     * Runs tasks in virtual time, one after the other. Their futures must not be waited for.
-     *
-     * @return an executor of this process.
-     */
+    /** Returns an executor that runs tasks one at a time, in virtual time. Do not block on its futures. */
     ScheduledExecutorService executor();
 
     /**
-     * The clock of the machine. It runs a little too fast or too slow, up to a sixteenth against another one, and goes
-     * on while the process stands still.
-     *
-     * @return nanoseconds, which mean nothing on another machine.
+     * Returns this machine's monotonic clock, whose readings are meaningless on other machines. It drifts by up to one
+     * sixteenth relative to other clocks, and keeps running while the process is paused.
      */
     NanoClock clock();
 
-    /**
-     * Chance, which the seed decides.
-     *
-     * @return random numbers.
-     */
+    /** Returns a random number generator that is derived from the seed. */
     Random random();
 
     /**
-     * Writes a line into the trace of the run, where a failure shows it.
+     * Writes a line to the run's trace, which is shown on failure.
      *
-     * @param what has happened.
+     * @param what the event to record.
      */
     void tell(String what);
 
     /**
-     * Whether this process runs, or stands still and will go on. For checks across programs: what a dead process has
-     * believed does not matter any more.
+     * Returns whether this process is running or paused. Use it in checks across programs, to ignore what a dead
+     * process believed.
      *
-     * @return false if it has died, or its program has ended.
+     * @return false if the process has crashed or its program has finished.
      */
     boolean isAlive();
 
     /**
-     * Grows when a backup is taken, and again when the cluster is restored from it ({@link Simulation#restores}). So it
-     * is odd between the two: what was done then is lost when it has grown.
+     * Returns a counter that increases when a backup is taken, and again when the cluster is restored from it
+     * ({@link Simulation#restores}). Work done while the counter is odd is lost when it next increases.
      *
      * @return 0 before the first backup.
      */
@@ -77,13 +64,12 @@ public interface ProgramHost
     }
 
     /**
-     * Something that all programs of a run share, for checks across them: whether two of them hold the same lock at the
-     * same moment, for instance.
+     * Returns an object that all programs of a run share, for checks such as whether two of them hold the same lock.
      *
-     * @param type  of the object; there is one of each type.
-     * @param first makes it, when the first program of a run asks for it.
-     * @param <T>   its type.
-     * @return the same object for all programs of a run, and another one in each run.
+     * @param type  the object's type. There is one object per type.
+     * @param first creates the object when it is first requested in a run.
+     * @param <T>   the object's type.
+     * @return the same object for all programs of a run, and a new one in each run.
      */
     <T> T shared(Class<T> type, Supplier<? extends T> first);
 }

@@ -4,7 +4,7 @@ package io.synod.simulation;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 
-/** The runs of a {@link Simulation}: a seed decides everything in a run. */
+/** The seeds for which a {@link Simulation} runs. A seed determines everything in its run. */
 public final class Seeds
 {
     private static final long FRESH_LIMIT = 1_000_000_000L;
@@ -21,32 +21,24 @@ public final class Seeds
     }
 
     /**
-     * These seeds: to run one again that has failed.
+     * Returns the given seeds, for example to reproduce a failure.
      *
      * @param seeds any numbers.
-     * @return the same runs each time.
      */
     public static Seeds of(final long... seeds)
     {
         return new Seeds(seeds.clone());
     }
 
-    /**
-     * The seeds 1, 2, 3 and so on: for a build in which the same tests run each time.
-     *
-     * @param count of seeds.
-     * @return the same runs each time.
-     */
+    /** Returns the seeds from 1 to {@code count}, for a build that should run the same tests every time. */
     public static Seeds first(final int count)
     {
         return new Seeds(LongStream.rangeClosed(1, count).toArray());
     }
 
     /**
-     * Seeds that nobody has tried yet. More of them find more; each that fails can be run again.
-     *
-     * @param count of seeds.
-     * @return other runs each time.
+     * Returns {@code count} new seeds, which differ every time. More seeds find more bugs, and every failure reports
+     * its seed.
      */
     public static Seeds fresh(final int count)
     {

@@ -21,8 +21,9 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.simulator.MachineSettings;
 
 /**
- * Tests a {@link ReplicatedStateMachine} of yours on a whole cluster that runs in one thread and in virtual time: with
- * the code that runs in production, under crashes, cut links, pauses, changes of leader, snapshots and truncated logs.
+ * Tests your {@link ReplicatedStateMachine} by deterministic simulation. An entire cluster of Synod's production code
+ * runs on one thread and in virtual time, under crashes, partitions, pauses, leader changes, snapshots and log
+ * truncation.
  * <pre>{@code
  * class BankTest
  * {
@@ -42,8 +43,8 @@ import io.synod.simulator.MachineSettings;
  *     }
  * }
  * }</pre>
- * The project needs {@code io.synod:synod-simulator} with the scope {@code test}. The JVM of the tests needs a flag, as
- * every program with Synod does. With Maven:
+ * Add {@code io.synod:synod-simulator} with the scope {@code test}. Like every JVM that runs Synod, the test JVM needs
+ * a flag. With Maven:
  * <pre>{@code
  * <plugin>
  *     <artifactId>maven-surefire-plugin</artifactId>
@@ -52,24 +53,26 @@ import io.synod.simulator.MachineSettings;
  *     </configuration>
  * </plugin>
  * }</pre>
- * Each seed is another run, and the same one each time. All this is checked without a word of yours:
+ * Each seed produces a different, reproducible run. Every run automatically checks that:
  * <ul>
- * <li>The machine is deterministic: instances that get the same commands give the same answers, set the same timers,
- * and have the same digests and snapshots. Clocks, random numbers, and the order of a {@code HashMap} show here.
- * <li>A machine that was restored from a snapshot goes on as the one that wrote it.
- * <li>The machine throws no exception, but for queries, where all instances must do so. Queries change nothing.
- * <li>Each command is applied once, in one order on all members. Its client gets the answer of the machine, once.
- * <li>Clients see one state that moves forward: what is known when a command or query is sent, it finds done.
+ * <li>The state machine is deterministic. Instances that apply the same commands return the same results, set the same
+ *     timers, and have the same digests and snapshots. This catches clocks, random numbers and {@code HashMap}
+ *     iteration order.
+ * <li>An instance restored from a snapshot behaves like the one that wrote it.
+ * <li>The state machine throws no exceptions, except from a query for which all instances throw. Queries have no side
+ *     effects.
+ * <li>Each command is applied exactly once, in the same order on all members, and its client gets the result exactly
+ *     once.
+ * <li>A command or query observes everything that had completed before it was sent.
  * </ul>
- * A run that fails ends with an {@link AssertionError}. It says what is wrong, at which command, on which member, and
- * shows the few commands and faults that are enough for it. Its last line runs the same seed again, step by step:
+ * A failing run throws an {@link AssertionError} that names the problem, the command and the member, and lists a
+ * minimal set of commands and faults that reproduces it. Its last line shows how to replay the seed with a trace:
  * {@code .trace().run(Seeds.of(17))}.
  * <p>
- * If the machine answers queries, add clients that ask: {@link #questions}. Client code of your own runs as a
- * {@link Program}. The machine must not depend on static
- * variables that it changes.
+ * Use {@link #questions} to test queries, and a {@link Program} to test your own client code. The state machine must
+ * not depend on mutable static variables.
  *
- * @param <M> the state machine.
+ * @param <M> the type of the state machine.
  */
 public final class Simulation<M extends ReplicatedStateMachine>
 {
@@ -98,12 +101,12 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * A simulation of a state machine.
+     * Creates a simulation of a state machine.
      *
-     * @param machines makes a new one, in its first state, at each call. If its class has several constructors, write
-     *                 {@code () -> new Bank()} instead of {@code Bank::new}.
-     * @param <M>      the state machine.
-     * @return with 3 members, 100 commands in each run, and faults; without clients yet.
+     * @param machines returns a new instance in its initial state on every call. If the class has several constructors,
+     *                 write {@code () -> new Bank()} instead of {@code Bank::new}.
+     * @param <M>      the type of the state machine.
+     * @return a simulation with 3 members, 100 commands per run, faults enabled, and no clients yet.
      */
     public static <M extends ReplicatedStateMachine> Simulation<M> of(final Supplier<M> machines)
     {
@@ -111,11 +114,10 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Adds clients that submit commands. Call it again for clients that submit others.
+     * Adds clients that submit commands. Call it again to add clients with a different workload.
      *
-     * @param count  of clients.
-     * @param source makes the next command. It must take all chance from the random numbers that it is given: the seed
-     *               decides them.
+     * @param count  the number of clients.
+     * @param source generates the next command. It must take all randomness from its argument.
      * @return this.
      */
     public Simulation<M> clients(final int count, final Function<? super Random, byte[]> source)
@@ -125,11 +127,10 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Adds clients that ask the state machine, as {@code OrderedLog.query} does with {@code Consistency.LINEARIZABLE},
-     * or with any other: see {@link #anyConsistency}.
+     * Adds clients that send queries. The queries are linearizable unless {@link #anyConsistency} is set.
      *
-     * @param count  of clients.
-     * @param source makes the next query, from the random numbers that it is given.
+     * @param count  the number of clients.
+     * @param source generates the next query. It must take all randomness from its argument.
      * @return this.
      */
     public Simulation<M> questions(final int count, final Function<? super Random, byte[]> source)
@@ -139,8 +140,8 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Lets clients of {@link #questions} ask with all kinds of {@code Consistency}, as chance will have it: also for
-     * the state of any member, and for one that has a certain command.
+     * Makes the clients of {@link #questions} choose a {@code Consistency} at random, including {@code LOCAL} and
+     * {@code atLeast}.
      *
      * @return this.
      */
@@ -151,12 +152,11 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Adds clients that run code of yours, which looks at answers and decides what to do next. All of them must come to
-     * their end within three minutes of virtual time after the last fault, which comes after some seconds, or after a
-     * minute at most.
+     * Adds clients that run your own code. All of them must finish within three minutes of virtual time after the last
+     * fault. Faults stop after a few seconds, or a minute at most.
      *
-     * @param count of programs.
-     * @param source makes a new program for each process: at the beginning, and again when one has died.
+     * @param count  the number of programs.
+     * @param source creates a program for each process, initially and after every crash.
      * @return this.
      */
     public Simulation<M> programs(final int count, final Supplier<? extends Program> source)
@@ -167,9 +167,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Adds an invariant. It is checked on each member after each command and timer.
+     * Adds an invariant, which is checked on every member after every command and timer.
      *
-     * @param invariant true as long as the state is right. Must change nothing.
+     * @param invariant returns true if the state is valid. It must have no side effects.
      * @return this.
      */
     public Simulation<M> always(final Predicate<? super M> invariant)
@@ -178,10 +178,10 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Adds an invariant with a name.
+     * Adds a named invariant, like {@link #always(Predicate)}.
      *
-     * @param name      of the invariant, for the message of a failure.
-     * @param invariant true as long as the state is right. Must change nothing.
+     * @param name      appears in the failure message.
+     * @param invariant returns true if the state is valid. It must have no side effects.
      * @return this.
      */
     public Simulation<M> always(final String name, final Predicate<? super M> invariant)
@@ -193,7 +193,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
     /**
      * Sets the number of members.
      *
-     * @param count 1 to 9; 3 if this is not called.
+     * @param count 1 to 9; the default is 3.
      * @return this.
      */
     public Simulation<M> members(final int count)
@@ -203,9 +203,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Sets how many commands and queries all clients together send in a run, but for programs.
+     * Sets the total number of commands and queries per run, not counting the requests of programs.
      *
-     * @param count at least 1; 100 if this is not called.
+     * @param count at least 1; the default is 100.
      * @return this.
      */
     public Simulation<M> commands(final int count)
@@ -215,7 +215,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Lets nothing fail. There are still snapshots, and messages take their time.
+     * Disables all faults. Snapshots and message delays remain.
      *
      * @return this.
      */
@@ -226,10 +226,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Sets no clocks. Without this, the clock of a member jumps forward now and then, and the replicated time with it:
-     * what expires by a timer may expire early. Call it for programs that count on time, as those do that hold a lock
-     * for some seconds. Then clocks of members differ by up to 5 ms, and those of programs run at most a sixteenth
-     * faster or slower than others.
+     * Disables clock jumps. By default, a member's clock occasionally jumps forward, and replicated time with it, so
+     * timers may fire early. Call this for programs that rely on time, such as those that hold a lease. Members' clocks
+     * then differ by at most 5 ms, and programs' clocks drift by at most one sixteenth.
      *
      * @return this.
      */
@@ -240,9 +239,8 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Takes backups now and then, and restores the cluster from them, as an operator does who has lost it. What members
-     * had acknowledged since the backup is gone then. Only for programs, which must be able to bear that:
-     * {@link ProgramHost#restorePhase} helps their checks.
+     * Occasionally takes a backup and later restores the cluster from it, which loses the commands acknowledged in
+     * between. Use this only with programs that tolerate such a loss; see {@link ProgramHost#restorePhase}.
      *
      * @return this.
      */
@@ -253,8 +251,8 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Runs seeds on all processors at once. Only for machines, commands and invariants that share nothing that changes,
-     * not even a buffer in a static variable.
+     * Runs seeds in parallel on all cores. State machines, command generators and invariants must then share no mutable
+     * state, not even a static buffer.
      *
      * @return this.
      */
@@ -265,9 +263,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Sets how commands are written in messages. Without this they are shown as text, or as bytes in hexadecimal.
+     * Sets how commands are displayed in messages. By default they appear as text, or in hexadecimal.
      *
-     * @param newText of a command.
+     * @param newText formats a command.
      * @return this.
      */
     public Simulation<M> text(final Function<byte[], String> newText)
@@ -277,8 +275,8 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Prints each run step by step to {@code System.out}. Use it with a single seed. Of a run that fails, only what
-     * matters for the failure is printed.
+     * Prints a trace of each run to {@code System.out}. Use it with a single seed. For a failing run, only the events
+     * relevant to the failure are printed.
      *
      * @return this.
      */
@@ -288,9 +286,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * As {@link #trace()}.
+     * Like {@link #trace()}, but sends the trace to a consumer.
      *
-     * @param newLines gets each line.
+     * @param newLines receives each line.
      * @return this.
      */
     public Simulation<M> trace(final Consumer<String> newLines)
@@ -300,10 +298,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Runs seeds until one fails.
+     * Runs the given seeds, and stops at the first failure.
      *
-     * @param seeds of the runs.
-     * @throws AssertionError if one fails. The message says what to do.
+     * @throws AssertionError if a run fails. The message explains how to reproduce it.
      */
     public void run(final Seeds seeds)
     {
@@ -339,11 +336,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
         return isFailed;
     }
 
-    /**
-     * What has failed in all runs so far, on purpose: for tests that say how much their programs have gone through.
-     *
-     * @return how often each kind of fault has happened.
-     */
+    /** Returns how often each kind of fault has been injected, over all runs so far. */
     public Map<String, Integer> faults()
     {
         return new TreeMap<>(faults);
@@ -362,10 +355,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Runs one seed, without searching for the smallest run that still fails. For tests of your own checks, which must
-     * find a mistake that was made on purpose.
+     * Runs one seed, without minimizing a failure. Use this to verify that your checks detect a deliberate bug.
      *
-     * @return the first line of what {@link #run} would say; empty if nothing was found.
+     * @return the first line of the message that {@link #run} would report; empty if the run passed.
      */
     public Optional<String> findFailure(final long seed)
     {
@@ -374,7 +366,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
         return trial.fails(null) ? Optional.of(trial.failure()) : Optional.empty();
     }
 
-    /** @deprecated use {@link #findFailure}, which returns no null. */
+    /** @deprecated use {@link #findFailure}, which never returns null. */
     @Deprecated
     public String failureOf(final long seed)
     {

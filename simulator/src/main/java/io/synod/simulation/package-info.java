@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Tests for state machines of your own: {@link io.synod.simulation.Simulation}.
- *
- * <p>May import {@code io.synod.simulator} and all below it.
+ * Deterministic simulation tests for your state machines: see {@link io.synod.simulation.Simulation}.
+ * <p>
+ * May import {@code io.synod.simulator} and all below it.
  */
 package io.synod.simulation;

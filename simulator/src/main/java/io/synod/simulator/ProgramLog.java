@@ -7,8 +7,8 @@ import io.synod.Consistency;
 import io.synod.OrderedLog;
 
 /**
- * The log of a program in a simulation. Calls never wait, so they throw no {@link InterruptedException}: callbacks can
- * make them as they are.
+ * The log of a simulated program. Its methods never block and declare no {@link InterruptedException}, so they are easy
+ * to call from callbacks.
  */
 public interface ProgramLog extends OrderedLog
 {

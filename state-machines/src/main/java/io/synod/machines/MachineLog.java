@@ -15,9 +15,9 @@ import io.synod.Subscription;
 import io.synod.machines.refusal.NoMachine;
 
 /**
- * The log as clients of one of several {@link StateMachines} see it. Puts the machine's name before each command and
- * query, and takes it away from what subscriptions read. So whatever was written for a log with a single machine can
- * be handed this one.
+ * A client's view of the log for one of several {@link StateMachines}. It prefixes each command and query with the
+ * state machine's name, and strips the prefix from commands that subscriptions read. Code written for a log with a
+ * single state machine works with it unchanged.
  */
 public final class MachineLog implements OrderedLog
 {
@@ -31,11 +31,10 @@ public final class MachineLog implements OrderedLog
     }
 
     /**
-     * A view of a log.
+     * Creates a view of a log for one state machine.
      *
-     * @param log  a node or a client. It may have many views, and is closed by its owner.
-     * @param name given to {@link StateMachines#add} on the members.
-     * @return a view for that machine.
+     * @param log  a node or a client. It can have many views, and closing a view does not close it.
+     * @param name the name passed to {@link StateMachines#add} on the members.
      */
     public static MachineLog of(final OrderedLog log, final String name)
     {
@@ -48,14 +47,14 @@ public final class MachineLog implements OrderedLog
         return new MachineAppender(log.newAppender(), name);
     }
 
-    /** If the members have no machine of this name, the answer to each command is a sentence that says so. */
+    /** If the members have no state machine with this name, each command's result is an error message. */
     @Override
     public Appender newSubmitter()
     {
         return new MachineAppender(log.newSubmitter(), name);
     }
 
-    /** If the member that answers has no machine of this name, the answer is a sentence that says so. */
+    /** If the responding member has no state machine with this name, each result is an error message. */
     @Override
     public Querier newQuerier()
     {
@@ -63,8 +62,8 @@ public final class MachineLog implements OrderedLog
     }
 
     /**
-     * Reads the commands for this machine. Those for others are passed over, so there are gaps between the sequences;
-     * {@link Subscription#poll} counts them too.
+     * Reads the commands for this state machine. Other commands are skipped, so the sequences have gaps. The count that
+     * {@link Subscription#poll} returns includes skipped commands.
      */
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
@@ -72,7 +71,9 @@ public final class MachineLog implements OrderedLog
         return log.subscribe(fromSequence, onlyOwn(handler));
     }
 
-    /** As {@link #subscribe(long, CommandHandler)}. The machines share the names of subscriptions. */
+    /**
+     * Filters like {@link #subscribe(long, CommandHandler)}. All state machines share one set of subscription names.
+     */
     @Override
     public Subscription subscribe(
         final String subscriptionName, final long fromSequence, final CommandHandler handler)
@@ -98,7 +99,7 @@ public final class MachineLog implements OrderedLog
         return log.append(name.address(command));
     }
 
-    /** Fails with an {@link IllegalStateException} too if the members have no machine of this name. */
+    /** Also fails with {@link IllegalStateException} if the members have no state machine with this name. */
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
     {
@@ -131,7 +132,7 @@ public final class MachineLog implements OrderedLog
         return log.queryAsync(name.address(query), consistency).thenApply(MachineLog::checked);
     }
 
-    /** Does not fail if the members have no machine of this name. */
+    /** Succeeds even if the members have no state machine with this name. */
     @Override
     public CompletableFuture<Void> submitWithoutAnswer(final byte[] command) throws InterruptedException
     {
@@ -139,8 +140,8 @@ public final class MachineLog implements OrderedLog
     }
 
     /**
-     * Fails with an {@link IllegalStateException} too if the member that answers has no machine of this name. The
-     * query may have {@link MachineName#PREFIX_LENGTH} bytes less than to a single machine.
+     * Also fails with {@link IllegalStateException} if the responding member has no state machine with this name. The
+     * maximum query length is reduced by {@link MachineName#PREFIX_LENGTH} bytes.
      */
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
@@ -185,7 +186,7 @@ public final class MachineLog implements OrderedLog
         return log.awaitLeader(timeout);
     }
 
-    /** Does nothing: the log belongs to whoever opened it. */
+    /** Does nothing. Close the underlying log instead. */
     @Override
     public void close()
     {

@@ -9,12 +9,12 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The name of one of several state machines on a log. Commands and queries for it begin with the name: 8 bytes of
- * ASCII, filled up with zeros. {@link MachineLog} puts them there.
+ * The name of one of several state machines on a log. Its commands and queries start with the name, as 8 bytes of ASCII
+ * padded with zeros. {@link MachineLog} adds this prefix.
  */
 public final class MachineName
 {
-    /** Bytes before each command and query. */
+    /** Length in bytes of the prefix of each command and query. */
     public static final int PREFIX_LENGTH = Long.BYTES;
 
     private final String text;
@@ -27,10 +27,9 @@ public final class MachineName
     }
 
     /**
-     * Checks a name.
+     * Validates a name.
      *
-     * @param text 1 to 8 letters, digits, or other visible characters of ASCII.
-     * @return the name.
+     * @param text 1 to 8 visible ASCII characters.
      */
     public static MachineName of(final String text)
     {
@@ -61,10 +60,9 @@ public final class MachineName
     }
 
     /**
-     * Puts the name before a command or query.
+     * Returns a copy of a command or query, prefixed with this name.
      *
-     * @param command for the machine.
-     * @return what the log takes.
+     * @param command the command or query as the state machine should receive it.
      */
     public byte[] address(final byte[] command)
     {
@@ -75,10 +73,10 @@ public final class MachineName
     }
 
     /**
-     * Writes the name into a buffer, for commands that are encoded in place.
+     * Writes the prefix into a buffer, for commands that are encoded in place.
      *
-     * @param buffer of the command.
-     * @param offset of the command; what the machine gets begins {@link #PREFIX_LENGTH} bytes behind it.
+     * @param buffer the command's buffer.
+     * @param offset where the prefix goes. The state machine's part starts {@link #PREFIX_LENGTH} bytes later.
      */
     public void putPrefix(final MutableDirectBuffer buffer, final int offset)
     {

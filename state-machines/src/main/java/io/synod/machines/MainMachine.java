@@ -18,18 +18,18 @@ import io.synod.StateLimit;
 import io.synod.StateTable;
 
 /**
- * A state machine that could have the log for itself, with others beside it, which have names:
- *
+ * Hosts one unnamed main state machine together with named ones:
  * <pre>{@code
- * SynodNode.launch(config, new MainMachine(new StoreMachine()).add("tree", new TreeMachine()));
+ * SynodNode.builder(memberId, members, directory)
+ *     .stateMachine(new MainMachine(new StoreMachine()).add("tree", new TreeMachine()))
+ *     .start();
  * }</pre>
- *
- * Clients of the main machine use the log as it is, and those of the others a {@link MachineLog}. So a cluster that has
- * hosted the main machine alone can get others later. Until one of them has its first command, all is as if they were
- * not there, and members with and without them work together.
+ * Clients of the main state machine use the log directly, and clients of the others use a {@link MachineLog}. This lets
+ * you add state machines to a cluster that has hosted only the main one. Until a named state machine receives its first
+ * command, it has no effect, and members with and without it work together.
  * <p>
- * Commands and queries of the main machine must not begin with a visible character of ASCII, its snapshots not with the
- * byte 126, and its timers have numbers from 0 to {@link Integer#MAX_VALUE}.
+ * The main state machine's commands and queries must not start with a visible ASCII character, its snapshots must not
+ * start with the byte 126, and its timer ids must be between 0 and {@link Integer#MAX_VALUE}.
  */
 public final class MainMachine implements ReplicatedStateMachine
 {
@@ -45,7 +45,7 @@ public final class MainMachine implements ReplicatedStateMachine
         this.main = main;
     }
 
-    /** Adds a machine, as {@link StateMachines#add}. */
+    /** Adds a named state machine, like {@link StateMachines#add}. */
     public MainMachine add(final String name, final ReplicatedStateMachine machine)
     {
         others.add(name, machine);
@@ -92,7 +92,7 @@ public final class MainMachine implements ReplicatedStateMachine
         return Stream.concat(main.tables().stream(), others.tables().stream()).toList();
     }
 
-    /** Timers of the others have the number of their machine in the upper half. */
+    /** The timer ids of named state machines carry the machine's number in their upper 32 bits. */
     @Override
     public void onTimer(final long timerId, final long timeNs)
     {
@@ -133,7 +133,7 @@ public final class MainMachine implements ReplicatedStateMachine
         return main.digest() + others.digest();
     }
 
-    /** As long as the others are empty, it is that of the main machine. */
+    /** While the named state machines are empty, returns the main state machine's snapshot unchanged. */
     @Override
     public Snapshot snapshot()
     {

@@ -19,29 +19,26 @@ import io.synod.StateTable;
 import io.synod.machines.refusal.NoMachine;
 
 /**
- * Several state machines on one log, each with a name. On every member:
- *
+ * Hosts several named state machines on one log. On every member:
  * <pre>{@code
- * SynodNode.launch(config, new StateMachines().add("bank", new Bank()).add("votes", new Votes()));
+ * SynodNode.builder(memberId, members, directory)
+ *     .stateMachine(new StateMachines().add("bank", new Bank()).add("votes", new Votes()))
+ *     .start();
  * }</pre>
- *
- * and on every client, with a {@link MachineLog}:
- *
+ * On a client, use a {@link MachineLog}:
  * <pre>{@code
  * OrderedLog bank = MachineLog.of(log, "bank");
- * byte[] answer = bank.submit(transfer).get();
+ * byte[] result = bank.submit(transfer).get();
  * }</pre>
- *
- * Each machine works as if it were alone: it gets its own commands, queries and timers, whatever ids the others use
- * for theirs, and has its own part of each snapshot.
+ * Each state machine runs as if it were alone. It has its own commands, queries, timer ids and section of each
+ * snapshot.
  * <ul>
- * <li>Commands and queries for a name that nobody has are answered with a refusal, which {@code MachineLog} turns
- * into an exception.
- * <li>If one of the machines takes no snapshots, there are none at all, and the log is kept whole.
- * <li>A later release may <b>add a machine</b>. Members may be upgraded one after the other. The machine begins empty,
- * so send it its first command only when all members have it. It must not set timers in {@code onStart}.
- * <li>A later release may <b>leave out a machine</b> that no client has sent anything to for a while, and that has no
- * timers. Its state is gone with the next snapshot. Do not use its name again on this log.
+ * <li>Commands and queries for an unknown name are rejected, and {@code MachineLog} turns that into an exception.
+ * <li>If one state machine does not support snapshots, none are taken, and the entire log is retained.
+ * <li>You can <b>add a state machine</b> in a rolling upgrade. It starts empty, so send its first command only once all
+ *     members have it. It must not set timers in {@code onStart}.
+ * <li>You can <b>remove a state machine</b> that has no timers and has received no requests for a while. Its state
+ *     disappears with the next snapshot. Do not reuse its name on this log.
  * </ul>
  */
 public final class StateMachines implements ReplicatedStateMachine
@@ -56,10 +53,10 @@ public final class StateMachines implements ReplicatedStateMachine
     private long restoredNs;
 
     /**
-     * Adds a machine. To be called before the node is launched.
+     * Adds a state machine. Call this before the node starts.
      *
-     * @param name    1 to 8 visible ASCII characters, the same on all members and clients, for ever.
-     * @param machine a new one, used only here.
+     * @param name    1 to 8 visible ASCII characters; the same on all members and clients, and never changed.
+     * @param machine a new instance, used only here.
      * @return this.
      */
     public StateMachines add(final String name, final ReplicatedStateMachine machine)
@@ -194,8 +191,8 @@ public final class StateMachines implements ReplicatedStateMachine
     }
 
     /**
-     * Made of the digests of those machines that the last command has changed, or a timer around it. So one that is new
-     * or no longer used does not count, and members with and without it agree.
+     * Combines the digests of the state machines that the last command, or a timer next to it, has changed. A new or
+     * unused state machine does not contribute, so members with and without it agree.
      */
     @Override
     public long digest()

@@ -17,25 +17,27 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.machines.refusal.NoMachine;
 
 /**
- * A large table that all members of a cluster have, off the heap: a {@link MapMachine} on each of them. It has no order
- * and no history; whoever needs these takes {@code io.synod.store.Store}.
+ * A large, replicated, off-heap hash map, hosted by a {@link MapMachine} on each member. It has no key order and no
+ * history; for those, use {@code io.synod.store.Store}.
  * <pre>{@code
  * LargeMap map = LargeMap.on(log);
  * map.put(key, value).get();
  * Optional<byte[]> found = map.get(key).get();
  * }</pre>
- * Any thread may use it. Keys and values are copied. If one is too long, nothing is sent, and the future fails with an
- * {@link IllegalArgumentException}; if the map has no room, with a {@link MapFullException}. Other failures are those
- * of {@link OrderedLog#submit} and {@link OrderedLog#query}.
+ * This class is thread-safe, and copies keys and values.
+ * <p>
+ * <b>Errors.</b> If a key or value is too long, nothing is sent and the future fails with
+ * {@link IllegalArgumentException}. If the map is full, it fails with {@link MapFullException}. Otherwise futures fail
+ * as for {@link OrderedLog#submit} and {@link OrderedLog#query}.
  */
 public final class LargeMap
 {
-    /** Bytes of the longest key. */
+    /** Maximum length of a key in bytes. */
     public static final int MAX_KEY_LENGTH = 4 << 10;
-    /** Bytes of the longest value: what an answer has room for. */
+    /** Maximum length of a value in bytes, which follows from the maximum length of a result. */
     public static final int MAX_VALUE_LENGTH =
         ReplicatedStateMachine.Reply.MAX_LENGTH - ReplicatedStateMachine.Reply.MAX_LENGTH / 64;
-    /** The greatest limit of a map: 1 TiB. */
+    /** Maximum size limit of a map: 1 TiB. */
     public static final long MAX_LIMIT = 1L << 40;
 
     private final OrderedLog log;
@@ -46,11 +48,10 @@ public final class LargeMap
     }
 
     /**
-     * The map on a log.
+     * Opens the map of a cluster.
      *
-     * @param log a node or a client, which its owner closes. If the members have several machines, a
-     *            {@code MachineLog}.
-     * @return the map.
+     * @param log a node or a client, which the caller remains responsible for closing. If the members host several
+     *            state machines, pass a {@code MachineLog}.
      */
     public static LargeMap on(final OrderedLog log)
     {
@@ -62,7 +63,7 @@ public final class LargeMap
      *
      * @param key   1 to {@link #MAX_KEY_LENGTH} bytes.
      * @param value up to {@link #MAX_VALUE_LENGTH} bytes.
-     * @return done when it is set.
+     * @return a future that completes when the key is set.
      */
     public CompletableFuture<Void> put(final byte[] key, final byte[] value)
     {
@@ -70,10 +71,10 @@ public final class LargeMap
     }
 
     /**
-     * Sets several keys at once: all of them or none.
+     * Sets several keys atomically.
      *
-     * @param entries keys with their values, all together as long as a command may be: 1 MiB by default.
-     * @return done when they are set.
+     * @param entries the keys and values, which must together fit in one command: 1 MiB by default.
+     * @return a future that completes when the keys are set.
      */
     public CompletableFuture<Void> putAll(final Map<byte[], byte[]> entries)
     {
@@ -87,11 +88,11 @@ public final class LargeMap
     }
 
     /**
-     * Sets a key that is not there yet.
+     * Sets a key if it does not exist.
      *
      * @param key   as for {@link #put}.
      * @param value as for {@link #put}.
-     * @return false if the key is there; then nothing is changed.
+     * @return false if the key exists, in which case nothing is changed.
      */
     public CompletableFuture<Boolean> putIfAbsent(final byte[] key, final byte[] value)
     {
@@ -99,12 +100,12 @@ public final class LargeMap
     }
 
     /**
-     * Sets a key if it has a certain value.
+     * Sets a key if it has the expected value.
      *
      * @param key      as for {@link #put}.
-     * @param expected the value that it must have. Together with the new one, it must fit into a command.
+     * @param expected the required current value. It must fit in one command together with the new value.
      * @param value    the new value, as for {@link #put}.
-     * @return false if the key has another value or is not there; then nothing is changed.
+     * @return false if the key is missing or has another value, in which case nothing is changed.
      */
     public CompletableFuture<Boolean> replace(final byte[] key, final byte[] expected, final byte[] value)
     {
@@ -115,7 +116,7 @@ public final class LargeMap
      * Removes a key.
      *
      * @param key as for {@link #put}.
-     * @return whether it was there.
+     * @return whether the key existed.
      */
     public CompletableFuture<Boolean> remove(final byte[] key)
     {
@@ -123,11 +124,11 @@ public final class LargeMap
     }
 
     /**
-     * Removes a key if it has a certain value.
+     * Removes a key if it has the expected value.
      *
      * @param key      as for {@link #put}.
-     * @param expected the value that it must have.
-     * @return false if the key has another value or is not there; then nothing is changed.
+     * @param expected the required current value.
+     * @return false if the key is missing or has another value, in which case nothing is changed.
      */
     public CompletableFuture<Boolean> remove(final byte[] key, final byte[] expected)
     {
@@ -135,10 +136,10 @@ public final class LargeMap
     }
 
     /**
-     * Reads a key. The answer knows everything that was changed before, by anybody.
+     * Reads a key. The result includes every change that was acknowledged to any client before this call.
      *
      * @param key as for {@link #put}.
-     * @return its value; empty if it is not there.
+     * @return empty if the key does not exist.
      */
     public CompletableFuture<Optional<byte[]>> get(final byte[] key)
     {
@@ -146,11 +147,11 @@ public final class LargeMap
     }
 
     /**
-     * Reads a key.
+     * Reads a key with the given consistency.
      *
      * @param key         as for {@link #put}.
-     * @param consistency how new the answer must be.
-     * @return its value; empty if it is not there.
+     * @param consistency how up to date the result must be.
+     * @return empty if the key does not exist.
      */
     public CompletableFuture<Optional<byte[]>> get(final byte[] key, final Consistency consistency)
     {
@@ -159,21 +160,13 @@ public final class LargeMap
             readIsDone(answer) ? Optional.of(Message.readBytes(answer)) : Optional.empty());
     }
 
-    /**
-     * Counts the keys.
-     *
-     * @return the number of keys.
-     */
+    /** Returns the number of keys. */
     public CompletableFuture<Long> size()
     {
         return status().thenApply(MapStatus::entries);
     }
 
-    /**
-     * Asks how full the map is.
-     *
-     * @return its numbers.
-     */
+    /** Returns the map's size and limit. */
     public CompletableFuture<MapStatus> status()
     {
         return query(Message.ofNumbers(Message.STATUS), Consistency.LINEARIZABLE, answer -> readIsDone(answer) ?
@@ -181,13 +174,13 @@ public final class LargeMap
     }
 
     /**
-     * Sets how much the map may hold: 1 GiB at first. Each member takes about a hundredth of it at once, and the rest
-     * as the map grows. Call it while there is little in the map: all members copy it then, a second or two for a
-     * million entries, and apply no other command meanwhile.
+     * Sets the map's size limit, which is initially 1 GiB. Each member allocates about 1% of the limit immediately, and
+     * the rest as the map grows. Call this while the map is small: every member copies the map, which takes one or two
+     * seconds per million entries and blocks all other commands.
      *
-     * @param limit of {@link MapStatus#bytes}, up to {@link #MAX_LIMIT}. If the map has more, nothing is lost, and
-     *              nothing can be added.
-     * @return done when it is set.
+     * @param limit the limit for {@link MapStatus#bytes}, up to {@link #MAX_LIMIT}. If the map is already larger, it
+     *              keeps its entries but rejects additions.
+     * @return a future that completes when the limit is set.
      */
     public CompletableFuture<Void> resize(final long limit)
     {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.map;
 
-/** The map has no room for a change, and nothing was changed. The message says the limit. */
+/** Signals that a change would exceed the map's size limit. Nothing was changed. The message gives the limit. */
 public final class MapFullException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

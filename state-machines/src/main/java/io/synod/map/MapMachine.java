@@ -15,12 +15,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * A large table of keys and values, on each member:
+ * The state machine behind a {@link LargeMap}. Host it on every member:
  * <pre>{@code
- * SynodNode.launch(config, new MapMachine());
+ * SynodNode.builder(memberId, members, directory).stateMachine(new MapMachine()).start();
  * }</pre>
- * Programs use it through {@link LargeMap}. It keeps its entries off the heap, in a Chronicle Map, which the members
- * need beside Synod, and clients do not:
+ * It stores its entries off the heap in a Chronicle Map. Members need this additional dependency; clients do not:
  * <pre>{@code
  * <dependency>
  *     <groupId>net.openhft</groupId>
@@ -34,8 +33,8 @@ import io.synod.ReplicatedStateMachine;
  *     </exclusions>
  * </dependency>
  * }</pre>
- * The exclusion keeps out what would tell its maker over the net that it is used. Chronicle Map compiles some classes
- * when the first map is made, which takes some seconds, so members run on a JDK, and need these flags beside Synod's:
+ * The exclusion removes Chronicle's telemetry. Chronicle Map compiles classes when the first map is created, which
+ * takes a few seconds. Members must therefore run on a JDK, with these flags in addition to Synod's:
  * <pre>
  * --add-opens java.base/java.lang=ALL-UNNAMED
  * --add-opens java.base/java.lang.reflect=ALL-UNNAMED
@@ -43,11 +42,11 @@ import io.synod.ReplicatedStateMachine;
  * --add-opens java.base/sun.nio.ch=ALL-UNNAMED
  * --add-opens jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
  * </pre>
- * Memory is taken as the map grows, up to a limit of 1 GiB that {@link LargeMap#resize} changes.
+ * Memory is allocated as the map grows, up to a limit of 1 GiB, which {@link LargeMap#resize} changes.
  */
 public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
 {
-    /** Counted for each entry beside its key and value. */
+    /** The overhead in bytes that is counted for each entry, in addition to its key and value. */
     public static final int ENTRY_COST = 32;
     /** The limit of a new map. */
     static final long FIRST_LIMIT = 1L << 30;
@@ -62,7 +61,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
     /** The sum of the hashes of all entries. */
     private long hashes;
 
-    /** An empty map. */
+    /** Creates an empty map. */
     public MapMachine()
     {
         this(FIRST_LIMIT);
@@ -303,7 +302,10 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         }
     }
 
-    /** Gives back the memory. Call it when the node is closed; without it, the garbage collector does so some time. */
+    /**
+     * Frees the off-heap memory. Call this after closing the node; otherwise it is freed at some later garbage
+     * collection.
+     */
     @Override
     public void close()
     {

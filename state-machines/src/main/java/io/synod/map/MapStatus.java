@@ -2,11 +2,11 @@
 package io.synod.map;
 
 /**
- * How full a map is.
+ * The size and limit of a map.
  *
- * @param entries number of keys.
- * @param bytes   of all keys and values, and {@link MapMachine#ENTRY_COST} more for each entry.
- * @param limit   of {@code bytes}.
+ * @param entries the number of keys.
+ * @param bytes   the total length of all keys and values, plus {@link MapMachine#ENTRY_COST} per entry.
+ * @param limit   the limit for {@code bytes}.
  */
 public record MapStatus(long entries, long bytes, long limit)
 {

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A large table without order and history, off the heap, on a log.
- *
+ * A large, replicated, off-heap hash map without key order or history.
  * <pre>
  *   LargeMap --Message--&gt; the log --&gt; MapMachine --&gt; Table --&gt; Chronicle Map      on each member
  * </pre>
- *
  * May import: {@code io.synod} and {@code io.synod.machines.refusal}, nothing else of Synod.
  */
 package io.synod.map;

@@ -16,12 +16,12 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 
 /**
- * A fair lock for programs on several machines, granted in the order of their requests: {@link DistributedLock},
+ * A fair lock for processes on different machines, granted in the order of their requests: {@link DistributedLock},
  * {@link DistributedReadWriteLock} and {@link DistributedSemaphore}.
  * <p>
  * Use one object for all threads. The lock is not reentrant: a thread that acquires it a second time waits for itself.
  * If a process dies or loses its connection to the cluster, its locks pass to others when the
- * {@linkplain Store#sharedLeaseTtl lease} of its store ends.
+ * {@linkplain Store#sharedLeaseTtl lease} of its store expires.
  */
 public class Acquirable extends StoreUser
 {
@@ -34,7 +34,7 @@ public class Acquirable extends StoreUser
 
     /**
      * An exclusive lock. Each waiter puts a key under the prefix. Its value begins with the kind and a blank, and ends
-     * with the label, which is there for people and other programs to read.
+     * with the label, which is there for people and other processes to read.
      */
     Acquirable(final Store store, final String prefix, final String kind, final String label)
     {
@@ -82,12 +82,12 @@ public class Acquirable extends StoreUser
     }
 
     /**
-     * Acquires the lock if nobody holds it or waits for it.
+     * Acquires the lock if it is free and has no waiters.
      *
      * @return empty if the lock is not free.
      * @throws InterruptedException    if this thread is interrupted. It then does not have the lock.
      * @throws UnknownOutcomeException if the cluster does not reply within 3 seconds. If the lock arrives later, it is
-     *                                 released at once.
+     *                                 released immediately.
      */
     public Optional<HeldLock> tryAcquire() throws InterruptedException
     {

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import io.synod.store.Store;
 
 /**
- * A program that takes part in a {@link LeaderElection}, until it is closed. After it has lost the leadership, it
- * stands for election again by itself.
+ * A process that takes part in a {@link LeaderElection}, until it is closed. After it has lost the leadership, it
+ * automatically stands for election again.
  */
 public final class Candidate implements AutoCloseable
 {

@@ -10,15 +10,15 @@ import io.synod.UnknownOutcomeException;
 import io.synod.store.Store;
 
 /**
- * A barrier for programs on several machines: none of them continues until all have arrived.
+ * A barrier for processes on different machines: none of them continues until all have arrived.
  * <pre>{@code
  * DistributedBarrier barrier = DistributedBarrier.of(store, "nightly", 3);
  * loadMyPart();
  * barrier.await();
  * computeWithAllParts();
  * }</pre>
- * If a program dies while it waits, it no longer counts once its lease has ended ({@link Store#sharedLeaseTtl}), and
- * the others wait for a replacement. The barrier can be reused at once.
+ * If a process dies while it waits, it is no longer counted once its lease has expired ({@link Store#sharedLeaseTtl}),
+ * and the others wait for a replacement. The barrier can be reused immediately.
  */
 public final class DistributedBarrier extends StoreUser
 {
@@ -34,7 +34,7 @@ public final class DistributedBarrier extends StoreUser
      * Returns the barrier with the given name. Any thread may use it; each thread that waits counts as one party.
      *
      * @param store   holds the barrier, in the keys {@code barriers/NAME//...}.
-     * @param parties how many must arrive, at least 1. All programs must pass the same number.
+     * @param parties how many must arrive, at least 1. All processes must pass the same number.
      */
     public static DistributedBarrier of(final Store store, final String name, final int parties)
     {
@@ -49,8 +49,8 @@ public final class DistributedBarrier extends StoreUser
      * Waits until all parties have arrived.
      *
      * @return a number that is the same for all parties, and higher than in earlier rounds.
-     * @throws InterruptedException    if this thread is interrupted while it waits. It then no longer counts, unless
-     *                                 the barrier opened at the same moment.
+     * @throws InterruptedException if this thread is interrupted while it waits. It then is no longer counted, unless
+     *                                  the barrier opened at the same moment.
      * @throws UnknownOutcomeException if this process was cut off from the cluster for so long that it cannot tell
      *                                 whether the barrier has opened for it.
      */
@@ -62,7 +62,7 @@ public final class DistributedBarrier extends StoreUser
     /**
      * Waits until all parties have arrived, up to a timeout.
      *
-     * @return empty on timeout. This party then no longer counts, unless the barrier opened at the same moment.
+     * @return empty on timeout. This party then is no longer counted, unless the barrier opened at the same moment.
      * @throws InterruptedException as {@link #await()}.
      */
     public Optional<Long> await(final Duration timeout) throws InterruptedException

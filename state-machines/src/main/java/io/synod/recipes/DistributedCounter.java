@@ -12,7 +12,7 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * A counter that programs on several machines share. It starts at 0.
+ * A counter that processes on different machines share. It starts at 0.
  * <pre>{@code
  * long orderNumber = DistributedCounter.of(store, "orders").add(1);
  * }</pre>
@@ -42,7 +42,7 @@ public final class DistributedCounter
      * Adds to the counter.
      *
      * @param delta may be negative.
-     * @return the new value. As long as all programs only count up, no other call returns it.
+     * @return the new value. As long as all processes only count up, no other call returns it.
      * @throws InterruptedException    if this thread is interrupted while it waits. The number may have been added.
      * @throws UnknownOutcomeException if it is unknown whether the number was added. Retry only if counting twice does
      *                                 no harm.

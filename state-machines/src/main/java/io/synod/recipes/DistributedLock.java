@@ -4,7 +4,7 @@ package io.synod.recipes;
 import io.synod.store.Store;
 
 /**
- * A lock that one program in the cluster holds at a time:
+ * A lock that one process in the cluster holds at a time:
  * <pre>{@code
  * try (HeldLock lock = DistributedLock.of(store, "jobs/nightly").acquire())
  * {

@@ -10,7 +10,7 @@ import io.synod.store.KeyValue;
 import io.synod.store.Store;
 
 /**
- * A first-in, first-out queue of work for programs on several machines. Each element goes to one of them.
+ * A first-in, first-out queue of work for processes on different machines. Each element goes to one of them.
  * <pre>{@code
  * DistributedQueue mails = DistributedQueue.of(store, "mails");
  * mails.put("to anna".getBytes(UTF_8));
@@ -20,9 +20,9 @@ import io.synod.store.Store;
  *     mail.done();
  * }
  * }</pre>
- * {@link #take} removes an element at once. That is faster, but <b>the element is lost if the consumer dies</b> before
- * the work is finished. {@link #claim} keeps the element in the queue until {@link ClaimedElement#done}, so that others
- * get it after a crash: work may then be done twice, but is never lost.
+ * {@link #take} removes an element immediately. That is faster, but <b>the element is lost if the consumer dies</b>
+ * before the work is finished. {@link #claim} keeps the element in the queue until {@link ClaimedElement#done}, so that
+ * others get it after a crash: work may then be done twice, but is never lost.
  */
 public final class DistributedQueue
 {
@@ -50,7 +50,7 @@ public final class DistributedQueue
      * Adds an element to the end of the queue.
      *
      * @param value up to {@link Store#MAX_VALUE_LENGTH} bytes.
-     * @return a number that is higher than those of all elements before it.
+     * @return a number that is higher than the number of every earlier element.
      * @throws InterruptedException    if this thread is interrupted while it waits. The element may have been added.
      * @throws UnknownOutcomeException if it is unknown whether the element was added.
      */
@@ -102,7 +102,7 @@ public final class DistributedQueue
     }
 
     /**
-     * Claims the first element that nobody else has claimed, and waits for one if there is none. It stays in the queue
+     * Claims the first element that is not claimed, and waits for one if there is none. It stays in the queue
      * until {@link ClaimedElement#done}, and becomes free again if this process dies.
      *
      * @return the element; close it after use.

@@ -41,13 +41,13 @@ public final class DistributedReadWriteLock
             new Acquirable(store, prefix, "write", ""));
     }
 
-    /** The lock for programs that only read what is protected. */
+    /** The lock for processes that only read what is protected. */
     public Acquirable readLock()
     {
         return readers;
     }
 
-    /** The lock for programs that change what is protected. */
+    /** The lock for processes that change what is protected. */
     public Acquirable writeLock()
     {
         return writers;

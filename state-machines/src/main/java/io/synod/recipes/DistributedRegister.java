@@ -16,7 +16,7 @@ import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 
 /**
- * A value that programs on several machines share, like an {@code AtomicReference} between threads:
+ * A value that processes on different machines share, like an {@code AtomicReference} between threads:
  * <pre>{@code
  * DistributedRegister state = DistributedRegister.of(store, "maintenance");
  * boolean isMine = state.compareAndSet("off".getBytes(UTF_8), "on".getBytes(UTF_8));
@@ -85,7 +85,7 @@ public final class DistributedRegister
      * @param expected null to expect no value, as {@link #setIfEmpty} does.
      * @return whether the value was set.
      * @throws InterruptedException    if this thread is interrupted while it waits. The value may have been set.
-     * @throws UnknownOutcomeException if it is unknown whether the value was set. If no other program sets the same
+     * @throws UnknownOutcomeException if it is unknown whether the value was set. If no other process sets the same
      *                                 value, {@link #get} tells you.
      */
     public boolean compareAndSet(final byte[] expected, final byte[] value) throws InterruptedException

@@ -4,7 +4,7 @@ package io.synod.recipes;
 import io.synod.store.Store;
 
 /**
- * A lock that up to a given number of programs hold at the same time:
+ * A lock that up to a given number of processes hold at the same time:
  * <pre>{@code
  * try (HeldLock permit = DistributedSemaphore.of(store, "downloads", 5).acquire())
  * {
@@ -22,7 +22,7 @@ public final class DistributedSemaphore
      * Returns the semaphore with the given name. Any thread may use it.
      *
      * @param store   holds the semaphore, in the keys {@code semaphores/NAME//...}.
-     * @param permits how many may hold it, at least 1. All programs should pass the same number; if they do not, the
+     * @param permits how many may hold it, at least 1. All processes should pass the same number; if they do not, the
      *                highest applies.
      */
     public static Acquirable of(final Store store, final String name, final int permits)

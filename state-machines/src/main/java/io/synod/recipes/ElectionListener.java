@@ -2,22 +2,22 @@
 package io.synod.recipes;
 
 /**
- * Notified when this program becomes the leader of a {@link LeaderElection}, and when it stops being the leader. Calls
+ * Notified when this process becomes the leader of a {@link LeaderElection}, and when it stops being the leader. Calls
  * are made one at a time. They may block and may close the {@link Candidate}. Exceptions are printed.
  */
 public interface ElectionListener
 {
     /**
-     * This program is the leader now. If this method throws, the program gives up the leadership and stands for
+     * This process is the leader now. If this method throws, the process gives up the leadership and stands for
      * election again after a pause, which grows up to 10 seconds.
      *
-     * @param leadership tells whether the program still leads, and has the fencing token of this leadership.
+     * @param leadership reports whether the process still leads, and has the fencing token of this leadership.
      */
     void onElected(HeldLock leadership);
 
     /**
-     * This program is no longer the leader. It stands for election again by itself. Called after {@link #onElected} has
-     * returned, so a long {@code onElected} should check {@link HeldLock#isHeld}.
+     * This process is no longer the leader. It automatically stands for election again. Called after {@link #onElected}
+     * has returned, so a long {@code onElected} should check {@link HeldLock#isHeld}.
      */
     void onLost();
 }

@@ -13,7 +13,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 
 /**
- * A leader election that is shared with programs that use etcd's clients at a gateway: {@code etcdctl elect NAME},
+ * A leader election that is shared with etcd clients on a gateway: {@code etcdctl elect NAME},
  * jetcd, and etcd's Go client. It is independent of {@link LeaderElection}.
  */
 public final class EtcdElection extends StoreUser
@@ -37,7 +37,7 @@ public final class EtcdElection extends StoreUser
     /**
      * Stands for election, and again after each lost leadership, until the candidate is closed.
      *
-     * @param candidate what {@link #leader} returns while this program leads, such as its address.
+     * @param candidate what {@link #leader} returns while this process leads, such as its address.
      * @return the candidate; close it to leave the election.
      */
     public Candidate run(final String candidate, final ElectionListener listener)

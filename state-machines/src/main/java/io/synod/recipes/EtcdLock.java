@@ -4,7 +4,7 @@ package io.synod.recipes;
 import io.synod.store.Store;
 
 /**
- * A lock that is shared with programs that use etcd's clients at a gateway: {@code etcdctl lock NAME}, jetcd's {@code
+ * A lock that is shared with etcd clients on a gateway: {@code etcdctl lock NAME}, jetcd's {@code
  * Lock}, and the {@code Mutex} of etcd's Go client. It is independent of {@link DistributedLock}.
  */
 public final class EtcdLock

@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Protects a resource from programs that have lost their lock and do not know it yet. A process may be paused for a
- * minute in the middle of its work, while another one acquires the lock; when it wakes up, this class refuses it.
+ * Protects a resource from processes that have lost their lock and do not know it yet. A process may be paused for a
+ * minute in the middle of its work, while another one acquires the lock; when it wakes up, this class rejects it.
  * <p>
- * It remembers the highest {@link HeldLock#fencingToken} it has seen, and refuses lower ones. Use it where the resource
- * is, for instance in the server that writes the files, not in the program that holds the lock. Store {@link #greatest}
+ * It remembers the highest {@link HeldLock#fencingToken} it has seen, and rejects lower ones. Use it where the resource
+ * is, for instance in the server that writes the files, not in the process that holds the lock. Store {@link #greatest}
  * with the data, and pass it to the constructor after a restart.
  */
 public final class FencedResource
@@ -30,7 +30,7 @@ public final class FencedResource
      * @param fencingToken the token of the lock that the caller holds.
      * @param <T>          type of the result.
      * @return the result of the action.
-     * @throws StaleTokenException if another program has acquired the lock since. The action was not run.
+     * @throws StaleTokenException if another process has acquired the lock since. The action was not run.
      */
     public synchronized <T> T use(final long fencingToken, final Supplier<T> work)
     {
@@ -42,7 +42,7 @@ public final class FencedResource
     /**
      * As {@link #use}, for an action without a result.
      *
-     * @throws StaleTokenException if another program has acquired the lock since. The action was not run.
+     * @throws StaleTokenException if another process has acquired the lock since. The action was not run.
      */
     public synchronized void run(final long fencingToken, final Runnable work)
     {
@@ -54,7 +54,7 @@ public final class FencedResource
     /**
      * Checks a token without running an action, for resources that do their own locking.
      *
-     * @throws StaleTokenException if another program has acquired the lock since.
+     * @throws StaleTokenException if another process has acquired the lock since.
      */
     public synchronized void check(final long fencingToken)
     {

@@ -5,10 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A lock, permit or leadership that this program holds until it is closed or lost.
+ * A lock, permit or leadership that this process holds until it is closed or lost.
  * <p>
- * No other program can acquire it before {@link #lost} completes, unless this whole process was paused: then another
- * program may already hold the lock when this one resumes. So pass the {@link #fencingToken} to whatever the lock
+ * No other process can acquire it before {@link #lost} completes, unless this whole process was paused: then another
+ * process may already hold the lock when this one resumes. So pass the {@link #fencingToken} to whatever the lock
  * protects, and have it reject lower tokens: see {@link FencedResource}.
  */
 public final class HeldLock implements AutoCloseable
@@ -20,13 +20,13 @@ public final class HeldLock implements AutoCloseable
         this.turn = turn;
     }
 
-    /** A number, at least 1, that is higher than that of everyone who held this lock before. */
+    /** A number, at least 1, that is higher than the token of every earlier holder of this lock. */
     public long fencingToken()
     {
         return turn.token();
     }
 
-    /** Whether this program still holds the lock. Once false, it stays false. */
+    /** Whether this process still holds the lock. Once false, it stays false. */
     public boolean isHeld()
     {
         return turn.isHeld();
@@ -39,16 +39,16 @@ public final class HeldLock implements AutoCloseable
     }
 
     /**
-     * Releases the lock. If the cluster cannot be reached, the release is retried until the lease ends.
+     * Releases the lock. If the cluster cannot be reached, the release is retried until the lease expires.
      *
-     * @return a future that completes when the next program can acquire it.
+     * @return a future that completes when the next process can acquire it.
      */
     public CompletableFuture<Void> release()
     {
         return turn.leave();
     }
 
-    /** As {@link #release()}, but only after this program has been told that the lock is lost. */
+    /** As {@link #release()}, but only after this process has been told that the lock is lost. */
     CompletableFuture<Void> release(final Supplier<? extends CompletableFuture<?>> told)
     {
         return turn.leave(told);

@@ -12,7 +12,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 
 /**
- * Elects one leader among several programs, and a new one when it is gone:
+ * Elects one leader among several processes, and a new one when it is gone:
  * <pre>{@code
  * try (Candidate me = LeaderElection.of(store, "scheduler").run("host-7", new ElectionListener()
  * {
@@ -44,7 +44,7 @@ public final class LeaderElection extends StoreUser
     /**
      * Stands for election, and again after each lost leadership, until the candidate is closed.
      *
-     * @param candidate what {@link #leader} returns while this program leads, such as its address.
+     * @param candidate what {@link #leader} returns while this process leads, such as its address.
      * @return the candidate; close it to leave the election.
      */
     public Candidate run(final String candidate, final ElectionListener listener)

@@ -22,7 +22,7 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * Configuration that programs on several machines share, with changes reaching all of them within moments:
+ * Configuration that processes on different machines share, with changes reaching all of them within moments:
  * <pre>{@code
  * try (LiveConfig config = LiveConfig.of(store, "billing", Path.of("billing.properties")))
  * {
@@ -30,7 +30,7 @@ import io.synod.store.Txn;
  *     config.listen(texts -> limit = Integer.parseInt(texts.getOrDefault("limit", "100")));
  * }
  * }</pre>
- * Reads are served from local memory. With a file, the program can also start while the cluster is unreachable: it then
+ * Reads are served from local memory. With a file, the process can also start while the cluster is unreachable: it then
  * begins with the last configuration it knew.
  */
 public final class LiveConfig extends StoreUser implements AutoCloseable
@@ -48,7 +48,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
     /** What listeners and the file get. Null as long as nothing is known. Never changed, but replaced. */
     private volatile Map<String, String> texts;
-    /** What reads return: this program sees its own changes at once. */
+    /** What reads return: this process sees its own changes at once. */
     private final OwnTexts own = new OwnTexts();
     /** Guarded by the file, like the next field. */
     private long savedNs;
@@ -77,8 +77,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     /**
      * Returns the configuration with the given name, and keeps a copy of it in a file.
      *
-     * @param file used by this process only, in an existing directory. If the file exists, its values are available at
-     *             once.
+     * @param file used by this process only, in an existing directory. If the file exists, its values are available
+     *             immediately.
      */
     public static LiveConfig of(final Store store, final String name, final Path file)
     {
@@ -237,8 +237,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Sets a value for all programs. When this returns, {@link #get} on this object returns the new value. Other
-     * programs and all listeners see it a moment later.
+     * Sets a value for all processes. When this returns, {@link #get} on this object returns the new value. Other
+     * processes and all listeners see it a moment later.
      *
      * @throws InterruptedException if this thread is interrupted while it waits. The value may have been set.
      */
@@ -250,7 +250,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Removes a value for all programs. The removal becomes visible as a change by {@link #set} does.
+     * Removes a value for all processes. The removal becomes visible as a change by {@link #set} does.
      *
      * @throws InterruptedException if this thread is interrupted while it waits. The value may have been removed.
      */

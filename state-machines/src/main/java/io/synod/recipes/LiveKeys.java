@@ -271,7 +271,7 @@ public final class LiveKeys implements AutoCloseable
 
     /**
      * Completes when the keys have first been loaded. Fails if this copy is closed before that, or if the first request
-     * was refused, in which case the copy keeps trying.
+     * was rejected, in which case the copy keeps trying.
      */
     public CompletableFuture<Void> started()
     {

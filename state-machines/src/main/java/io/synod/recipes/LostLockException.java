@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.recipes;
 
-/** Thrown when a program loses its place in the queue for a lock because its lease has ended. */
+/** Thrown when a process loses its place in the queue for a lock because its lease has expired. */
 public final class LostLockException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

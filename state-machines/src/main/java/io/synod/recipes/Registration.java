@@ -10,7 +10,7 @@ import io.synod.store.Txn;
 
 /**
  * An address that a {@link ServiceRegistry} lists until this object is closed or this process dies. If this process is
- * cut off from the cluster for a while, it registers again by itself.
+ * cut off from the cluster for a while, it registers again automatically.
  */
 public final class Registration implements AutoCloseable
 {

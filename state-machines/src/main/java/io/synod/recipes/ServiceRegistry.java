@@ -44,11 +44,11 @@ public final class ServiceRegistry extends StoreUser
     }
 
     /**
-     * Publishes an address for as long as this process lives. If it dies, the address disappears when its lease ends
+     * Publishes an address for as long as this process lives. If it dies, the address disappears when its lease expires
      * ({@link Store#sharedLeaseTtl}).
      *
-     * @param address any text. If several programs register the same one, it stays as long as one of them lives. It may
-     *                be missing for a moment when one of them leaves.
+     * @param address any text. If several processes register the same one, it stays as long as one of them lives. It
+     *                may be missing for a moment when one of them leaves.
      * @return the registration; close it to remove the address.
      * @throws InterruptedException if this thread is interrupted while it waits. Nothing is registered then.
      */

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.synod.store.Store;
 
 /**
- * Runs a job on one program of a pool at a time. Another one takes over if that program dies or is cut off from the
+ * Runs a job on one process of a pool at a time. Another one takes over if that process dies or is cut off from the
  * cluster:
  * <pre>{@code
  * SingletonJob job = SingletonJob.start(store, "cleaner", leadership ->
@@ -21,7 +21,7 @@ import io.synod.store.Store;
  *     }
  * });
  * }</pre>
- * The job runs on a daemon thread, which does not keep the JVM alive: if the program has nothing else to do, let
+ * The job runs on a daemon thread, which does not keep the JVM alive: if the process has nothing else to do, let
  * {@code main} wait.
  */
 public final class SingletonJob implements AutoCloseable
@@ -31,13 +31,13 @@ public final class SingletonJob implements AutoCloseable
     public interface Job
     {
         /**
-         * Runs while this program leads. Called on a thread of its own, which is interrupted when the leadership is
+         * Runs while this process leads. Called on a dedicated thread, which is interrupted when the leadership is
          * lost.
          * <p>
-         * If it returns, another program may run the job next. If it throws, this program stands for election again
+         * If it returns, another process may run the job next. If it throws, this process stands for election again
          * after a pause, which grows up to 10 seconds.
          *
-         * @param leadership tells whether this program still leads.
+         * @param leadership reports whether this process still leads.
          * @throws Exception ends this leadership, and is printed.
          */
         void run(HeldLock leadership) throws Exception;
@@ -60,7 +60,7 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * Joins the pool of programs that can run a job.
+     * Joins the pool of processes that can run a job.
      *
      * @param name of the job, the same in the whole pool.
      * @return a handle; close it to leave the pool.
@@ -71,7 +71,7 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * As {@link #start(Store, String, Job)}, with a name by which others can identify this program.
+     * As {@link #start(Store, String, Job)}, with a name by which others can identify this process.
      *
      * @param runner what {@link #runner} returns while the job runs here, such as a host name.
      */
@@ -109,9 +109,9 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * Looks up which program runs a job. Programs outside the pool may call this too.
+     * Looks up which process runs a job. Programs outside the pool may call this too.
      *
-     * @return the name that the program passed to {@link #start(Store, String, String, Job)}, by default the name of
+     * @return the name that the process passed to {@link #start(Store, String, String, Job)}, by default the name of
      * the job; empty if the job is not running.
      */
     public static CompletableFuture<Optional<String>> runner(final Store store, final String name)
@@ -175,8 +175,8 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * Stops the job here, and waits until another program can run it. If the job itself calls this, it is not
-     * interrupted and the call does not wait: another program takes over when the job has returned, or after 5 seconds.
+     * Stops the job here, and waits until another process can run it. If the job itself calls this, it is not
+     * interrupted and the call does not wait: another process takes over when the job has returned, or after 5 seconds.
      */
     @Override
     public void close()

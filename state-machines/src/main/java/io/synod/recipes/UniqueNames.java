@@ -21,7 +21,7 @@ import io.synod.store.Txn;
  *     refuse("anna belongs to " + users.ownerOf("anna"));
  * }
  * }</pre>
- * {@link #claim} takes a name for good, {@link #hold} for as long as this process lives.
+ * {@link #claim} takes a name permanently, {@link #hold} for as long as this process lives.
  */
 public final class UniqueNames extends StoreUser
 {

@@ -11,7 +11,7 @@ public interface WorkListener
      * This worker is now the only owner of a partition. If this method throws, the worker releases the partition and
      * waits for it again.
      *
-     * @param lock tells whether the worker still owns the partition, and has a fencing token.
+     * @param lock reports whether the worker still owns the partition, and has a fencing token.
      */
     void onAssigned(int partition, HeldLock lock);
 

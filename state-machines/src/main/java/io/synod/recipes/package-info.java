@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Coordination of programs on several machines, built on a store: locks, leader elections, counters, queues and more.
+ * Coordination of processes on different machines, built on a store: locks, leader elections, counters, queues and
+ * more.
  *
  * <pre>
  *   locks, LeaderElection --&gt; Acquirable --&gt; Waiter         who is next
- *   EtcdLock, EtcdElection --&gt; EtcdAcquirable --&gt; EtcdWaiter   the same with the keys of etcd's clients
+ *   EtcdLock, EtcdElection --&gt; EtcdAcquirable --&gt; EtcdWaiter   the same with the keys of etcd clients
  *   DistributedQueue --&gt; QueueWaiters --&gt; QueueElements    who wakes when one comes
- *   UniqueNames, ServiceRegistry --&gt; OwnKey                a key that ends with a lease
+ *   UniqueNames, ServiceRegistry --&gt; OwnKey                a key that expires with a lease
  *   DistributedBarrier, LiveConfig --&gt; LiveKeys            a copy that follows the store
  * </pre>
  *

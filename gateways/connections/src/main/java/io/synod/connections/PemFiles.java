@@ -14,11 +14,12 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.synod.protocol.ConfigException;
 
 /**
- * Encryption between a server and its clients. All files are PEM.
+ * The TLS configuration of a server. All files are in PEM format.
  *
- * @param certificate of the server, with those that vouch for it.
- * @param key         of the certificate, as PKCS #8, without a password.
- * @param authorities that vouch for the certificates of clients, which need one then; null if they need none.
+ * @param certificate the server's certificate chain.
+ * @param key         the certificate's private key, as unencrypted PKCS #8.
+ * @param authorities the CA certificates for client authentication, which is then required; null to not authenticate
+ *                    clients.
  */
 public record PemFiles(Path certificate, Path key, Path authorities)
 {
@@ -28,10 +29,10 @@ public record PemFiles(Path certificate, Path key, Path authorities)
     }
 
     /**
-     * Reads the files.
+     * Loads the files.
      *
-     * @param more what the protocol needs besides.
-     * @throws ConfigException if they cannot be used.
+     * @param more applies further settings that the protocol needs.
+     * @throws ConfigException if a file is unreadable or invalid.
      */
     public SslContext read(final UnaryOperator<SslContextBuilder> more)
     {

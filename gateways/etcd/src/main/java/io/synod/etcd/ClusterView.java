@@ -19,8 +19,8 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * What etcd's clients are told of the cluster. Member 0 of a cluster is 1 to them, because 0 stands for none. Any
- * thread may use it.
+ * The cluster as it is reported to etcd clients. Member ids are shifted by one, because etcd uses 0 for "none". This
+ * class is thread-safe.
  */
 public final class ClusterView
 {
@@ -48,10 +48,9 @@ public final class ClusterView
     }
 
     /**
-     * The cluster as a member sees it.
+     * Returns a member's view of the cluster.
      *
-     * @param node on which the gateway works.
-     * @return a view.
+     * @param node the node on which the gateway runs.
      */
     public static ClusterView of(final SynodNode node)
     {
@@ -61,32 +60,25 @@ public final class ClusterView
     }
 
     /**
-     * The cluster as a client sees it.
+     * Returns a client's view of the cluster.
      *
-     * @param config with which the gateway connects to it.
-     * @return a view.
+     * @param config the configuration with which the gateway connects.
      */
     public static ClusterView of(final ClientConfig config)
     {
         return new ClusterView(null, config, Map.of());
     }
 
-    /**
-     * A cluster of which nothing is known.
-     *
-     * @return a view with one member.
-     */
+    /** Returns a placeholder view with one member, for when nothing is known about the cluster. */
     public static ClusterView unknown()
     {
         return new ClusterView(null, null, Map.of());
     }
 
     /**
-     * Adds where clients reach the gateways of members. Clients that ask for the members go on there.
+     * Returns a copy with the URLs of the members' gateways. Clients that request the member list connect to these.
      *
-     * @param urls by member id, as in {@code http://10.0.0.1:2379}. Of the member in this process, the address of the
-     *             gateway is known without.
-     * @return a new view.
+     * @param urls the URLs by member id, as in {@code http://10.0.0.1:2379}. The member in this process may be omitted.
      */
     public ClusterView withClientUrls(final Map<Integer, String> urls)
     {

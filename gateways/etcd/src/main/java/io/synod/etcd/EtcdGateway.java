@@ -31,15 +31,15 @@ import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
 
 /**
- * A server for etcd's clients, whose keys are those of the store on a log:
+ * Serves the etcd API from the key-value store on a log:
  * <pre>{@code
- * try (SynodNode node = SynodNode.launch(config, new StoreMachine());
+ * try (SynodNode node = SynodNode.builder(memberId, members, directory).stateMachine(new StoreMachine()).start();
  *     EtcdGateway gateway = EtcdGateway.start(new InetSocketAddress("127.0.0.1", 2379), node))
  * {
  *     ...
  * }
  * }</pre>
- * Start one beside each member, or anywhere else on a client. All of them show the same keys.
+ * Run a gateway on each member, or in any other process on top of a client. All gateways serve the same keys.
  */
 public final class EtcdGateway implements AutoCloseable
 {
@@ -98,10 +98,10 @@ public final class EtcdGateway implements AutoCloseable
     }
 
     /**
-     * Lets a member take requests as long as those of an etcd, which have up to 1.5 MiB. Without it they have 1 MiB.
+     * Raises a member's request size limit from 1 MiB to etcd's 1.5 MiB.
      *
-     * @param config of a member, which is still to be started.
-     * @return the same with greater limits.
+     * @param config the configuration of a member that has not started yet.
+     * @return a copy with higher limits.
      */
     public static NodeConfig withLongRequests(final NodeConfig config)
     {
@@ -113,12 +113,12 @@ public final class EtcdGateway implements AutoCloseable
     }
 
     /**
-     * Starts a gateway.
+     * Starts a gateway without TLS.
      *
-     * @param address to listen on, without encryption; with port 0 on one that is free.
-     * @param log     whose members host a {@code StoreMachine}; stays open when the gateway is closed.
+     * @param address the address to listen on; port 0 selects a free port.
+     * @param log     a log whose members host a {@code StoreMachine}. It stays open when the gateway is closed.
      * @return a running gateway.
-     * @throws IOException if it cannot listen there.
+     * @throws IOException if the address cannot be bound.
      */
     public static EtcdGateway start(final InetSocketAddress address, final OrderedLog log) throws IOException
     {
@@ -128,10 +128,10 @@ public final class EtcdGateway implements AutoCloseable
     /**
      * Starts a gateway.
      *
-     * @param config where and how it listens.
-     * @param log    as above.
+     * @param config the gateway's address and options.
+     * @param log    a log whose members host a {@code StoreMachine}. It stays open when the gateway is closed.
      * @return a running gateway.
-     * @throws IOException if it cannot listen there.
+     * @throws IOException if the address cannot be bound.
      */
     public static EtcdGateway start(final GatewayConfig config, final OrderedLog log) throws IOException
     {
@@ -179,27 +179,23 @@ public final class EtcdGateway implements AutoCloseable
         return services;
     }
 
-    /**
-     * Where clients reach this gateway.
-     *
-     * @return the port, also if it was chosen by the system.
-     */
+    /** Returns the port on which the gateway listens, which is useful if it was started with port 0. */
     public int port()
     {
         return server.getPort();
     }
 
     /**
-     * Asks the members whether they have a store.
+     * Checks that the members host a store.
      *
-     * @return completed when a leader answers; failed if they have only a log.
+     * @return a future that completes when the leader responds, and fails if it hosts no store.
      */
     public CompletableFuture<StoreStatus> status()
     {
         return store.status();
     }
 
-    /** Ends all calls. The log stays open. */
+    /** Terminates all calls in progress. The log stays open. */
     @Override
     public void close()
     {

@@ -16,12 +16,13 @@ import io.synod.connections.PemFiles;
 import io.synod.protocol.ConfigException;
 
 /**
- * Encryption between etcd's clients and a gateway. All files are PEM.
+ * The TLS configuration of an etcd gateway. All files are in PEM format.
  *
- * @param certificate   of the gateway, with those that vouch for it.
- * @param key           of the certificate, as PKCS #8, without a password.
- * @param authorities   that vouch for the certificates of clients, which need one then; null if they need none.
- * @param needsClients  whether clients need certificates: then there must be authorities.
+ * @param certificate  the gateway's certificate chain.
+ * @param key          the certificate's private key, as unencrypted PKCS #8.
+ * @param authorities  the CA certificates for client authentication, which is then required; null to not authenticate
+ *                     clients.
+ * @param needsClients whether clients must present a certificate. If true, {@code authorities} must be set.
  */
 public record Tls(Path certificate, Path key, Path authorities, boolean needsClients)
 {

@@ -37,7 +37,7 @@ import io.synod.tree.TreeRequest;
 import io.synod.tree.TreeView;
 
 /**
- * A server for ZooKeeper's clients. Its tree is that of a member in the same process:
+ * Serves the ZooKeeper protocol from the tree of a member in the same process:
  * <pre>{@code
  * TreeMachine tree = new TreeMachine();
  * try (SynodNode node = SynodNode.launch(ZooKeeperGateway.withLongRequests(config), ZooKeeperGateway.host(tree));
@@ -46,8 +46,8 @@ import io.synod.tree.TreeView;
  *     ...
  * }
  * }</pre>
- * Start one beside each member. Elsewhere, {@link #start(GatewayConfig, SynodClient)} copies the tree from them. All
- * gateways show the same tree, and sessions go on at any of them.
+ * Run a gateway on each member. In other processes, {@link #start(GatewayConfig, SynodClient)} replicates the tree from
+ * the members. All gateways serve the same tree, and a session can resume on any of them.
  */
 public final class ZooKeeperGateway implements AutoCloseable
 {
@@ -98,9 +98,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * What a member hosts for a gateway: the tree, and beside it the store, which Java programs and etcd's clients use.
+     * Returns the state machine that a member must host: the tree, together with the store for Java and etcd clients.
      *
-     * @param tree a new one, to be handed to {@link #start} too.
+     * @param tree a new instance. Pass the same one to {@link #start}.
      */
     public static ReplicatedStateMachine host(final TreeMachine tree)
     {
@@ -108,9 +108,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Lets a member take requests as long as those of a ZooKeeper, which have up to 1 MiB.
+     * Raises a member's request size limit so that it accepts ZooKeeper's largest requests, which hold 1 MiB.
      *
-     * @param config of a member, which is still to be started.
+     * @param config the configuration of a member that has not started yet.
      */
     public static NodeConfig withLongRequests(final NodeConfig config)
     {
@@ -122,11 +122,11 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Starts a gateway.
+     * Starts a gateway on a member.
      *
-     * @param node hosts the tree, as {@link #host} says; stays open when the gateway is closed.
-     * @param tree of that node.
-     * @throws IOException if it cannot listen at its address.
+     * @param node a node that runs the state machine from {@link #host}. It stays open when the gateway is closed.
+     * @param tree that node's tree.
+     * @throws IOException if the address cannot be bound.
      */
     public static ZooKeeperGateway start(final GatewayConfig config, final SynodNode node, final TreeMachine tree)
         throws IOException
@@ -135,12 +135,12 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Starts a gateway that copies the tree, and goes on with it as it changes. As long as it has none that is current,
-     * it closes all connections, so that clients go elsewhere.
+     * Starts a gateway that keeps a replica of the tree. While its replica is not current, it closes all connections,
+     * so that clients move to another gateway.
      *
-     * @param members a client of theirs. Their machines are those of {@link #host}. With keys, it needs the rights to
-     *                read and to append, and no prefix. It stays open when the gateway is closed.
-     * @throws IOException if it cannot listen at its address.
+     * @param members a client of members that run the state machine from {@link #host}. With credentials, it needs the
+     *                rights {@code read} and {@code append}, and no prefix. It stays open when the gateway is closed.
+     * @throws IOException if the address cannot be bound.
      */
     public static ZooKeeperGateway start(final GatewayConfig config, final SynodClient members) throws IOException
     {
@@ -229,22 +229,22 @@ public final class ZooKeeperGateway implements AutoCloseable
         }
     }
 
-    /** Where clients reach this gateway: the port, also if it was chosen by the system. */
+    /** Returns the port on which the gateway listens, which is useful if it was started with port 0. */
     public int port()
     {
         return ((InetSocketAddress)server.localAddress()).getPort();
     }
 
-    /** Where {@link GatewayConfig#withAdmin} listens. */
+    /** Returns the port of the server that {@link GatewayConfig#withAdmin} enables. */
     public int adminPort()
     {
         return admin.port();
     }
 
     /**
-     * Asks the members whether they have a tree.
+     * Checks that the members host a tree.
      *
-     * @return done when a leader answers; failed if they have none.
+     * @return a future that completes when the leader responds, and fails if it hosts no tree.
      */
     public CompletableFuture<Void> status()
     {
@@ -260,7 +260,7 @@ public final class ZooKeeperGateway implements AutoCloseable
             });
     }
 
-    /** Closes all connections. Sessions go on at other gateways, if there are any. The node stays open. */
+    /** Closes all connections. Their sessions can resume on other gateways. The node stays open. */
     @Override
     public void close()
     {

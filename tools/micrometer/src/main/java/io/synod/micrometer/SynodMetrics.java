@@ -17,16 +17,16 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.node.SynodNode;
 
 /**
- * Shows a node in the metrics of its application:
+ * Publishes a node's metrics to Micrometer:
  * <pre>{@code
  * new SynodMetrics(node).bindTo(registry);
  * }</pre>
- * The registry gets all that the node's own {@code /metrics} would show, with the same names in a registry for
- * Prometheus: so the alerts and the dashboard of Synod work with the application's endpoint, too. Times are
- * {@link io.micrometer.core.instrument.Timer}s with the same buckets, which begin to count now.
+ * The registry gets everything that the node serves at {@code /metrics}. In a Prometheus registry the names are the
+ * same, so Synod's alerts and dashboard also work with the application's endpoint. Latencies are
+ * {@link io.micrometer.core.instrument.Timer}s with the same buckets, and start counting at this point.
  * <p>
- * A daemon thread reads the node once a second until that is closed, and then removes the meters. Node and registries
- * may be closed in any order.
+ * A daemon thread reads the node's metrics once a second, and removes the meters when the node is closed. The node and
+ * the registries may be closed in any order.
  */
 public final class SynodMetrics implements MeterBinder, AutoCloseable
 {
@@ -40,9 +40,9 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
     private boolean hasWarned;
 
     /**
-     * Metrics of the only node in this process.
+     * Creates the metrics for the only node in this process.
      *
-     * @param node that runs.
+     * @param node a running node.
      */
     public SynodMetrics(final SynodNode node)
     {
@@ -50,10 +50,10 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
     }
 
     /**
-     * Metrics of one of several nodes.
+     * Creates the metrics for one of several nodes in this process.
      *
-     * @param node that runs.
-     * @param tags for all meters; different ones for each node, as in {@code Tags.of("log", "orders")}.
+     * @param node a running node.
+     * @param tags added to all meters. Use different tags for each node, as in {@code Tags.of("log", "orders")}.
      */
     public SynodMetrics(final SynodNode node, final Iterable<Tag> tags)
     {
@@ -62,9 +62,9 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
     }
 
     /**
-     * Adds the metrics to a registry. There may be several.
+     * Adds the metrics to a registry. May be called for several registries.
      *
-     * @throws IllegalStateException if the node or this was closed.
+     * @throws IllegalStateException if the node or this object is closed.
      */
     @Override
     public void bindTo(final MeterRegistry registry)
@@ -166,7 +166,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         }
     }
 
-    /** Removes the metrics from all registries. The node and the registries go on. */
+    /** Removes the metrics from all registries. The node and the registries stay open. */
     @Override
     public void close()
     {

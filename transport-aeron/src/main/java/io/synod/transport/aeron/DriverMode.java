@@ -5,10 +5,10 @@ package io.synod.transport.aeron;
 public enum DriverMode
 {
     /**
-     * On the thread that calls {@link TransportDriver#doWork()}. The fastest mode on machines with few cores, because
-     * no other thread must wake up. Each run of the driver sends at most one datagram of a stream. The JDK allocates
-     * 144 bytes for the address of the sender whenever two successive datagrams have different senders; in this mode
-     * that happens on the calling thread.
+     * On the thread that calls {@link TransportDriver#doWork()}. This is the fastest mode on machines with few cores,
+     * because no other thread must be woken. Each call sends at most one datagram per stream. The JDK allocates 144
+     * bytes whenever two consecutive datagrams have different senders, and in this mode it does so on the calling
+     * thread.
      */
     INVOKER,
 
@@ -18,6 +18,6 @@ public enum DriverMode
     /** On three threads: one sends, one receives, and one does the rest. For machines with many cores. */
     DEDICATED,
 
-    /** In another process, which must run already. */
+    /** In an external Aeron media driver, which must already be running. */
     EXTERNAL
 }

@@ -31,21 +31,13 @@ public record MemberAddress(int memberId, String host, int port)
         }
     }
 
-    /**
-     * Host and port as {@code host:port}.
-     *
-     * @return text, with an IPv6 address in brackets.
-     */
+    /** Returns the address as {@code host:port}, with an IPv6 address in brackets. */
     public String endpoint()
     {
         return Endpoint.text(host, port);
     }
 
-    /**
-     * Whether the member is on this machine for certain.
-     *
-     * @return true for {@code localhost} and loopback addresses.
-     */
+    /** Returns true if the host is {@code localhost} or a loopback address. */
     public boolean isLoopback()
     {
         return Endpoint.isLoopback(host);

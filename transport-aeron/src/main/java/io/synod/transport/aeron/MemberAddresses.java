@@ -66,10 +66,9 @@ public final class MemberAddresses
     }
 
     /**
-     * Makes a list of addresses.
+     * Creates a member list.
      *
-     * @param addresses with different ids and different endpoints.
-     * @return all of them.
+     * @param addresses addresses with distinct ids and distinct endpoints.
      */
     public static MemberAddresses of(final Iterable<MemberAddress> addresses)
     {
@@ -77,10 +76,10 @@ public final class MemberAddresses
     }
 
     /**
-     * Checks the host at which a client wants answers.
+     * Validates the host at which a client wants to receive responses.
      *
-     * @param responseHost name or address of the client's machine.
-     * @throws ConfigException if members cannot send answers to it.
+     * @param responseHost the name or address of the client's machine.
+     * @throws ConfigException if members cannot send responses to it.
      */
     public static void checkResponseHost(final String responseHost)
     {
@@ -116,33 +115,19 @@ public final class MemberAddresses
         return new ConfigException("members: '" + part + "' " + problem);
     }
 
-    /**
-     * The ids of all members.
-     *
-     * @return a number with a bit for each member: {@code 1L << memberId}.
-     */
+    /** Returns the ids of all members as a bit set, with {@code 1L << memberId} for each. */
     public long members()
     {
         return members;
     }
 
-    /**
-     * Whether there is a member with an id.
-     *
-     * @param memberId any number.
-     * @return true if there is.
-     */
+    /** Returns whether there is a member with the given id. */
     public boolean contains(final int memberId)
     {
         return memberId >= 0 && memberId <= Ballot.MAX_MEMBER_ID && byId[memberId] != null;
     }
 
-    /**
-     * The address of a member.
-     *
-     * @param memberId of the member.
-     * @return its address.
-     */
+    /** Returns the address of the member with the given id. */
     public MemberAddress address(final int memberId)
     {
         if (!contains(memberId))
@@ -152,22 +137,13 @@ public final class MemberAddresses
         return byId[memberId];
     }
 
-    /**
-     * The Aeron channel of a member.
-     *
-     * @param memberId of the member.
-     * @return a channel with the endpoint and no other options.
-     */
+    /** Returns a member's Aeron channel, with its endpoint and no other parameters. */
     public String channel(final int memberId)
     {
         return Channels.udp(address(memberId).endpoint());
     }
 
-    /**
-     * Visits all addresses in the order of the ids.
-     *
-     * @param visitor is called for each.
-     */
+    /** Calls a visitor for each address, in order of member id. */
     public void forEach(final Consumer<MemberAddress> visitor)
     {
         for (final MemberAddress address : byId)

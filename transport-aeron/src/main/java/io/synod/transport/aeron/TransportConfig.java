@@ -14,42 +14,42 @@ import io.synod.protocol.ConfigException;
 /**
  * The configuration of the transport.
  * <p>
- * A stream needs memory for three terms at its sender and three at its receiver. It is allocated page by page at the
- * first write, and then kept, so streams that exist in large numbers should have small terms. For streams from a member
- * to a client all memory is allocated when the client connects. The longest frame of a stream, and so the longest
- * datagram, is an eighth of a term.
+ * An Aeron stream uses three term buffers at its sender and three at its receiver. Their memory is allocated page by
+ * page on first write and never released, so numerous streams should have small terms. Streams from a member to a
+ * client are fully allocated when the client connects. The maximum length of a frame, and so of a datagram, is an
+ * eighth of a term.
  *
- * @param driverMode           threads or process of the media driver.
- * @param driverDirectory      directory of the media driver's files; with {@link DriverMode#EXTERNAL} that of the
- *                             running driver. If it is empty, a new directory is made at launch: in {@code /dev/shm} if
- *                             that has 512 MiB free, otherwise in {@code java.io.tmpdir}. Its name consists of
- *                             {@code synod}, the user's name, the process id and a random suffix, and only the user can
- *                             read it. It is deleted at close, or at a later launch if the process was killed. If a
- *                             directory is given, a lock file with the same name and {@code .lock} stays beside it.
- * @param peerTermLength       bytes of a term of streams between members, for frames that are too long for terms of 1
- *                             MiB. The default of 16 MiB allows frames up to 2 MiB, so that batches of somewhat more
- *                             than 1 MiB fit with their heads.
- * @param requestTermLength    bytes of a term of streams from a client to a member, which limits the length of
- *                             commands. The default of 16 MiB allows frames up to 2 MiB. This is an upper bound: terms
- *                             are 1 MiB long, and grow only while a client sends frames above 128 KiB.
- * @param answersTermLength    bytes of a term of streams with answers to a client. The default of 256 KiB allows frames
- *                             up to 32 KiB, and needs 772 KiB at the member.
- * @param commandsTermLength   bytes of a term of streams with commands to a client that subscribes. Half of a term may
- *                             be in flight: with the default of 1 MiB as much as the receiver's window. It needs 3 MiB
- *                             at the member.
- * @param mtuLength            bytes of a datagram to other machines. The default of 1408 fits Ethernet and the usual
- *                             tunnels without fragmentation, where one lost fragment would lose the whole datagram. Use
- *                             8960 if all networks on the way support jumbo frames.
- * @param loopbackMtuLength    bytes of a datagram, or of a fragment in shared memory, on this machine. Longer datagrams
- *                             need fewer system calls, and are not fragmented here. The default is 32 KiB on Linux, and
- *                             8 KiB elsewhere because some systems send at most 9216 bytes.
- * @param socketBufferLength   bytes that the kernel buffers until the driver reads them. If the system grants less
- *                             ({@code net.core.rmem_max}), that is used. Not used with {@link DriverMode#EXTERNAL}.
- * @param receiverWindowLength bytes that a sender may be ahead of its receiver. At most half of the granted socket
- *                             buffer is used, so that two senders cannot overrun it. Not used with
+ * @param driverMode           where the media driver runs.
+ * @param driverDirectory      the media driver's directory; with {@link DriverMode#EXTERNAL}, the running driver's. If
+ *                             empty, a private directory is created at launch: in {@code /dev/shm} if that has 512 MiB
+ *                             free, and otherwise in {@code java.io.tmpdir}. Its name consists of {@code synod}, the
+ *                             user name, the process id and a random suffix. It is deleted on close, or by a later
+ *                             launch if the process was killed. If a directory is given, a lock file with the same name
+ *                             plus {@code .lock} remains next to it.
+ * @param peerTermLength       the term length in bytes between members, for frames that are too long for 1 MiB terms.
+ *                             The default of 16 MiB allows frames up to 2 MiB, which fits a batch of slightly more than
+ *                             1 MiB with its headers.
+ * @param requestTermLength    the maximum term length in bytes from a client to a member, which limits the command
+ *                             length. The default of 16 MiB allows frames up to 2 MiB. Terms are normally 1 MiB, and
+ *                             grow only while a client sends frames above 128 KiB.
+ * @param answersTermLength    the term length in bytes for responses to a client. The default of 256 KiB allows frames
+ *                             up to 32 KiB, and takes 772 KiB on the member.
+ * @param commandsTermLength   the term length in bytes for a remote subscription. Half a term can be in flight, which
+ *                             for the default of 1 MiB equals the receiver window. The default takes 3 MiB on the
+ *                             member.
+ * @param mtuLength            the maximum datagram length to other machines. The default of 1408 avoids IP
+ *                             fragmentation on Ethernet and common tunnels, where one lost fragment loses the whole
+ *                             datagram. Use 8960 if the entire path supports jumbo frames.
+ * @param loopbackMtuLength    the maximum length of a datagram, or of a shared-memory fragment, within this machine.
+ *                             Longer datagrams need fewer system calls. The default is 32 KiB on Linux, and 8 KiB
+ *                             elsewhere because some systems send at most 9216 bytes.
+ * @param socketBufferLength   the kernel's socket buffer size in bytes. The system may grant less
+ *                             ({@code net.core.rmem_max}). Ignored with {@link DriverMode#EXTERNAL}.
+ * @param receiverWindowLength how many bytes a sender may be ahead of its receiver. It is capped at half the granted
+ *                             socket buffer, so that two senders cannot overrun it. Ignored with
  *                             {@link DriverMode#EXTERNAL}.
- * @param keys                 file with the keys that seal each datagram; empty for none, which lets everybody who
- *                             reaches a member do everything. Not possible with {@link DriverMode#EXTERNAL}.
+ * @param keys                 the key file that encrypts and authenticates every datagram. If empty, any host that can
+ *                             reach a member has full access. Not supported with {@link DriverMode#EXTERNAL}.
  */
 public record TransportConfig(
     DriverMode driverMode,
@@ -69,10 +69,10 @@ public record TransportConfig(
 
     private static final int DEFAULT_LOOPBACK_MTU_LENGTH = SystemUtil.isLinux() ? 32 << 10 : 8 << 10;
 
-    /** Least length of a datagram: every network supports it. */
+    /** The smallest allowed MTU, which every network supports. */
     public static final int MIN_MTU_LENGTH = 512;
 
-    /** System property with the file of keys for programs whose configuration names none. */
+    /** The system property that names the key file, if the configuration names none. */
     public static final String KEYS_PROPERTY = "synod.keys";
 
     private static final int MAX_BUFFER_LENGTH = 1 << 30;
@@ -102,7 +102,7 @@ public record TransportConfig(
         atMost("loopbackMtuLength", loopbackMtuLength, "receiverWindowLength", receiverWindowLength);
     }
 
-    /** Without keys. */
+    /** Creates a configuration without a key file. */
     public TransportConfig(
         final DriverMode driverMode,
         final String driverDirectory,
@@ -148,12 +148,12 @@ public record TransportConfig(
     }
 
     /**
-     * Checks that the media driver, which deletes its directory, would not delete another one. To be called before
-     * anything is opened.
+     * Checks that the media driver, which deletes its own directory, would not delete another one. Call this before
+     * opening anything.
      *
-     * @param option    that names the other directory, for the error message.
-     * @param directory that must not be deleted.
-     * @throws ConfigException if one of the two contains the other.
+     * @param option    the option that names the other directory, for the error message.
+     * @param directory the directory that must not be deleted.
+     * @throws ConfigException if one directory contains the other.
      */
     public void checkApartFrom(final String option, final Path directory)
     {
@@ -167,10 +167,8 @@ public record TransportConfig(
     }
 
     /**
-     * The default configuration, with the media driver in the caller's duty cycle, and the keys that the system
-     * property {@value #KEYS_PROPERTY} names, if it is set.
-     *
-     * @return a configuration.
+     * Returns the default configuration. The media driver runs in the caller's duty cycle, and the key file is taken
+     * from the system property {@value #KEYS_PROPERTY}, if it is set.
      */
     public static TransportConfig defaults()
     {
@@ -180,10 +178,9 @@ public record TransportConfig(
     }
 
     /**
-     * The length of the longest frame of a stream.
+     * Returns the maximum length of a frame in bytes, including its header.
      *
-     * @param termLength bytes of a term of the stream.
-     * @return bytes, head and body together.
+     * @param termLength the stream's term length in bytes.
      */
     public static int maxFrameLength(final int termLength)
     {
@@ -205,18 +202,19 @@ public record TransportConfig(
     }
 
     /**
-     * Copies this configuration for a media driver that runs already.
+     * Returns a copy that uses an external media driver.
      *
-     * @param directory of its files.
-     * @return a configuration.
-     * @throws ConfigException if there are keys, which that driver would not use.
+     * @param directory the running driver's directory.
+     * @throws ConfigException if a key file is set, which that driver would not use.
      */
     public TransportConfig withExternalDriver(final String directory)
     {
         return withDriverDirectory(directory).withDriverMode(DriverMode.EXTERNAL);
     }
 
-    /** For more clients of a media driver that was launched with this configuration, and so has its keys. */
+    /**
+     * Returns a copy for further clients of a media driver that was launched with this configuration and its key file.
+     */
     public TransportConfig withSharedDriver(final String directory)
     {
         return new TransportConfig(DriverMode.EXTERNAL, directory, peerTermLength, requestTermLength,
@@ -287,10 +285,9 @@ public record TransportConfig(
     }
 
     /**
-     * Copies this configuration with a file of keys.
+     * Returns a copy that encrypts and authenticates all datagrams.
      *
-     * @param file as {@code synod keys} writes it.
-     * @return a configuration whose datagrams are sealed.
+     * @param file a key file written by {@code synod keys}.
      */
     public TransportConfig withKeys(final String file)
     {

@@ -2,21 +2,21 @@
 package io.synod.transport.client;
 
 /**
- * Something that a member knows to be wrong with itself.
+ * A problem that a member has detected in itself.
  *
- * @param ageMs for how long the member has known it.
- * @param cause what the member has seen, as in "only 4096 bytes are free".
+ * @param ageMs the time since the member detected it.
+ * @param cause what the member observed, as in "only 4096 bytes are free".
  */
 public record Alarm(AlarmKind kind, long ageMs, String cause)
 {
-    /** Greatest length of a cause in bytes. */
+    /** Maximum length of a cause in bytes. */
     public static final int MAX_CAUSE_LENGTH = 512;
 
     /**
-     * Makes a text fit for the wire and a terminal.
+     * Converts a text to at most {@link #MAX_CAUSE_LENGTH} printable ASCII characters, safe for the wire and for
+     * terminals.
      *
-     * @param text any, such as the message of an exception.
-     * @return printable characters, ASCII, no more than {@link #MAX_CAUSE_LENGTH}.
+     * @param text any text, such as an exception's message.
      */
     public static String causeOf(final String text)
     {

@@ -2,58 +2,58 @@
 package io.synod.transport.client;
 
 /**
- * What may be wrong with a member, in the words of its log and of {@code synod doctor}. On the wire it is the ordinal:
- * add new ones at the end.
+ * The kinds of alarm, with the wording that the log and {@code synod doctor} use. The ordinal is the wire encoding, so
+ * add new kinds at the end.
  */
 public enum AlarmKind
 {
-    /** An alarm of a later release. Its cause is all that is known. */
+    /** An alarm of a later release. Only its cause is known. */
     OTHER("reports a problem", "a later release of Synod has more to say about it", "run its 'synod doctor'"),
 
-    /** The next file of the journal cannot be made. */
+    /** The next journal segment cannot be created. */
     DISK_FULL(
         "has a full disk",
         "it can store no further entries: as leader it refuses commands, as follower it falls behind",
         "make room where its directory is, and it goes on by itself"),
 
-    /** A write or force does not return. */
+    /** A write or fsync is not returning. */
     DISK_STALLED(
         "waits for its disk",
         "until the disk answers, this member takes no part; the others go on as long as they are a majority",
         "look at its machine's disk, in 'dmesg' too: a frozen or failing one, a network disk whose server is away"),
 
-    /** The files that the member has open are not those in its directory. */
+    /** The member's open files are no longer the ones in its directory. */
     DIRECTORY_GONE(
         "has lost its directory",
         "what it writes is gone when its process ends, and so is its vote",
         "leave it running until another member has replaced it, or see whether a disk was mounted over the " +
             "directory: 'synod member replace' says how a new one takes its place"),
 
-    /** The disk has little room left. */
+    /** The disk has little free space. */
     LOW_ROOM(
         "has little room on its disk",
         "when the disk is full, it can store no further entries",
         "make room where its directory is"),
 
-    /** The member's error log has new entries. The member goes on. */
+    /** The member's error log has new entries. The member keeps running. */
     ERRORS(
         "has logged errors",
         "it goes on",
         "'synod status --dir DIR' on its machine shows them all"),
 
-    /** The state machine refuses commands that would make its state outgrow the heap. */
+    /** The state machine is rejecting commands that would make its state outgrow the heap. */
     STATE_FULL(
         "has no heap for more state",
         "while it leads, commands that add to the state are refused; reads and deletes go on",
         "delete what is not needed, and it goes on by itself, or start all members with a larger -Xmx"),
 
-    /** The process has nearly as many files and sockets open as it may. */
+    /** The process is close to its limit of open files and sockets. */
     FEW_DESCRIPTORS(
         "has hardly any file descriptors left",
         "it serves no more clients, so that its journal can go on; without one for its next file it refuses commands",
         "start it with a higher limit: LimitNOFILE= in its systemd unit, 'ulimit -Hn' in a shell"),
 
-    /** Datagrams of another member arrive, and those to it do not. */
+    /** Datagrams from a peer arrive, but datagrams to it do not. */
     LINK_ONE_WAY(
         "is not heard",
         "its link works in one direction, and so counts as cut: neither of the two can lead the other",
@@ -84,29 +84,25 @@ public enum AlarmKind
         this.remedy = remedy;
     }
 
-    /** What is wrong: continues "member 2 ...". */
+    /** Returns the problem, as a phrase that follows "member 2". */
     public String found()
     {
         return found;
     }
 
-    /** What follows for the cluster. */
+    /** Returns the consequence for the cluster. */
     public String meaning()
     {
         return meaning;
     }
 
-    /** What to do. */
+    /** Returns the recommended action. */
     public String remedy()
     {
         return remedy;
     }
 
-    /**
-     * The kind with a code.
-     *
-     * @return {@link #OTHER} for one that is not known here.
-     */
+    /** Returns the kind with the given wire code, or {@link #OTHER} if the code is unknown. */
     public static AlarmKind of(final int code)
     {
         return code < 0 || code >= ALL.length ? OTHER : ALL[code];

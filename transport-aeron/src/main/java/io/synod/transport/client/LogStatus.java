@@ -2,18 +2,18 @@
 package io.synod.transport.client;
 
 /**
- * What a member keeps of the log, and the room on its disk.
+ * How much of the log a member retains, and its disk usage.
  *
- * @param firstSequence    sequence of the first command that it keeps; of the next one if it keeps none.
- * @param snapshotSlot     the last slot that its newest snapshot stands for; 0 without one.
- * @param snapshotSequence the last sequence that its newest snapshot stands for; 0 if there is none.
- * @param snapshotAgeMs    milliseconds since its newest snapshot was written.
- * @param journalBytes     length of all files of the journal.
- * @param freeBytes        on the disk; {@link #UNKNOWN} if that is not known.
- * @param growth           of journal and snapshots, in bytes a second; 0 if truncation keeps pace, {@link #UNKNOWN} for
- *                         some minutes after the start.
- * @param missedSnapshots  number of snapshots that were due since the last one succeeded.
- * @param snapshotOutcome  of the last attempt to take a snapshot.
+ * @param firstSequence    the first retained command; the next command if none is retained.
+ * @param snapshotSlot     the last slot that the newest snapshot covers; 0 without a snapshot.
+ * @param snapshotSequence the last sequence that the newest snapshot covers; 0 if there is none.
+ * @param snapshotAgeMs    the age of the newest snapshot in milliseconds.
+ * @param journalBytes     the total size of the journal's files.
+ * @param freeBytes        the free disk space, or {@link #UNKNOWN}.
+ * @param growth           the growth of journal and snapshots in bytes per second; 0 if truncation keeps pace, and
+ *                         {@link #UNKNOWN} for the first minutes after startup.
+ * @param missedSnapshots  the number of snapshots that have been due since the last successful one.
+ * @param snapshotOutcome  the outcome of the last snapshot attempt.
  */
 public record LogStatus(
     long firstSequence,
@@ -27,28 +27,23 @@ public record LogStatus(
     int missedSnapshots,
     SnapshotOutcome snapshotOutcome)
 {
-    /** Value of a number that the member does not know. */
+    /** Stands for a value that the member does not know. */
     public static final long UNKNOWN = -1;
 
-    /** Result of {@link #secondsUntilFull} if the disk will not be full, or that is not known. */
+    /** Returned by {@link #secondsUntilFull} if the disk is not filling up, or its growth is unknown. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /**
-     * When the disk will be full at the present rate.
-     *
-     * @return in seconds from now, or {@link #NEVER}.
-     */
+    /** Returns the seconds until the disk is full at the current rate, or {@link #NEVER}. */
     public long secondsUntilFull()
     {
         return secondsUntilFull(freeBytes, growth);
     }
 
     /**
-     * When a disk will be full.
+     * Returns the seconds until a disk is full, or {@link #NEVER}.
      *
-     * @param freeBytes on the disk, or {@link #UNKNOWN}.
-     * @param growth    in bytes a second, or {@link #UNKNOWN}.
-     * @return in seconds from now, or {@link #NEVER}.
+     * @param freeBytes the free disk space, or {@link #UNKNOWN}.
+     * @param growth    bytes per second, or {@link #UNKNOWN}.
      */
     public static long secondsUntilFull(final long freeBytes, final long growth)
     {

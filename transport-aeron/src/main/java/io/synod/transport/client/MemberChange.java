@@ -1,31 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-/** A change of one member that an operator wants. On the wire it is the ordinal. */
+/** A change to one member. The ordinal is the wire encoding. */
 public enum MemberChange
 {
-    /** Whoever asks to be admitted under the id becomes a learner, also in the place of a member that has it now. */
+    /** Admits the node that is asking to join with this id, as a learner. It replaces any member that has the id. */
     ADMIT,
-    /** A learner that has caught up votes from now on. */
+    /** Makes a learner that has caught up a voter. */
     PROMOTE,
-    /** A voter becomes a learner. */
+    /** Makes a voter a learner. */
     DEMOTE,
-    /** The member leaves the cluster, and stops. */
+    /** Removes the member, which then stops. */
     REMOVE,
-    /** The leader hands over to the member. */
+    /** Transfers leadership to the member. */
     TRANSFER,
-    /** The member gets another priority: those with a lower one are preferred as leader. */
+    /** Changes the member's election priority. Lower numbers are preferred as leader. */
     PRIORITY,
-    /** As {@link #ADMIT}, but the member stays a learner also in the place of a voter. */
+    /** Like {@link #ADMIT}, but the member remains a learner even if it replaces a voter. */
     ADMIT_LEARNER;
 
     private static final MemberChange[] ALL = values();
 
-    /**
-     * The change with a code.
-     *
-     * @return null if there is none.
-     */
+    /** Returns the change with the given wire code, or null if there is none. */
     public static MemberChange of(final int code)
     {
         return code < 0 || code >= ALL.length ? null : ALL[code];

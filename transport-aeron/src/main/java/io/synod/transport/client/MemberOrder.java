@@ -2,17 +2,17 @@
 package io.synod.transport.client;
 
 /**
- * What an operator wants to be done with a member.
+ * A request to change one member.
  *
- * @param memberId which member.
- * @param priority the new one, for {@link MemberChange#PRIORITY}; else 0.
+ * @param memberId the affected member.
+ * @param priority the new priority for {@link MemberChange#PRIORITY}; otherwise 0.
  */
 public record MemberOrder(MemberChange change, int memberId, int priority)
 {
     /**
-     * An order that needs no number.
+     * Creates a request that needs no priority.
      *
-     * @param memberId which member.
+     * @param memberId the affected member.
      */
     public MemberOrder(final MemberChange change, final int memberId)
     {

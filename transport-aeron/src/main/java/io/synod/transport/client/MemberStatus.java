@@ -6,87 +6,84 @@ import java.util.List;
 
 import io.synod.protocol.MemberSet;
 
-/**
- * The status of a member, for people and tools. A plain data object with public fields. It may allocate, because it is
- * rarely requested.
- */
+/** A member's status, for operators and tools. This is a plain data object with public fields. */
 public final class MemberStatus
 {
-    /** The role of a member in the choice of a leader. */
+    /** A member's role in leader election. */
     public enum Role
     {
-        /** It follows a leader, or waits for one. Learners are followers too. */
+        /** The member follows a leader, or is waiting for one. Learners are followers too. */
         FOLLOWER,
 
-        /** It tries to become the leader. */
+        /** The member is campaigning for leadership. */
         CANDIDATE,
 
-        /** It leads, as far as it knows. */
+        /** The member is the leader, as far as it knows. */
         LEADER,
 
         /** A role of a later release. */
         UNKNOWN
     }
 
-    /** What a member does with a command before it counts for a quorum. */
+    /** How durably a member stores a command before it acknowledges it. */
     public enum Durability
     {
-        /** It forces the command to its disk. */
+        /** Synced to disk with fsync. */
         FLUSHED,
 
-        /** It writes the command to its file, and does not wait for the disk. */
+        /** Written to the page cache, without waiting for the disk. */
         WRITTEN,
 
         /** A durability of a later release. */
         UNKNOWN
     }
 
-    /** Greatest number of members in one message. */
+    /** Maximum number of members in one message. */
     public static final int MAX_PEERS = 64;
 
-    /** Greatest length of a member list in bytes; a longer one is not sent. */
+    /** Maximum length of a member list in bytes. A longer list is not sent. */
     public static final int MAX_LIST_LENGTH = 4096;
 
     /** Length of {@link #commandTimes} and {@link #forceTimes}. */
     public static final int TIMES = 17;
 
-    /** Greatest length of {@link #release}. */
+    /** Maximum length of {@link #release}. */
     public static final int MAX_RELEASE_LENGTH = 32;
 
-    /** Which release the member is; empty if it is one that does not tell: {@code 5d31bcc3} or older. */
+    /** The member's release; empty for 0.0.2 and earlier, which do not report it. */
     public String release = "";
 
-    /** The option {@code members} of the member; empty if it was not sent. */
+    /** The member's option {@code members}; empty if it was not sent. */
     public String members = "";
 
-    /** Members that vote, as bits; 0 if it was not sent. Others in {@link #members} are learners. */
+    /** The voters, as a bit set; 0 if it was not sent. The other {@link #members} are learners. */
     public long voters;
 
-    /** Number of the membership: 1 until it changes. */
+    /** The number of the membership, starting at 1. */
     public int epoch = 1;
 
-    /** What the member keeps of the log; null if it was not sent. */
+    /** How much of the log the member retains; null if it was not sent. */
     public LogStatus log;
 
     /** The state of the member's key file; null if it has none, or its release is older than 0.1.0. */
     public KeyStatus keys;
 
-    /** What the member knows to be wrong with itself. */
+    /** The problems that the member has detected in itself. */
     public List<Alarm> alarms = new ArrayList<>();
 
-    /** The greatest promised ballot. */
+    /** The highest ballot that the member has promised. */
     public long promisedBallot;
 
-    /** The ballot of the leader that it follows, or its own. */
+    /** The ballot of the member's leader, which may be itself. */
     public long leaderBallot;
 
-    /** Last slot of its chain. */
+    /** The last slot that the member has accepted at its latest ballot. */
     public long acceptedThrough;
 
-    /** Last slot known decided. */
+    /** The last slot that the member knows to be decided. */
     public long decidedThrough;
 
-    /** Last sequence known decided. */
+    /** The last sequence that the member knows to be decided. */
     public long decidedSequence;
 
     /** End of the journal: the position after the last record. */
@@ -95,62 +92,58 @@ public final class MemberStatus
     /** Position in the journal up to which records are durable. */
     public long durablePosition;
 
-    /** Number of campaigns since the start. */
+    /** Number of campaigns since startup. */
     public long campaigns;
 
-    /** Number of commands accepted from clients since the start. */
+    /** Number of commands accepted from clients since startup. */
     public long commands;
 
     /**
-     * How often these have waited how long at this leader. Each number stands for a range of times, and begins again
-     * behind 2^32; all are 0 of members that do not tell.
+     * A histogram of command latency on this member while it was the leader. Each bucket's count wraps at 2^32. All are
+     * 0 if the member does not report them.
      */
     public final long[] commandTimes = new long[TIMES];
 
-    /** How often the disk was forced since the start. */
+    /** Number of fsyncs since startup. */
     public long forces;
 
-    /** How long that has taken, as above. */
+    /** A histogram of fsync times, with the same buckets as {@link #commandTimes}. */
     public final long[] forceTimes = new long[TIMES];
 
-    /** Milliseconds since the member has last given a whole backup; -1 if it never has, or does not tell. */
+    /** Milliseconds since the member last served a complete backup; -1 if it never has, or does not report it. */
     public long backupAgeMs = -1;
 
-    /** Number of refused frames of peers and clients since the start. */
+    /** Number of rejected frames from peers and clients since startup. */
     public long refusedFrames;
 
-    /** The role as it is sent: 0 follower, 1 candidate, 2 leader. Prefer {@link #role()}. */
+    /** The role's wire code: 0 follower, 1 candidate, 2 leader. Prefer {@link #role()}. */
     public int role;
 
-    /** The durability as it is sent: 1 flushed, 2 written. Prefer {@link #durability()}. */
+    /** The durability's wire code: 1 flushed, 2 written. Prefer {@link #durability()}. */
     public int durability;
 
     /** Number of open sessions. */
     public int sessions;
 
-    /** Number of connections of clients. */
+    /** Number of client connections. */
     public int connections;
 
-    /** Number of subscriptions of clients. */
+    /** Number of remote subscriptions. */
     public int subscriptions;
 
-    /** Number of slots with damaged entries that were not fetched from peers yet. */
+    /** Number of damaged entries that have not yet been repaired from peers. */
     public int faultySlots;
 
-    /** Whether entries are refused because the disk is full. */
+    /** Whether entries are being rejected because the disk is full. */
     public boolean isJournalFull;
 
-    /** Whether decided entries below the chain are missing. */
+    /** Whether the member is missing older decided entries, which it is fetching from peers. */
     public boolean hasHole;
 
-    /** The state of each member as this one knows it, including itself. */
+    /** This member's view of every member, including itself. */
     public final List<Peer> peers = new ArrayList<>();
 
-    /**
-     * The role of the member.
-     *
-     * @return {@link Role#UNKNOWN} for a number that this release does not know.
-     */
+    /** Returns the member's role, or {@link Role#UNKNOWN} for a code that this release does not know. */
     public Role role()
     {
         return switch (role)
@@ -162,11 +155,7 @@ public final class MemberStatus
         };
     }
 
-    /**
-     * What the member does with a command before it counts for a quorum.
-     *
-     * @return {@link Durability#UNKNOWN} for a number that this release does not know.
-     */
+    /** Returns the member's durability, or {@link Durability#UNKNOWN} for a code that this release does not know. */
     public Durability durability()
     {
         return switch (durability)
@@ -177,11 +166,7 @@ public final class MemberStatus
         };
     }
 
-    /**
-     * Members that do not vote.
-     *
-     * @return all that this member speaks of, without the voters.
-     */
+    /** Returns the learners as a bit set: all reported members except the voters. */
     public long learners()
     {
         long learners = MemberSet.EMPTY;
@@ -193,14 +178,14 @@ public final class MemberStatus
     }
 
     /**
-     * The state of one member as another one knows it.
+     * One member's state, as seen by another.
      *
-     * @param memberId        id of the member.
-     * @param isHeard         whether a message came from it within the leader timeout.
-     * @param hears           the members that it hears, as bits.
-     * @param leaderBallot    ballot of the leader that it follows.
-     * @param acceptedThrough last slot of its chain.
-     * @param decidedThrough  last slot that it knows decided.
+     * @param memberId        the member's id.
+     * @param isHeard         whether a message from it arrived within the leader timeout.
+     * @param hears           the members that it hears, as a bit set.
+     * @param leaderBallot    the ballot of the leader that it follows.
+     * @param acceptedThrough the last slot that it has accepted at its latest ballot.
+     * @param decidedThrough  the last slot that it knows to be decided.
      */
     public record Peer(
         int memberId, boolean isHeard, long hears, long leaderBallot, long acceptedThrough, long decidedThrough)

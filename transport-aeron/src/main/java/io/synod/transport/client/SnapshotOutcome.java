@@ -1,37 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-/** What became of a member's last attempt to take a snapshot. On the wire it is the ordinal. */
+/** The outcome of a member's last snapshot attempt. The ordinal is the wire encoding. */
 public enum SnapshotOutcome
 {
-    /** There was no attempt since the start. */
+    /** There has been no attempt since startup. */
     NONE,
 
-    /** It is being taken. */
+    /** The snapshot is in progress. */
     UNDER_WAY,
 
-    /** It is written. */
+    /** The snapshot is written. */
     WRITTEN,
 
-    /** The state machine of the member takes none. */
+    /** The member's state machine does not support snapshots. */
     UNSUPPORTED,
 
-    /** The disk has no room for it. */
+    /** The disk is full. */
     DISK_FULL,
 
-    /** It failed for another reason, which is in the member's error log. */
+    /** The attempt failed for another reason; see the member's error log. */
     FAILED,
 
-    /** It was refused, because another one was being taken. */
+    /** The request was rejected because another snapshot was in progress. */
     BUSY;
 
     private static final SnapshotOutcome[] ALL = values();
 
-    /**
-     * The outcome with a code.
-     *
-     * @return null if there is none.
-     */
+    /** Returns the outcome with the given wire code, or null if there is none. */
     public static SnapshotOutcome of(final long code)
     {
         return code < 0 || code >= ALL.length ? null : ALL[(int)code];
