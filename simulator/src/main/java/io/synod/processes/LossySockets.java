@@ -113,9 +113,9 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         }
 
         @Override
-        public int send(final ByteBuffer buffer)
+        protected boolean losesDatagram()
         {
-            return sockets.isCut(party) ? buffer.remaining() : super.send(buffer);
+            return sockets.isCut(party);
         }
 
         @Override

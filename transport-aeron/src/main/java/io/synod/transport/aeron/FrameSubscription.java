@@ -9,9 +9,12 @@ import io.aeron.ErrorCode;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
+import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.protocol.ConfigException;
@@ -23,6 +26,9 @@ final class FrameSubscription implements AutoCloseable
     private static final long RETRY_FOR_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this::onWhole);
+    private final ControlledFragmentHandler fragments = this::onFragment;
+    /** The term offset of the first fragment of each sender's latest frame, by session id. */
+    private final Int2IntHashMap firstOffsets = new Int2IntHashMap(-1);
     private final Subscription subscription;
     private final boolean isShared;
     private FrameTaker taker;
@@ -65,6 +71,27 @@ final class FrameSubscription implements AutoCloseable
     private void onUnavailable(final Image image)
     {
         assembler.freeSessionBuffer(image.sessionId());
+        firstOffsets.remove(image.sessionId());
+    }
+
+    /** Aeron's assembler has no limit. It drops a frame when one of its fragments is skipped. */
+    private Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header)
+    {
+        final int flags = header.flags() & FrameDescriptor.UNFRAGMENTED;
+        if (flags == FrameDescriptor.BEGIN_FRAG_FLAG)
+        {
+            firstOffsets.put(header.sessionId(), header.termOffset());
+        }
+        else if (flags != FrameDescriptor.UNFRAGMENTED)
+        {
+            // The headers of the fragments take at most as much of the term as their payloads.
+            final int limit = 2 * TransportConfig.maxFrameLength(buffer.capacity());
+            if (header.termOffset() - firstOffsets.get(header.sessionId()) > limit)
+            {
+                return Action.CONTINUE;
+            }
+        }
+        return assembler.onFragment(buffer, offset, length, header);
     }
 
     private Action onWhole(final DirectBuffer buffer, final int offset, final int length, final Header header)
@@ -83,7 +110,7 @@ final class FrameSubscription implements AutoCloseable
     int poll(final FrameTaker newTaker, final int fragmentLimit)
     {
         taker = newTaker;
-        return subscription.controlledPoll(assembler, fragmentLimit);
+        return subscription.controlledPoll(fragments, fragmentLimit);
     }
 
     /** The local address and the port that the system chose; null while they are unknown. */

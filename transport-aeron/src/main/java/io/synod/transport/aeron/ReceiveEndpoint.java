@@ -6,10 +6,13 @@ import java.nio.ByteBuffer;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -18,9 +21,17 @@ import io.synod.transport.keys.Session;
 /**
  * The socket of a receiver, whose datagrams wake the media driver's thread. It is read only if it has one. Also replies
  * to probes, which are not for Aeron.
+ * <p>
+ * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
+ * Aeron's invalid packets unless it may be an ordinary duplicate.
  */
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
+    private final CachedNanoClock clock;
+    private final AtomicCounter invalidPackets;
+    private final AtomicCounter overRuns;
+    private final AtomicCounter underRuns;
+    private final ReceivedStreams streams;
     /** Null if the driver has threads of its own. */
     private SocketSleeper sleeper;
     private ProbeResponder probes;
@@ -38,6 +49,11 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final MediaDriver.Context context)
     {
         super(udpChannel, dispatcher, statusIndicator, context);
+        clock = context.receiverCachedNanoClock();
+        invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
+        overRuns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
+        underRuns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_UNDER_RUNS);
+        streams = new ReceivedStreams(clock.nanoTime());
     }
 
     /** What it needs of its media driver. Sleeper and keys may be null. */
@@ -73,6 +89,35 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     }
 
     @Override
+    public boolean isValidFrame(final UnsafeBuffer buffer, final int length)
+    {
+        return counted(AeronFrames.isWellFormed(buffer, length)) && super.isValidFrame(buffer, length);
+    }
+
+    private boolean counted(final boolean isValid)
+    {
+        if (!isValid)
+        {
+            invalidPackets.increment();
+        }
+        return isValid;
+    }
+
+    @Override
+    public void sendStatusMessage(
+        final ImageConnection[] connections,
+        final int sessionId,
+        final int streamId,
+        final int termId,
+        final int termOffset,
+        final int windowLength,
+        final short flags)
+    {
+        streams.onStatus(streamId, sessionId, termId, termOffset);
+        super.sendStatusMessage(connections, sessionId, streamId, termId, termOffset, windowLength, flags);
+    }
+
+    @Override
     public int sendTo(final ByteBuffer buffer, final InetSocketAddress remoteAddress)
     {
         final int length = buffer.remaining();
@@ -92,7 +137,9 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final InetSocketAddress source,
         final int transportIndex)
     {
-        if (sealed == null || sealed.admit(session, header.streamId(), header.sessionId()))
+        final boolean isAdmitted = sealed == null || sealed.admit(session, header.streamId(), header.sessionId());
+        if (isAdmitted && counted(streams.onSetup(
+            header.streamId(), header.sessionId(), header.initialTermId(), header.termLength(), clock.nanoTime())))
         {
             super.onSetupMessage(header, buffer, length, source, transportIndex);
         }
@@ -110,10 +157,46 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         {
             return 0;
         }
-        final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
+        final int received = store(header, buffer, length, source, transportIndex);
         if (sleeper != null && Channels.isClientsStreamId(header.streamId()))
         {
             sleeper.localClients.wakeAll();
+        }
+        return received;
+    }
+
+    /** Gives a datagram to Aeron if it fits its stream, and records it if Aeron has stored it. */
+    private int store(
+        final DataHeaderFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transportIndex)
+    {
+        final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
+        if (stream == null)
+        {
+            // Without an image Aeron only asks for a setup frame.
+            return super.onDataPacket(header, buffer, length, source, transportIndex);
+        }
+        final int termId = header.termId();
+        final int termOffset = header.termOffset();
+        final int termBytes = AeronFrames.termBytes(buffer, length);
+        if (!counted(stream.fits(termOffset, termBytes)) ||
+            termBytes > 0 && !stream.isNew(termId, termOffset, termBytes))
+        {
+            return 0;
+        }
+        // Only these counters show that Aeron has dropped a datagram outside its window. No other thread writes them.
+        final long dropped = overRuns.get() + underRuns.get();
+        final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
+        if (received == 0)
+        {
+            stream.onNoImage();
+        }
+        else if (termBytes > 0 && overRuns.get() + underRuns.get() == dropped)
+        {
+            stream.onStored(termId, termOffset, termBytes);
         }
         return received;
     }

@@ -3,19 +3,27 @@ package io.synod.transport.aeron;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 
+import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Session;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The socket of a sender, which is polled less often than Aeron would. It receives only status messages and requests
@@ -23,6 +31,9 @@ import io.synod.transport.keys.Session;
  * takes longer than polling the one that receives commands. So it is read only if there is a datagram; where that is
  * not known, at intervals. These are times, not numbers of cycles, because a cycle may take milliseconds if many
  * threads share a processor.
+ * <p>
+ * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
+ * Aeron's invalid packets.
  */
 public class SendEndpoint extends SendChannelEndpoint
 {
@@ -30,14 +41,17 @@ public class SendEndpoint extends SendChannelEndpoint
     private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final CachedNanoClock clock;
-    /** The sessions of streams to clients, by the ids of stream and publication. */
-    private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
+    private final AtomicCounter invalidPackets;
+    /** By the ids of stream and publication. */
+    private final Long2ObjectHashMap<SentStream> streams = new Long2ObjectHashMap<>();
     /** Null if its datagrams wake nobody. */
     private SocketSleeper sleeper;
     /** Null if nobody tells whether there are datagrams. */
     private SocketSleeper.Ear ear;
     /** Null if there are no keys. */
     private SealedSockets sealed;
+    /** Who sent the latest datagram; null if there are no keys. */
+    private Session sender;
     private long nextReceiveNs;
 
     /** A socket that is not open yet. */
@@ -46,6 +60,7 @@ public class SendEndpoint extends SendChannelEndpoint
     {
         super(udpChannel, statusIndicator, context);
         clock = context.senderCachedNanoClock();
+        invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         nextReceiveNs = clock.nanoTime();
     }
 
@@ -61,10 +76,7 @@ public class SendEndpoint extends SendChannelEndpoint
     {
         final Session session =
             sealed == null ? null : sealed.sessionOf(publication.streamId(), udpChannel().remoteData().getPort());
-        if (session != null)
-        {
-            sessions.put(SealedSockets.key(publication.streamId(), publication.sessionId()), session);
-        }
+        streams.put(SealedSockets.key(publication.streamId(), publication.sessionId()), new SentStream(session));
         super.registerForSend(publication);
     }
 
@@ -72,21 +84,28 @@ public class SendEndpoint extends SendChannelEndpoint
     public void unregisterForSend(final NetworkPublication publication)
     {
         super.unregisterForSend(publication);
-        sessions.remove(SealedSockets.key(publication.streamId(), publication.sessionId()));
+        streams.remove(SealedSockets.key(publication.streamId(), publication.sessionId()));
     }
 
-    /** Data and setups have the ids in the same place. */
-    private Session sessionOf(final ByteBuffer frame)
+    /** Records a datagram in its stream, and returns the session to seal it in; null to seal it for the address. */
+    private Session onSend(final ByteBuffer frame)
     {
-        return sessions.get(SealedSockets.key(
-            intAt(frame, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
-            intAt(frame, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
+        // Data and setups have the ids in the same place.
+        final SentStream stream = streams.get(SealedSockets.key(
+            SentStream.intAt(frame, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
+            SentStream.intAt(frame, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
+        if (stream == null)
+        {
+            return null;
+        }
+        stream.onSend(frame);
+        return stream.session;
     }
 
-    private static int intAt(final ByteBuffer frame, final int offset)
+    /** Whether to lose the datagram that is being sent. For sockets that simulate a faulty network. */
+    protected boolean losesDatagram()
     {
-        final int value = frame.getInt(frame.position() + offset);
-        return frame.order() == ByteOrder.LITTLE_ENDIAN ? value : Integer.reverseBytes(value);
+        return false;
     }
 
     @Override
@@ -113,11 +132,16 @@ public class SendEndpoint extends SendChannelEndpoint
     public int send(final ByteBuffer buffer)
     {
         final int length = buffer.remaining();
+        final Session session = onSend(buffer);
+        if (losesDatagram())
+        {
+            return length;
+        }
         if (sealed == null || sendDatagramChannel == null)
         {
             return super.send(buffer);
         }
-        final ByteBuffer datagram = sealed.seal(buffer, sessionOf(buffer), connectAddress, sendDatagramChannel);
+        final ByteBuffer datagram = sealed.seal(buffer, session, connectAddress, sendDatagramChannel);
         return datagram != null && super.send(datagram) > 0 ? length : 0;
     }
 
@@ -125,11 +149,16 @@ public class SendEndpoint extends SendChannelEndpoint
     public int send(final ByteBuffer buffer, final InetSocketAddress address)
     {
         final int length = buffer.remaining();
+        final Session session = onSend(buffer);
+        if (losesDatagram())
+        {
+            return length;
+        }
         if (sealed == null || sendDatagramChannel == null)
         {
             return super.send(buffer, address);
         }
-        final ByteBuffer datagram = sealed.seal(buffer, sessionOf(buffer), address, sendDatagramChannel);
+        final ByteBuffer datagram = sealed.seal(buffer, session, address, sendDatagramChannel);
         return datagram != null && super.send(datagram, address) > 0 ? length : 0;
     }
 
@@ -138,8 +167,75 @@ public class SendEndpoint extends SendChannelEndpoint
     {
         final InetSocketAddress source =
             ear == null ? receiveAtIntervals(buffer) : ear.takeReady() ? super.receive(buffer) : null;
-        return source == null || sealed == null || sealed.open(buffer, source, sendDatagramChannel) != null ?
-            source : null;
+        if (source == null || sealed == null)
+        {
+            return source;
+        }
+        sender = sealed.open(buffer, source, sendDatagramChannel);
+        return sender == null ? null : source;
+    }
+
+    @Override
+    public boolean isValidFrame(final UnsafeBuffer buffer, final int length)
+    {
+        return counted(AeronFrames.isWellFormed(buffer, length) && isFromReceiver(buffer)) &&
+            super.isValidFrame(buffer, length);
+    }
+
+    /** Only a member, or the client that a stream is for, may acknowledge the stream, end it or have it resent. */
+    private boolean isFromReceiver(final UnsafeBuffer frame)
+    {
+        if (sender == null || sender.party().isMember())
+        {
+            return true;
+        }
+        // All frames that a receiver sends have the ids right after the common header.
+        final SentStream stream = streams.get(SealedSockets.key(
+            frame.getInt(HeaderFlyweight.MIN_HEADER_LENGTH + Integer.BYTES, LITTLE_ENDIAN),
+            frame.getInt(HeaderFlyweight.MIN_HEADER_LENGTH, LITTLE_ENDIAN)));
+        if (stream == null)
+        {
+            return true;
+        }
+        // A client's sessions with members are all in the name of that client.
+        final Party receiver = stream.session == null ? sealed.keys().party() : stream.session.party();
+        return receiver.name().equals(sender.party().name());
+    }
+
+    @Override
+    public void onStatusMessage(
+        final StatusMessageFlyweight status,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final DriverConductorProxy conductor)
+    {
+        final SentStream stream = streams.get(SealedSockets.key(status.streamId(), status.sessionId()));
+        if (stream == null || (status.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0 ||
+            counted(stream.allowsStatus(status.consumptionTermOffset(), status.receiverWindowLength())))
+        {
+            super.onStatusMessage(status, buffer, length, source, conductor);
+        }
+    }
+
+    @Override
+    public void onNakMessage(
+        final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source)
+    {
+        final SentStream stream = streams.get(SealedSockets.key(nak.streamId(), nak.sessionId()));
+        if (stream != null && counted(stream.allowsNak(nak.termOffset(), nak.length())))
+        {
+            super.onNakMessage(nak, buffer, length, source);
+        }
+    }
+
+    private boolean counted(final boolean isValid)
+    {
+        if (!isValid)
+        {
+            invalidPackets.increment();
+        }
+        return isValid;
     }
 
     private InetSocketAddress receiveAtIntervals(final ByteBuffer buffer)

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * The incoming streams of one socket. A stream is known from its first setup frame on, and for at least as long as
+ * Aeron has an image of it. Aeron does not announce the end of an image, but it sends status messages until then.
+ * Belongs to the driver's receiver thread.
+ */
+final class ReceivedStreams
+{
+    static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    /** Counted in sweeps, so that a stall or a jump of the clock does not remove a stream that has an image. */
+    static final int IDLE_SWEEPS = 3;
+
+    private final Long2ObjectHashMap<Known> streams = new Long2ObjectHashMap<>();
+    private long sweptNs;
+    private long sweeps;
+
+    private static final class Known
+    {
+        private final ReceivedStream stream;
+        private long activeAtSweep;
+
+        private Known(final ReceivedStream stream)
+        {
+            this.stream = stream;
+        }
+    }
+
+    ReceivedStreams(final long nowNs)
+    {
+        sweptNs = nowNs;
+    }
+
+    /** Takes a setup frame that is well formed. Returns false if it contradicts an earlier one. */
+    boolean onSetup(
+        final int streamId, final int sessionId, final int initialTermId, final int termLength, final long nowNs)
+    {
+        if (nowNs - sweptNs >= SWEEP_INTERVAL_NS)
+        {
+            sweptNs = nowNs;
+            sweeps++;
+            streams.values().removeIf(known -> sweeps - known.activeAtSweep >= IDLE_SWEEPS);
+        }
+        final long key = SealedSockets.key(streamId, sessionId);
+        Known known = streams.get(key);
+        if (known == null)
+        {
+            known = new Known(new ReceivedStream(initialTermId, termLength));
+            streams.put(key, known);
+        }
+        else if (!known.stream.matches(initialTermId, termLength))
+        {
+            return false;
+        }
+        known.activeAtSweep = sweeps;
+        return true;
+    }
+
+    /** Takes note of a status message that Aeron sends. */
+    void onStatus(final int streamId, final int sessionId, final int termId, final int termOffset)
+    {
+        final Known known = streams.get(SealedSockets.key(streamId, sessionId));
+        if (known != null)
+        {
+            known.activeAtSweep = sweeps;
+            known.stream.onConsumed(termId, termOffset);
+        }
+    }
+
+    /** Returns null if the stream is not known, in which case Aeron has no image of it. */
+    ReceivedStream find(final int streamId, final int sessionId)
+    {
+        final Known known = streams.get(SealedSockets.key(streamId, sessionId));
+        return known == null ? null : known.stream;
+    }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import org.agrona.BitUtil;
+
+import io.synod.transport.keys.Session;
+
+import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
+
+/**
+ * Where the frames of an outgoing stream start. Aeron retransmits from any offset that a NAK names. From an offset
+ * inside a payload it would read the payload as frames, and send a client's bytes as if they were this member's. Aeron
+ * retransmits less than a term, so one term of offsets is enough. Belongs to the driver's sender thread.
+ */
+final class SentStream
+{
+    private static final int SETUP_TERM_LENGTH = 28;
+
+    /** The session of the client that the stream is for; null if it is for a member, or there are no credentials. */
+    final Session session;
+
+    /** 0 until the setup frame was sent, which comes before any data. */
+    private int termLength;
+    /** One bit for each aligned offset in a term. */
+    private long[] starts;
+
+    SentStream(final Session session)
+    {
+        this.session = session;
+    }
+
+    /** Takes note of a datagram that Aeron sends, from the buffer's position to its limit. */
+    void onSend(final ByteBuffer datagram)
+    {
+        // The type is the upper half of this word.
+        final int type = intAt(datagram, HeaderFlyweight.VERSION_FIELD_OFFSET) >>> Short.SIZE;
+        if (type == HeaderFlyweight.HDR_TYPE_SETUP && starts == null)
+        {
+            termLength = intAt(datagram, SETUP_TERM_LENGTH);
+            starts = new long[termLength / FRAME_ALIGNMENT / Long.SIZE];
+        }
+        else if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD)
+        {
+            final int termOffset = intAt(datagram, DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET);
+            int offset = 0;
+            // The frame length of a heartbeat is 0.
+            while (offset < datagram.remaining() && intAt(datagram, offset) > 0)
+            {
+                final int next = offset + BitUtil.align(intAt(datagram, offset), FRAME_ALIGNMENT);
+                markFrame((termOffset + offset) / FRAME_ALIGNMENT, (termOffset + next) / FRAME_ALIGNMENT);
+                offset = next;
+            }
+        }
+    }
+
+    /** Sets the first bit of a frame, and clears the others, which the previous term may have set. */
+    private void markFrame(final int first, final int limit)
+    {
+        int bit = first;
+        while (bit < limit)
+        {
+            final int bits = Math.min(limit - bit, Long.SIZE - bit % Long.SIZE);
+            starts[bit / Long.SIZE] &= ~(-1L >>> (Long.SIZE - bits) << (bit % Long.SIZE));
+            bit += bits;
+        }
+        starts[first / Long.SIZE] |= 1L << (first % Long.SIZE);
+    }
+
+    /** Whether a NAK that is well formed asks for bytes within a term, from the start of a frame. */
+    boolean allowsNak(final int termOffset, final int length)
+    {
+        final int bit = termOffset / FRAME_ALIGNMENT;
+        return termOffset < termLength && length <= termLength - termOffset &&
+            (starts[bit / Long.SIZE] >>> (bit % Long.SIZE) & 1) != 0;
+    }
+
+    /** Whether a status message that is well formed has an offset and a window that fit this stream. */
+    boolean allowsStatus(final int termOffset, final int windowLength)
+    {
+        return termOffset < termLength && windowLength <= termLength / 2;
+    }
+
+    /** Reads a field of a frame that starts at the buffer's position. */
+    static int intAt(final ByteBuffer frame, final int offset)
+    {
+        final int value = frame.getInt(frame.position() + offset);
+        return frame.order() == ByteOrder.LITTLE_ENDIAN ? value : Integer.reverseBytes(value);
+    }
+}
