@@ -106,6 +106,8 @@
                             <target>
                                 <move file="${project.build.directory}/synod.jar.new"
                                       tofile="${project.build.directory}/synod.jar"/>
+                                <!-- The packages have the same libraries as separate jars. -->
+                                <ant antfile="../config/launchers.xml" inheritRefs="true" target="libraries"/>
                             </target>
                         </configuration>
                     </execution>

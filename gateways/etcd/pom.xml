@@ -191,7 +191,7 @@
                 <artifactId>license-maven-plugin</artifactId>
                 <version>2.7.1</version>
                 <executions>
-                    <!-- Of all that the jar of the command has inside. -->
+                    <!-- Of the libraries that the command runs with. -->
                     <execution>
                         <phase>prepare-package</phase>
                         <goals>
@@ -206,27 +206,26 @@
                 </executions>
             </plugin>
             <plugin>
-                <artifactId>maven-shade-plugin</artifactId>
+                <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The command with everything, for ./synod etcd. -->
+                        <!-- For ./synod etcd: a jar that runs the command with the libraries in target/lib. -->
+                        <id>launcher</id>
                         <phase>package</phase>
                         <goals>
-                            <goal>shade</goal>
+                            <goal>run</goal>
                         </goals>
                         <configuration>
-                            <outputFile>${project.build.directory}/synod-etcd.jar</outputFile>
-                            <transformers>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.synod.etcd.command.EtcdCommand</mainClass>
-                                    <manifestEntries>
-                                        <Add-Opens>${synod.addOpens}</Add-Opens>
-                                        <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                                        <Implementation-Version>${project.version}</Implementation-Version>
-                                    </manifestEntries>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                            </transformers>
+                            <target>
+                                <ant antfile="../../config/launchers.xml" inheritRefs="true">
+                                    <property name="launcher.jar" value="${project.build.directory}/synod-etcd.jar"/>
+                                    <property name="launcher.main" value="io.synod.etcd.command.EtcdCommand"/>
+                                    <property name="launcher.lib" value="${project.build.directory}/lib"/>
+                                    <property name="launcher.needs" value="${project.build.directory}/lib"/>
+                                    <target name="libraries"/>
+                                    <target name="launcher"/>
+                                </ant>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

@@ -71,6 +71,13 @@
             <artifactId>zookeeper</artifactId>
             <version>${zookeeper.version}</version>
             <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <!-- Netty's BOM gives it the runtime scope, which would put it into the packages. -->
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-tcnative-boringssl-static</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <!-- The server wants it, and its pom does not say so. -->
@@ -107,7 +114,7 @@
                 <artifactId>license-maven-plugin</artifactId>
                 <version>2.7.1</version>
                 <executions>
-                    <!-- Of all that the jar of the command has inside. -->
+                    <!-- Of the libraries that the command runs with. -->
                     <execution>
                         <phase>prepare-package</phase>
                         <goals>
@@ -122,27 +129,26 @@
                 </executions>
             </plugin>
             <plugin>
-                <artifactId>maven-shade-plugin</artifactId>
+                <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The command with everything, for ./synod zookeeper. -->
+                        <!-- For ./synod zookeeper: a jar that runs the command with the libraries in target/lib. -->
+                        <id>launcher</id>
                         <phase>package</phase>
                         <goals>
-                            <goal>shade</goal>
+                            <goal>run</goal>
                         </goals>
                         <configuration>
-                            <outputFile>${project.build.directory}/synod-zookeeper.jar</outputFile>
-                            <transformers>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                                    <mainClass>io.synod.zookeeper.command.ZooKeeperCommand</mainClass>
-                                    <manifestEntries>
-                                        <Add-Opens>${synod.addOpens}</Add-Opens>
-                                        <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                                        <Implementation-Version>${project.version}</Implementation-Version>
-                                    </manifestEntries>
-                                </transformer>
-                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                            </transformers>
+                            <target>
+                                <ant antfile="../../config/launchers.xml" inheritRefs="true">
+                                    <property name="launcher.jar" value="${project.build.directory}/synod-zookeeper.jar"/>
+                                    <property name="launcher.main" value="io.synod.zookeeper.command.ZooKeeperCommand"/>
+                                    <property name="launcher.lib" value="${project.build.directory}/lib"/>
+                                    <property name="launcher.needs" value="${project.build.directory}/lib"/>
+                                    <target name="libraries"/>
+                                    <target name="launcher"/>
+                                </ant>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

@@ -19,6 +19,7 @@
         <skipTests>false</skipTests>
         <synod.long>false</synod.long>
         <tree>${project.build.directory}/synod-${project.version}</tree>
+        <scripts>synod,kubernetes/rolling-update</scripts>
     </properties>
 
     <dependencies>
@@ -64,16 +65,33 @@
                                 <!-- Ant would keep it, because it is newer than the files. -->
                                 <delete file="${tree}.tar.gz"/>
                                 <copy todir="${tree}">
-                                    <fileset dir="../.." includes="synod,LICENSE,SECURITY.md,CHANGELOG.md,docs/*.md"/>
+                                    <fileset dir="../.." includes="synod,LICENSE,*.md,docs/**"/>
                                     <fileset dir="src" includes="synod.*,synod-backup.*"/>
                                     <!-- The other gateway brings nothing that this one lacks. -->
                                     <fileset file="../../gateways/etcd/target/THIRD-PARTY.txt"/>
                                 </copy>
+                                <!-- Each library once, and a launcher for each of the three commands. -->
                                 <copy todir="${tree}/lib">
-                                    <fileset file="../target/synod.jar"/>
-                                    <fileset file="../../gateways/etcd/target/synod-etcd.jar"/>
-                                    <fileset file="../../gateways/zookeeper/target/synod-zookeeper.jar"/>
+                                    <fileset dir="../target/lib"/>
+                                    <fileset dir="../../gateways/etcd/target/lib"/>
+                                    <fileset dir="../../gateways/zookeeper/target/lib"/>
                                 </copy>
+                                <property name="launcher.lib" location="${tree}/lib"/>
+                                <ant antfile="../../config/launchers.xml" target="launcher">
+                                    <property name="launcher.jar" location="${tree}/lib/synod.jar"/>
+                                    <property name="launcher.main" value="io.synod.tools.SynodCommand"/>
+                                    <property name="launcher.needs" location="../target/lib"/>
+                                </ant>
+                                <ant antfile="../../config/launchers.xml" target="launcher">
+                                    <property name="launcher.jar" location="${tree}/lib/synod-etcd.jar"/>
+                                    <property name="launcher.main" value="io.synod.etcd.command.EtcdCommand"/>
+                                    <property name="launcher.needs" location="../../gateways/etcd/target/lib"/>
+                                </ant>
+                                <ant antfile="../../config/launchers.xml" target="launcher">
+                                    <property name="launcher.jar" location="${tree}/lib/synod-zookeeper.jar"/>
+                                    <property name="launcher.main" value="io.synod.zookeeper.command.ZooKeeperCommand"/>
+                                    <property name="launcher.needs" location="../../gateways/zookeeper/target/lib"/>
+                                </ant>
                                 <copy todir="${tree}/monitoring">
                                     <fileset dir="../monitoring"/>
                                 </copy>
@@ -92,8 +110,8 @@
                                     <dirset dir="${tree}"/>
                                 </touch>
                                 <tar destfile="${tree}.tar.gz" compression="gzip" longfile="posix">
-                                    <tarfileset dir="${tree}" prefix="synod-${project.version}" filemode="755" includes="synod"/>
-                                    <tarfileset dir="${tree}" prefix="synod-${project.version}" excludes="synod"/>
+                                    <tarfileset dir="${tree}" prefix="synod-${project.version}" filemode="755" includes="${scripts}"/>
+                                    <tarfileset dir="${tree}" prefix="synod-${project.version}" excludes="${scripts}"/>
                                 </tar>
                             </target>
                         </configuration>
@@ -136,15 +154,16 @@
                                 <data>
                                     <type>directory</type>
                                     <src>${tree}</src>
-                                    <excludes>synod,synod.*,synod-backup.*,LICENSE,THIRD-PARTY.txt</excludes>
+                                    <excludes>${scripts},synod.*,synod-backup.*,THIRD-PARTY.txt</excludes>
                                     <mapper>
                                         <type>perm</type>
                                         <prefix>/usr/share/synod</prefix>
                                     </mapper>
                                 </data>
                                 <data>
-                                    <type>file</type>
-                                    <src>${tree}/synod</src>
+                                    <type>directory</type>
+                                    <src>${tree}</src>
+                                    <includes>${scripts}</includes>
                                     <mapper>
                                         <type>perm</type>
                                         <prefix>/usr/share/synod</prefix>
