@@ -2,9 +2,12 @@
 package io.synod.http;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.synod.StateTable;
 import io.synod.diagnosis.ClusterLook;
@@ -14,26 +17,35 @@ import io.synod.process.LeaderChange;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 
-/** What the page shows, as JSON. Numbers below 0 are not known. */
+/** The data of the status page, as JSON. A negative number means unknown. */
 final class ClusterState
 {
-    private ClusterState()
+    private static final int MAX_SUBSCRIPTIONS = 100;
+
+    private final Map<String, Object> state = new LinkedHashMap<>();
+    private final PageAccess.Names names;
+
+    ClusterState(final int memberId, final String clusterName, final PageAccess.Names names)
     {
+        this.names = names;
+        state.put("self", memberId);
+        state.put("cluster", clusterName);
+        state.put("names", names.name().toLowerCase(Locale.ROOT));
     }
 
-    /**
-     * Puts together what is known: the last look (null before the first), the changes of the leader, and the tables of
-     * the state machine that this member hosts.
-     */
-    static String of(
-        final int memberId, final ClusterLook look, final List<LeaderChange> changes, final List<StateTable> tables)
+    /** Adds what only this member knows. The state machine is asked for its tables only if they may be shown. */
+    ClusterState add(final List<LeaderChange> changes, final Supplier<List<StateTable>> tables)
     {
-        final Map<String, Object> state = new LinkedHashMap<>();
-        state.put("self", memberId);
         state.put("changes", changes.stream().map(change ->
             Map.of("timeMs", change.timeMs(), "text", change.text())).toList());
-        state.put("tables", tables.stream().map(table -> Map.of("title", table.title(), "columns", table.columns(),
-            "rows", table.rows(), "note", table.note())).toList());
+        state.put("tables", names != PageAccess.Names.SHOWN ? List.of() : tables.get().stream().map(table -> Map.of(
+            "title", table.title(), "columns", table.columns(), "rows", table.rows(), "note", table.note())).toList());
+        return this;
+    }
+
+    ClusterState add(final ClusterView view)
+    {
+        final ClusterLook look = view.look();
         if (look != null)
         {
             final MemberAnswer leader = StatusWords.leader(look.now());
@@ -49,7 +61,31 @@ final class ClusterState
             }
             state.put("members", members);
         }
+        if (view.subscriptions() != null)
+        {
+            state.put("namedSubscriptions", view.subscriptions().size());
+            state.put("subscriptionLags", view.subscriptions().stream()
+                .sorted(Comparator.comparingLong(ClusterView.Lag::commands).reversed())
+                .limit(MAX_SUBSCRIPTIONS).map(this::subscription).toList());
+        }
+        state.put("problem", view.problem());
+        return this;
+    }
+
+    @Override
+    public String toString()
+    {
         return Json.of(state);
+    }
+
+    private Map<String, Object> subscription(final ClusterView.Lag lag)
+    {
+        final Map<String, Object> subscription = new LinkedHashMap<>();
+        subscription.put("name", names == PageAccess.Names.SHOWN ? lag.name() : null);
+        subscription.put("next", lag.nextSequence());
+        subscription.put("lag", lag.commands());
+        subscription.put("saved", StatusWords.duration(Math.max(0, lag.savedAgo().toSeconds())) + " ago");
+        return subscription;
     }
 
     private static Map<String, Object> member(
@@ -62,7 +98,7 @@ final class ClusterState
         if (status == null)
         {
             // The findings say why: they know more than this answer does.
-            member.put("why", "does not answer");
+            member.put("why", "not responding");
             return member;
         }
         member.put("role", StatusWords.role(answer));

@@ -7,10 +7,12 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.StatusWords;
 import io.synod.member.LogLevel;
 import io.synod.member.MemberMetrics;
 import io.synod.member.Metric;
@@ -18,7 +20,6 @@ import io.synod.process.NodeProcess;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
-import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 
 /**
@@ -27,53 +28,67 @@ import io.synod.transport.client.AlarmKind;
  */
 public final class MemberPages implements AutoCloseable
 {
+    private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
     /** Heartbeats come more often than this. */
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int memberId;
+    private final String clusterName;
+    private final PageAccess access;
     private final PageServer server;
     private final Page page = Page.read();
     /** Null while the member starts. */
     private volatile NodeProcess process;
-    private volatile Supplier<ClusterLook> cluster;
+    private volatile Supplier<ClusterView> cluster;
 
-    private MemberPages(final int memberId, final InetSocketAddress address) throws IOException
+    private MemberPages(
+        final int memberId, final String clusterName, final InetSocketAddress address, final PageAccess access)
+        throws IOException
     {
         this.memberId = memberId;
+        this.clusterName = clusterName;
+        this.access = access;
         server = PageServer.open("synod-http-" + memberId, address, this::reply);
     }
 
     /**
-     * Begins to listen at an address such as {@code 127.0.0.1:9190}.
+     * Starts listening on an address such as {@code 127.0.0.1:9190}.
      *
+     * @param hosts further host names under which the status page may be opened.
      * @throws ConfigException if it cannot listen there.
      */
-    public static MemberPages open(final int memberId, final String address, final LogLevel logLevel)
+    public static MemberPages open(
+        final int memberId,
+        final String clusterName,
+        final String address,
+        final Stream<String> hosts,
+        final LogLevel logLevel)
     {
         final InetSocketAddress socket = Addresses.parse("http", address, "127.0.0.1:9190");
         try
         {
-            final MemberPages pages = new MemberPages(memberId, socket);
+            final MemberPages pages = new MemberPages(
+                memberId, clusterName, socket, new PageAccess(Stream.concat(hosts, Stream.of(address)).toList()));
             final boolean isLocal = socket.getAddress().isLoopbackAddress();
             final Level level = isLocal ? Level.INFO : Level.WARNING;
             if (logLevel.includes(level))
             {
                 System.getLogger("io.synod").log(level, "member " + memberId +
                     ": shows how the cluster is at http://" + socket.getHostString() + ':' + pages.port() + '/' +
-                    (isLocal ? "" : ", to everybody who reaches that address"));
+                    (isLocal ? "" : ", without a login"));
             }
             return pages;
         }
         catch (final IOException ex)
         {
             throw new ConfigException(Prospect.LATER, "http=" + address + " cannot be used: " + ex.getMessage() +
-                ". Choose a free port of an address that this machine has, or end what listens there");
+                ". Choose a free port on one of this machine's addresses, or stop the process that listens there");
         }
     }
 
     /** From now on this tells of a member that has started. The supplier gives the last look at all members at once. */
-    public void show(final NodeProcess started, final Supplier<ClusterLook> newCluster)
+    public void show(final NodeProcess started, final Supplier<ClusterView> newCluster)
     {
         cluster = newCluster;
         process = started;
@@ -95,13 +110,27 @@ public final class MemberPages implements AutoCloseable
     {
         switch (exchange.getRequestURI().getPath())
         {
-            case "/" -> page.send(exchange);
-            case "/cluster.json" -> sendCluster(exchange);
+            case "/" -> sendToKnownHost(exchange, page::send);
+            case "/cluster.json" -> sendToKnownHost(exchange, this::sendCluster);
             case "/metrics" -> sendMetrics(exchange);
             case "/livez" -> sendHealth(exchange, problemOfLife());
             case "/readyz" -> sendHealth(exchange, problemOfService());
             default -> PageServer.send(exchange, PageServer.NOT_FOUND, PageServer.TEXT,
-                "there are /, /metrics, /livez and /readyz\n");
+                "not found; the paths are /, /metrics, /livez and /readyz\n");
+        }
+    }
+
+    /** Metrics and probes are not guarded like this: they hold only numbers, and are fetched under many names. */
+    private void sendToKnownHost(final HttpExchange exchange, final HttpHandler sender) throws IOException
+    {
+        if (access.allowsHost(exchange.getRequestHeaders().getFirst("Host")))
+        {
+            sender.handle(exchange);
+        }
+        else
+        {
+            PageServer.send(exchange, FORBIDDEN, PageServer.TEXT, "The status page is not served under this host " +
+                "name, to prevent DNS rebinding. Use the IP address, or add the name to the option httpHosts.\n");
         }
     }
 
@@ -110,7 +139,7 @@ public final class MemberPages implements AutoCloseable
         final NodeProcess shown = process;
         if (shown == null)
         {
-            sendHealth(exchange, "the member starts");
+            sendHealth(exchange, "the member is starting");
         }
         else
         {
@@ -121,10 +150,20 @@ public final class MemberPages implements AutoCloseable
     private void sendCluster(final HttpExchange exchange) throws IOException
     {
         final NodeProcess shown = process;
-        PageServer.send(exchange, PageServer.OK, "application/json",
-            ClusterState.of(memberId, shown == null ? null : cluster.get(),
-                shown == null ? List.of() : shown.leaderChanges(),
-                shown == null ? List.of() : shown.stateTables()));
+        final ClusterState state;
+        if (shown == null)
+        {
+            // Nothing is hidden, because nothing is known yet.
+            state = new ClusterState(memberId, clusterName, PageAccess.Names.SHOWN).add(List.of(), List::of);
+        }
+        else
+        {
+            final PageAccess.Names names = PageAccess.names(
+                exchange.getRequestHeaders(), exchange.getRemoteAddress().getAddress(), shown.driver().keys());
+            state = new ClusterState(memberId, clusterName, names)
+                .add(shown.leaderChanges(), shown::stateTables).add(cluster.get());
+        }
+        PageServer.send(exchange, PageServer.OK, "application/json", state.toString());
     }
 
     private static void sendHealth(final HttpExchange exchange, final String problem) throws IOException
@@ -137,7 +176,7 @@ public final class MemberPages implements AutoCloseable
     private String problemOfLife()
     {
         final NodeProcess shown = process;
-        return shown == null || shown.fault() == null ? null : "the member has ended by a fault";
+        return shown == null || shown.fault() == null ? null : "the member has stopped after a fault";
     }
 
     /** Why clients cannot work here, or another member should not be stopped now; null if all is well. */
@@ -146,23 +185,23 @@ public final class MemberPages implements AutoCloseable
         final NodeProcess shown = process;
         if (shown == null || problemOfLife() != null)
         {
-            return shown == null ? "the member starts" : problemOfLife();
+            return shown == null ? "the member is starting" : problemOfLife();
         }
         final MemberMetrics metrics = shown.member().metrics();
         if (!shown.takesPart())
         {
-            return "the member waits for members " + MemberSet.toString(shown.membersNotMet());
+            return "the member is waiting for " + StatusWords.members(shown.membersNotMet());
         }
         if (shown.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
-            return "the member stands still";
+            return "the member is stalled";
         }
         if (metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE)
         {
             return "no leader is known";
         }
         return metrics.get(Metric.CAUGHT_UP) == 0 ?
-            "the member has not caught up yet: another one that is stopped now may be missing" : null;
+            "the member has not caught up yet: stopping another member now could cost the majority" : null;
     }
 
     @Override

@@ -5,7 +5,9 @@
  *
  * <pre>
  *   MemberPages ---&gt; MemberNumbers ---&gt; MetricsPage: the text format of Prometheus, also for gateways
+ *               ---&gt; PageAccess: who may see what;  ClusterState: the data of the status page
  *               ---&gt; PageServer, Json: also for gateways
+ *   PageServer ---&gt; ConnectionLoop ---&gt; HttpConnection ---&gt; RequestHead, BufferedExchange
  * </pre>
  *
  * May import: process and everything below it.

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 
 import io.synod.diagnosis.ClusterLook;
 import io.synod.diagnosis.Probes;
+import io.synod.diagnosis.StatusWords;
+import io.synod.http.ClusterView;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.keys.KeyFile;
@@ -17,7 +19,7 @@ import io.synod.transport.keys.KeyFile;
  * Asks all members how they are, once a second, as long as somebody wants to know. It does so as any client, on a
  * thread and with a media driver of its own: this node may be the one that stands still.
  */
-final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
+final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration TIMEOUT = Duration.ofMillis(700);
@@ -25,7 +27,7 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
     private static final long INTEREST_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final Supplier<ClientConfig> configs;
-    private volatile ClusterLook look;
+    private volatile ClusterView view = ClusterView.EMPTY;
     private volatile long askedNs;
     /** Null while nobody asks. */
     private Thread thread;
@@ -37,9 +39,9 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
         this.configs = configs;
     }
 
-    /** The last look, without waiting for another one; null until there is one. */
+    /** The latest view, without waiting for another one. */
     @Override
-    public synchronized ClusterLook get()
+    public synchronized ClusterView get()
     {
         askedNs = System.nanoTime();
         if (thread == null && !isClosed)
@@ -47,7 +49,7 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
             thread = new Daemon("synod-watch").newThread(this::run);
             thread.start();
         }
-        return look;
+        return view;
     }
 
     private void run()
@@ -66,6 +68,7 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
             catch (final RuntimeException ex)
             {
                 // For instance this process was suspended, and its driver has given up the client: connect again.
+                view = new ClusterView(view.look(), view.subscriptions(), String.valueOf(ex.getMessage()));
                 LockSupport.parkNanos(INTERVAL_NS);
             }
         }
@@ -77,7 +80,7 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
         if (!isWanted)
         {
             thread = null;
-            look = null;
+            view = ClusterView.EMPTY;
         }
         return isWanted;
     }
@@ -94,13 +97,21 @@ final class ClusterWatch implements Supplier<ClusterLook>, AutoCloseable
             if (before != null && before.size() == now.size())
             {
                 final ClientConfig config = admin.config();
-                look = ClusterLook.of((nowNs - beforeNs) / (double)INTERVAL_NS, before, now, Probes.ask(
-                    config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos()));
+                final Probes probes = Probes.ask(
+                    config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
+                view = new ClusterView(ClusterLook.of((nowNs - beforeNs) / (double)INTERVAL_NS, before, now, probes),
+                    StatusWords.leader(now) == null ? null : subscriptions(admin), null);
             }
             before = now;
             beforeNs = nowNs;
             TimeUnit.NANOSECONDS.sleep(Math.max(0, INTERVAL_NS - (System.nanoTime() - nowNs)));
         }
+    }
+
+    private static List<ClusterView.Lag> subscriptions(final ClusterAdmin admin) throws InterruptedException
+    {
+        return admin.subscriptions(TIMEOUT).map(all -> all.stream().map(position -> new ClusterView.Lag(
+            position.name(), position.nextSequence(), position.behind(), position.savedAgo())).toList()).orElse(null);
     }
 
     @Override

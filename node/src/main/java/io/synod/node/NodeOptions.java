@@ -74,7 +74,7 @@ final class NodeOptions
         .byDefault(""));
     static final Option<List<String>> HTTP_HOSTS = member(Option.of("httpHosts", OptionType.list("`name,...` or `*`"),
         "Further host names under which the status page can be opened. IP addresses, names without a dot and the " +
-        "names in `members` and `http` always work.")
+        "member's own names in `members` and `http` always work.")
         .byDefault(List.of()));
     static final Option<LogLevel> LOG_LEVEL = member(Option.of("logLevel", OptionType.choice(LogLevel.class),
         "Lowest level that is logged. Audit lines are `info`.")

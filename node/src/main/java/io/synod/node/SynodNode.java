@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 
@@ -139,8 +140,7 @@ public final class SynodNode extends FutureLog
     {
         JvmFlags.check();
         final NodeConfig config = setup.config();
-        final MemberPages pages =
-            setup.http().isEmpty() ? null : MemberPages.open(config.memberId(), setup.http(), setup.live().logLevel());
+        final MemberPages pages = setup.http().isEmpty() ? null : openPages(setup);
         final SynodNode node;
         try
         {
@@ -161,6 +161,14 @@ public final class SynodNode extends FutureLog
                 new StateUpkeep(machine.limit(), node.futures, node.process.member().metrics().alarms()));
         }
         return node;
+    }
+
+    private static MemberPages openPages(final NodeSetup setup)
+    {
+        final NodeConfig config = setup.config();
+        final Stream<String> hosts = Stream.concat(setup.get(NodeOptions.HTTP_HOSTS).stream(),
+            Stream.of(config.members().address(config.memberId()).host()));
+        return MemberPages.open(config.memberId(), config.clusterName(), setup.http(), hosts, setup.live().logLevel());
     }
 
     @Override

@@ -92,8 +92,20 @@ final class Browser implements AutoCloseable
         call("Emulation.setEmulatedMedia",
             Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
         Files.write(file, Base64.getDecoder().decode(field("data", call("Page.captureScreenshot", Map.of()))));
-        assertTrue(evaluate("document.documentElement.scrollWidth <= innerWidth").contains("\"value\":true"),
+        assertTrue(evaluate("[document.documentElement, ...document.querySelectorAll('.card')]" +
+            ".every(box => box.scrollWidth <= box.clientWidth)").contains("\"value\":true"),
             file + " is wider than the screen");
+    }
+
+    /** Types a text into the page's only input field, and submits its form. */
+    void submit(final String text)
+    {
+        evaluate("document.querySelector('input').value = " + Json.of(text) + "; document.forms[0].requestSubmit()");
+    }
+
+    boolean shows(final String text)
+    {
+        return evaluate("document.body.innerText").contains(text);
     }
 
     /** What the browser has refused so far, and what scripts have thrown. */

@@ -213,7 +213,7 @@ final class MemberPagesTest
                 TestCluster.await("the thread stands still", () -> value(node, "synod_stalled_seconds") > 1);
                 final HttpResponse<String> ready = get(node, "/readyz");
                 assertEquals(503, ready.statusCode());
-                assertEquals("the member stands still\n", ready.body());
+                assertEquals("the member is stalled\n", ready.body());
                 assertEquals(200, get(node, "/livez").statusCode());
             }
             finally
@@ -270,7 +270,7 @@ final class MemberPagesTest
             final HttpResponse<String> ready = get(cluster.node(0), "/readyz");
             release.countDown();
             assertEquals(503, ready.statusCode());
-            assertEquals("the member has not caught up yet: another one that is stopped now may be missing\n",
+            assertEquals("the member has not caught up yet: stopping another member now could cost the majority\n",
                 ready.body());
             TestCluster.await("ready again", () -> value(cluster.node(0), "synod_caught_up") == 1);
         }
@@ -296,7 +296,7 @@ final class MemberPagesTest
         final SynodNode node = SynodNode.builder(0, members, directory.resolve("0")).http(ANY_PORT).start();
         try (node)
         {
-            assertEquals("the member waits for members 1\n", get(node, "/readyz").body());
+            assertEquals("the member is waiting for member 1\n", get(node, "/readyz").body());
             assertEquals(200, get(node, "/livez").statusCode());
             PrometheusRules.check(get(node, "/metrics").body());
             assertQuickReplies(node, "without a leader");
@@ -314,8 +314,8 @@ final class MemberPagesTest
             final String address = "127.0.0.1:" + other.getLocalPort();
             final NodeBuilder builder = SynodNode.builder(0, members, directory.resolve("0")).http(address);
             final ConfigException refused = assertThrows(ConfigException.class, builder::start);
-            assertEquals("http=" + address + " cannot be used: Address already in use. Choose a free port of an " +
-                "address that this machine has, or end what listens there", refused.getMessage());
+            assertEquals("http=" + address + " cannot be used: Address already in use. Choose a free port on one " +
+                "of this machine's addresses, or stop the process that listens there", refused.getMessage());
             assertFalse(Files.exists(directory.resolve("0")));
             assertEquals("http=9190 must be an address and a port, as in 127.0.0.1:9190",
                 assertThrows(ConfigException.class, builder.http("9190")::start).getMessage());

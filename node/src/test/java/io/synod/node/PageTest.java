@@ -4,6 +4,7 @@ package io.synod.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -14,8 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.member.Release;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.PageToken;
+
 import static io.synod.testkit.JavaProcess.isDone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The page as a browser shows it, with pictures in {@code target/page}. Needs Chromium on the PATH. */
@@ -70,23 +77,50 @@ final class PageTest
         {
             openPageOf(cluster.node(0));
             cluster.node(0).append(new byte[1]).get(30, TimeUnit.SECONDS);
-            browser.await(" leads, healthy");
+            browser.await("Healthy, member ");
             takePicture("healthy");
             browser.takePicture(PICTURES.resolve("healthy-dark.png"), 1100, 900, "dark");
 
             cluster.stop(2);
-            browser.await(" does not answer: no process listens there", "\\tdoes not answer");
+            browser.await(" does not answer: no process listens there", "\\tnot responding");
             takePicture("member-dead");
             browser.takePicture(PICTURES.resolve("member-dead-phone.png"), 360, 1800, "dark");
 
             cluster.start(2);
-            browser.await(" leads, healthy");
+            browser.await("Healthy, member ");
             takePicture("member-back");
 
             cluster.stop(1);
             cluster.stop(2);
-            browser.await("no member leads, ", " does not answer: no process listens there");
+            browser.await(", no leader", " does not answer: no process listens there");
             takePicture("no-leader");
+        }
+    }
+
+    @Test
+    void showsLongNamesOnAPhoneButOnlyWithAToken() throws Exception
+    {
+        final String name = "<b>lock</b>/" + "0123456789".repeat(20);
+        final String subscription = "billing-" + "x".repeat(50);
+        final Path keys = directory.resolve("cluster.keys");
+        KeyFile.write(keys, Keys.create());
+        final String members = TestCluster.membersOn(TestCluster.freePorts(1));
+        try (SynodNode node = SynodNode.builder(0, members, directory.resolve("0"))
+            .clusterName("orders" + "y".repeat(50)).keys(keys).http("127.0.0.1:0")
+            .stateMachine(new PageNamesTest.Locks(name)).start())
+        {
+            PageNamesTest.leaveSubscriptionBehind(node, subscription);
+            openPageOf(node);
+            browser.await("ordersyyy", Release.NAME, "(hidden)\\t2\\t2\\t", "need a token", "30 s ago");
+            assertFalse(browser.shows("billing") || browser.shows("0123456789"));
+            browser.takePicture(PICTURES.resolve("hidden-phone.png"), 360, 1600, "light");
+
+            browser.submit("wrong \u20ac");
+            browser.await("This token is invalid");
+            browser.submit(PageToken.create(KeyFile.read(keys), Instant.now().plusSeconds(600)));
+            browser.await(name, subscription);
+            browser.takePicture(PICTURES.resolve("long-names-phone.png"), 360, 1600, "light");
+            takePicture("long-names");
         }
     }
 
@@ -100,7 +134,7 @@ final class PageTest
         {
             openPageOf(cluster.node(0));
             cluster.node(0).append(new byte[1]).get(30, TimeUnit.SECONDS);
-            browser.await("member 2 has a full disk", "\\tfull\\t");
+            browser.await("Member 2 has a full disk", "\\tfull\\t");
             takePicture("full-disk");
             browser.takePicture(PICTURES.resolve("full-disk-phone.png"), 360, 1800, "light");
         }

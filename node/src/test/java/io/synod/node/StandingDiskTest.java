@@ -82,7 +82,7 @@ final class StandingDiskTest
             CompletableFuture<?> append = null;
             Duration longest = Duration.ZERO;
             final Set<String> replies = new HashSet<>();
-            while (freezer.isAlive() && !replies.contains("the member stands still\n"))
+            while (freezer.isAlive() && !replies.contains("the member is stalled\n"))
             {
                 for (final String path : List.of("/livez", "/metrics", "/cluster.json", "/", "/readyz"))
                 {
@@ -107,7 +107,7 @@ final class StandingDiskTest
             }
             assertEquals(0, freezer.waitFor());
             assertTrue(longest.compareTo(LONGEST_REPLY) < 0, "a reply has taken " + longest);
-            assertTrue(replies.contains("the member stands still\n"), "/readyz has not said so");
+            assertTrue(replies.contains("the member is stalled\n"), "/readyz has not said so");
             append.get(30, TimeUnit.SECONDS);
             assertNull(node.fault());
         }

@@ -2,6 +2,7 @@
 package io.synod.tools.cluster;
 
 import java.nio.file.Path;
+import java.time.Instant;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.PageToken;
 import io.synod.transport.keys.Party;
 
 /** Makes the files that say who may speak to a cluster. */
@@ -140,6 +142,29 @@ public final class KeysCommand extends CommandGroup
     {
         return tell(file, "copy the file to all members: then keys of " + name + " that allow more get no answer",
             KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
+    }
+
+    /** Prints a token for the status page. */
+    @Command(
+        name = "page-token",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = "Prints a token that lets the status page show the names of locks, leases and subscriptions. " +
+            "It grants nothing else, and stops working when the credentials do.")
+    int pageToken(
+        @Option(
+            names = "--valid-for",
+            defaultValue = "12h",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            description = "How long the token is valid. Default: 12h.") final long validNs,
+        @Parameters(
+            paramLabel = "FILE",
+            description = "The cluster's key file, or client credentials with the right to read and no prefix.")
+        final Path file)
+    {
+        out().println(PageToken.create(KeyFile.read(file), Instant.now().plusNanos(validNs)));
+        return Exit.OK;
     }
 
     private int write(final Path file, final String next, final Keys keys)

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.http;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.synod.diagnosis.ClusterLook;
+
+/**
+ * What a member has last found out about the whole cluster.
+ *
+ * @param look          null until the members have been polled twice.
+ * @param subscriptions the named ones; null if no leader has listed them.
+ * @param problem       why the members cannot be polled; null if they can.
+ */
+public record ClusterView(ClusterLook look, List<Lag> subscriptions, String problem)
+{
+    /** Nothing is known yet. */
+    public static final ClusterView EMPTY = new ClusterView(null, null, null);
+
+    /** How many commands a named subscription has yet to process, by the position that it saved last. */
+    public record Lag(String name, long nextSequence, long commands, Duration savedAgo)
+    {
+    }
+}
