@@ -62,6 +62,8 @@ final class Browser implements AutoCloseable
         {
             final String tab = field("targetId", call("Target.createTarget", Map.of("url", "about:blank")));
             session = field("sessionId", call("Target.attachToTarget", Map.of("targetId", tab, "flatten", true)));
+            call("Emulation.setDeviceMetricsOverride",
+                Map.of("width", 1100, "height", 900, "deviceScaleFactor", 1, "mobile", false));
             call("Log.enable", Map.of());
             call("Runtime.enable", Map.of());
         }

@@ -157,8 +157,9 @@ final class ClusterCommandsTest
         });
         final Run top = Processes.synod("top", "--members", all(), "--interval", "100", "--count", "1");
         assertEquals(0, top.exitCode(), top.err());
-        assertHolds(top.out(), "; last backup: none that");
-        assertTrue(top.out().matches("(?s).* member [0-2] leads.*\\b501 +0 .*"), top.out());
+        assertHolds(top.out(), "\nlast backup: none");
+        assertTrue(top.out().matches("(?s).* member [0-2] is the leader.*\\b501 +0 .*"), top.out());
+        assertTrue(top.out().lines().allMatch(line -> line.length() <= 80), top.out());
     }
 
     private void refusesWhatIsTaken() throws IOException

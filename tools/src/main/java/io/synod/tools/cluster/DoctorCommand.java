@@ -35,6 +35,9 @@ import io.synod.transport.keys.KeyFile;
     footer = {"", "Exit codes: 0 healthy; 1 something was found; 2 wrong usage; 3 no member is reachable."})
 public final class DoctorCommand extends ToolCommand implements Callable<Integer>
 {
+    static final String MEANS = "   means  ";
+    static final String REMEDY = "   do     ";
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -105,14 +108,14 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         return Exit.FINDING;
     }
 
-    static void print(final List<Symptom> symptoms, final PrintWriter out)
+    private static void print(final List<Symptom> symptoms, final PrintWriter out)
     {
         for (int i = 0; i < symptoms.size(); i++)
         {
             final Symptom symptom = symptoms.get(i);
             out.println(i + 1 + ". " + symptom.found());
-            out.println("   means  " + symptom.means());
-            out.println("   do     " + symptom.remedy());
+            out.println(MEANS + symptom.means());
+            out.println(REMEDY + symptom.remedy());
         }
     }
 
