@@ -15,7 +15,7 @@ final class CommandCost
     /** Whether it takes microseconds, whatever the store has: it is about leases, or a few keys as they are now. */
     static boolean isShort(final MessageReader in)
     {
-        final int kind = in.readByte();
+        final int kind = Request.readInnerKind(in);
         return kind == Request.GRANT || kind == Request.RENEW || kind == Request.NO_ROOM || kind == Request.LIMIT ||
             kind == Op.TXN && count(Txn.read(in, 1)) <= MAX_STEPS;
     }
@@ -51,7 +51,7 @@ final class CommandCost
     {
         try
         {
-            final int kind = in.readByte();
+            final int kind = Request.readInnerKind(in);
             return kind == Request.GRANT || kind == Op.TXN && puts(Txn.read(in, 1));
         }
         catch (final MalformedMessageException ex)

@@ -68,11 +68,11 @@ final class PrefixRule
     {
         final String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "...";
         // A client must not be able to forge lines in the log.
-        return "'" + shown.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") + "' is wanted, and the keys of this client are " +
-            "for what begins with '" + prefix + "': make others with another --prefix";
+        return "'" + shown.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") + "' is outside the prefix '" + prefix +
+            "' of this client: create credentials with another --prefix";
     }
 
-    private static DirectBuffer refused(final String why, final Consumer<String> refusals)
+    static DirectBuffer refused(final String why, final Consumer<String> refusals)
     {
         refusals.accept(why);
         return new UnsafeBuffer(Request.noRight(why));

@@ -27,7 +27,10 @@ public enum Refusal
     ANSWER_TOO_LONG,
     /** The members are out of memory for the store. Reads and deletes still work. */
     NO_SPACE,
-    /** The client's credentials are limited to a prefix, and the request uses keys outside it. */
+    /**
+     * The client's credentials do not allow the request: it reveals stored data and they lack the right {@code read},
+     * or they have a prefix and it uses other keys or another client's lease.
+     */
     NO_RIGHT;
 
     private static final Refusal[] ALL = values();

@@ -33,6 +33,9 @@ final class Request
     /** The next version of the users. */
     static final int REPLACE_USERS = 26;
 
+    /** Wraps a request about leases with the {@link Tenant} that sent it. Only members make it. */
+    static final int OF_TENANT = 27;
+
     static final int CHANGES = 32;
     static final int LEASE = 33;
     static final int LEASES = 34;
@@ -128,6 +131,30 @@ final class Request
     {
         final MessageWriter out = begin(BELOW);
         out.writeText(prefix);
+        return wrap(out, request, offset, length);
+    }
+
+    static byte[] ofTenant(final Tenant tenant, final DirectBuffer request, final int offset, final int length)
+    {
+        final MessageWriter out = begin(OF_TENANT);
+        tenant.write(out);
+        return wrap(out, request, offset, length);
+    }
+
+    /** Reads the kind of a request; of a tenant's request, the kind inside the wrapper. */
+    static int readInnerKind(final MessageReader in)
+    {
+        final int kind = in.readByte();
+        if (kind != OF_TENANT)
+        {
+            return kind;
+        }
+        Tenant.read(in);
+        return in.readByte();
+    }
+
+    private static byte[] wrap(final MessageWriter out, final DirectBuffer request, final int offset, final int length)
+    {
         for (int i = 0; i < length; i++)
         {
             out.writeByte(request.getByte(offset + i));

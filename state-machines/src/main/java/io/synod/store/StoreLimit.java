@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Caller;
 import io.synod.StateLimit;
 import io.synod.store.engine.HeapShare;
 import io.synod.store.engine.Keyspace;
@@ -20,6 +21,7 @@ final class StoreLimit implements StateLimit
     private static final int HISTORY_PART = 4;
 
     private final HeapShare share = new HeapShare();
+    private final ClientRules rules = new ClientRules();
     private volatile long mostHistory = Keyspace.DEFAULT_HISTORY_BYTES;
 
     HeapShare share()
@@ -37,12 +39,14 @@ final class StoreLimit implements StateLimit
     void onApplied(final Keyspace keyspace, final long timeNs)
     {
         share.onApplied(keyspace.heapBytes(), timeNs);
+        rules.onState(keyspace.leases().hasOwners());
         mostHistory = keyspace.mostHistoryBytes();
     }
 
     void onRestored(final Keyspace keyspace)
     {
         share.onUsed(keyspace.heapBytes());
+        rules.onState(keyspace.leases().hasOwners());
         mostHistory = keyspace.mostHistoryBytes();
     }
 
@@ -63,6 +67,23 @@ final class StoreLimit implements StateLimit
     {
         return share.isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?
             new UnsafeBuffer(Request.noRoom(share.used(), share.limit())) : null;
+    }
+
+    @Override
+    public void onClusterVersion(final int version)
+    {
+        rules.onClusterVersion(version);
+    }
+
+    @Override
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        return rules.authorize(caller, request, offset, length, refusals);
     }
 
     @Override

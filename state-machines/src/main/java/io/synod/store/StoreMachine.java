@@ -7,6 +7,8 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
@@ -125,12 +127,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         final int kind = in.readByte();
         switch (kind)
         {
-            case Op.TXN ->
-            {
-                final Txn txn = Txn.read(in, 1);
-                checkEnd(in);
-                runner.run(txn, answer);
-            }
+            case Op.TXN -> runner.run(lastTxn(in), answer);
             case Request.COMPACT -> compact(lastLong(in));
             case Request.KEEP_HISTORY -> keyspace.keepHistory(Math.max(0, lastLong(in)));
             case Request.ALLOW_VALUES ->
@@ -139,7 +136,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             }
             case Request.GRANT -> grant(in.readLong(), lastLong(in), command.sequence());
             case Request.REVOKE -> end(leaseOf(lastLong(in)));
-            case Request.RENEW -> renew(in);
+            case Request.RENEW -> renew(in, lease -> true);
             case Request.NO_ROOM ->
             {
                 throw new Refused(Refusal.NO_SPACE, keyspace.revision(), StoreLimit.text(in.readLong(), lastLong(in)) +
@@ -147,10 +144,53 @@ public final class StoreMachine implements ReplicatedStateMachine
             }
             case Request.REPLACE_USERS -> replaceUsers(in.readBytes());
             case Request.BELOW -> end(leaseBelow(in, Request.REVOKE));
+            case Request.OF_TENANT -> run(Tenant.read(in), in, command);
             case Request.NO_RIGHT -> throw new Refused(Refusal.NO_RIGHT, keyspace.revision(), in.readText());
             case Request.LIMIT -> limit.share().onTold(in.readInt(), lastLong(in), command.timeNs());
             default -> throw unknown("command", kind);
         }
+    }
+
+    private void run(final Tenant tenant, final MessageReader in, final Command command)
+    {
+        keyspace.leases().recordOwners();
+        final int kind = in.readByte();
+        switch (kind)
+        {
+            case Op.TXN ->
+            {
+                final Txn txn = lastTxn(in);
+                txn.leases().mapToObj(keyspace.leases()::get).filter(Objects::nonNull)
+                    .forEach(lease -> checked(lease, tenant::claim));
+                runner.run(txn, answer);
+            }
+            case Request.GRANT -> grant(in.readLong(), lastLong(in), command.sequence()).owner(tenant.name());
+            case Request.REVOKE -> end(below(tenant.prefix(), checked(leaseOf(lastLong(in)), tenant::claim)));
+            case Request.RENEW -> renew(in, tenant::claim);
+            default -> throw unknown("command of a client with a prefix", kind);
+        }
+    }
+
+    private Lease checked(final Lease lease, final Predicate<Lease> isOwn)
+    {
+        if (!isOwn.test(lease))
+        {
+            throw foreign(lease.id());
+        }
+        return lease;
+    }
+
+    private Refused foreign(final long lease)
+    {
+        return new Refused(Refusal.NO_RIGHT, keyspace.revision(), "lease " + lease + " belongs to another client: " +
+            "a client with a prefix can use only the leases that it has created");
+    }
+
+    private static Txn lastTxn(final MessageReader in)
+    {
+        final Txn txn = Txn.read(in, 1);
+        checkEnd(in);
+        return txn;
     }
 
     private static MalformedMessageException unknown(final String what, final int kind)
@@ -213,17 +253,21 @@ public final class StoreMachine implements ReplicatedStateMachine
         {
             throw unknown("request about a lease", kind);
         }
-        final Lease lease = leaseOf(in.readLong());
+        return below(prefix, leaseOf(in.readLong()));
+    }
+
+    private Lease below(final String prefix, final Lease lease)
+    {
         final KeyRange allowed = KeyRange.prefix(prefix);
         if (!lease.keys().stream().allMatch(allowed::has))
         {
             throw new Refused(Refusal.NO_RIGHT, keyspace.revision(),
-                PrefixRule.text(prefix, "lease " + lease.id() + " with other keys"));
+                PrefixRule.text(prefix, "a key of lease " + lease.id()));
         }
         return lease;
     }
 
-    private void grant(final long wantedId, final long ttlNs, final long sequence)
+    private Lease grant(final long wantedId, final long ttlNs, final long sequence)
     {
         if (ttlNs < MIN_TTL_NS || ttlNs > MAX_TTL_NS)
         {
@@ -240,29 +284,38 @@ public final class StoreMachine implements ReplicatedStateMachine
             id++;
         }
         final boolean isFirst = keyspace.leases().all().isEmpty();
-        keyspace.leases().grant(id, ttlNs);
+        final Lease lease = keyspace.leases().grant(id, ttlNs);
         if (isFirst)
         {
             timers.schedule(TIMER, keyspace.leases().nextStepNs());
         }
         answer.writeLong(id);
+        return lease;
     }
 
-    private void renew(final MessageReader in)
+    /** Leases of others are reported as ended, so that they do not hold up the rest. If all are, it is refused. */
+    private void renew(final MessageReader in, final Predicate<Lease> isOwn)
     {
         final long[] ids = new long[in.readCount(Long.BYTES)];
         Arrays.setAll(ids, i -> in.readLong());
         checkEnd(in);
         answer.writeInt(ids.length);
+        int foreign = 0;
         for (final long id : ids)
         {
             final Lease lease = keyspace.leases().get(id);
-            final boolean isAlive = lease != null && lease.isRenewable();
+            final boolean isForeign = lease != null && !isOwn.test(lease);
+            foreign += isForeign ? 1 : 0;
+            final boolean isAlive = lease != null && !isForeign && lease.isRenewable();
             if (isAlive)
             {
                 keyspace.leases().renew(lease);
             }
             answer.writeLong(isAlive ? lease.ttlNs() : 0);
+        }
+        if (foreign > 0 && foreign == ids.length)
+        {
+            throw foreign(ids[0]);
         }
     }
 
@@ -343,7 +396,8 @@ public final class StoreMachine implements ReplicatedStateMachine
                 in.readLong() == Keyspace.numberOf(keyspace.users()) ? null : keyspace.users());
             case Request.BELOW -> tell(leaseBelow(in, Request.LEASE), in.isAtEnd() ? null : in.readBytes());
             case Request.NO_RIGHT -> throw new Refused(Refusal.NO_RIGHT, keyspace.revision(), in.readText());
-            case Request.LEASES -> leases(in.readLong());
+            case Request.LEASES -> leases(in.readLong(), lease -> true);
+            case Request.OF_TENANT -> answer(Tenant.read(in), in);
             case Request.STATUS ->
             {
                 answer.writeLong(keyspace.oldest());
@@ -359,6 +413,18 @@ public final class StoreMachine implements ReplicatedStateMachine
             default -> throw unknown("query", kind);
         }
         return true;
+    }
+
+    private void answer(final Tenant tenant, final MessageReader in)
+    {
+        final int kind = in.readByte();
+        switch (kind)
+        {
+            case Request.LEASE -> tell(below(tenant.prefix(), checked(leaseOf(in.readLong()), tenant::mayUse)),
+                in.isAtEnd() ? null : in.readBytes());
+            case Request.LEASES -> leases(in.readLong(), tenant::mayUse);
+            default -> throw unknown("query of a client with a prefix", kind);
+        }
     }
 
     private boolean changes(final MessageReader in)
@@ -395,15 +461,18 @@ public final class StoreMachine implements ReplicatedStateMachine
     }
 
     /** Numbers of leases, from one on, as many as fit. */
-    private void leases(final long from)
+    private void leases(final long from, final Predicate<Lease> isListed)
     {
         final int countAt = answer.length();
         answer.writeInt(0);
         int count = 0;
         for (final Lease lease : keyspace.leases().from(from))
         {
-            answer.writeLong(lease.id());
-            count++;
+            if (isListed.test(lease))
+            {
+                answer.writeLong(lease.id());
+                count++;
+            }
             if (count == Reader.MAX_SCANNED || answer.length() > Reply.MAX_LENGTH - Long.BYTES)
             {
                 break;

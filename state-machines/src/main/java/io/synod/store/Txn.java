@@ -4,6 +4,8 @@ package io.synod.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * A transaction: a list of steps that all take effect at one revision, or not at all.
@@ -69,6 +71,19 @@ public final class Txn extends Op
     List<Op> steps(final boolean isMet)
     {
         return isMet ? then : otherwise;
+    }
+
+    /** This transaction and all steps inside it, of both branches and at every depth. */
+    Stream<Op> everyStep()
+    {
+        return Stream.concat(Stream.of(this), Stream.concat(steps(true).stream(), steps(false).stream())
+            .flatMap(step -> step instanceof Txn inside ? inside.everyStep() : Stream.of(step)));
+    }
+
+    /** The leases to which it may attach keys. */
+    LongStream leases()
+    {
+        return everyStep().mapToLong(step -> step instanceof Put put ? put.lease : 0).filter(lease -> lease != 0);
     }
 
     @Override

@@ -59,7 +59,7 @@ class ConfinedClientTest
         Throwable why = assertThrows(ExecutionException.class, () -> of(future)).getCause();
         why = why instanceof CompletionException ? why.getCause() : why;
         assertEquals(Refusal.NO_RIGHT, ((StoreException)why).refusal());
-        assertTrue(why.getMessage().contains("'billing/'"), why.getMessage());
+        assertTrue(why.getMessage().matches(".*('billing/'|belongs to another client).*"), why.getMessage());
     }
 
     @Test
@@ -81,11 +81,27 @@ class ConfinedClientTest
             useOwnKeys(store);
             assertIsKeptFromOthers(store);
             final long lease = of(all.leaseTable().grant(0, Duration.ofSeconds(60)));
+            assertRefused(store.leaseTable().end(lease));
+            assertRefused(store.leaseTable().renew(lease));
+            assertRefused(store.commit(Txn.of(Op.put("billing/c", VALUE).withLease(lease))));
             of(all.commit(Txn.of(Op.put("secret", VALUE).withLease(lease))));
             assertRefused(store.leaseTable().end(lease));
             assertRefused(store.leaseTable().status(lease));
             assertEquals(1, of(all.read(Op.list(KeyRange.all()), io.synod.Consistency.LINEARIZABLE)).count());
             assertIsKeptFromTheLog(client);
+            assertCannotReadByAppending(config.withTransport(config.transport().withKeys(
+                write("sensor.keys", cluster.forClient(Party.client("sensor", Party.Right.parse("append"), ""))))));
+        }
+    }
+
+    private static void assertCannotReadByAppending(final ClientConfig config) throws Exception
+    {
+        try (SynodClient client = SynodClient.connect(config); Store store = Store.on(MachineLog.of(client, "store")))
+        {
+            of(store.put("temperature", VALUE));
+            of(store.delete("temperature"));
+            assertEquals(Refusal.NO_RIGHT, Futures.refusalOf(assertThrows(ExecutionException.class,
+                () -> of(store.commit(Txn.of(Op.list(KeyRange.all()))))).getCause()));
         }
     }
 

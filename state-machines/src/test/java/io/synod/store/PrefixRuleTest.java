@@ -23,8 +23,8 @@ final class PrefixRuleTest
         final DirectBuffer instead =
             PrefixRule.confined("billing/", new UnsafeBuffer(request), 0, request.length, refusals::add);
 
-        final String why = "'a?b?c" + "d".repeat(195) + "...' is wanted, and the keys of this client are for what " +
-            "begins with 'billing/': make others with another --prefix";
+        final String why = "'a?b?c" + "d".repeat(195) + "...' is outside the prefix 'billing/' of this " +
+            "client: create credentials with another --prefix";
         assertEquals(List.of(why), refusals);
         assertEquals(why.length() + 5, instead.capacity(), "kind, length and text");
     }

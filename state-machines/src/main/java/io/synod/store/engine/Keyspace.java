@@ -407,9 +407,9 @@ public final class Keyspace
         }
         viewedThrough = revision;
         return new KeyspaceView(new KeyspaceView.Head(revision, oldest, mostHistoryBytes,
-            leases.clock().replicatedNs(), leases.clock().nowNs(), firstRevision, longestValue), users, tree.freeze(),
-            changes.freeze(told), new ArrayList<>(leases.all().stream().map(KeyspaceView.LeaseState::of).toList()),
-            views::decrementAndGet);
+            leases.clock().replicatedNs(), leases.clock().nowNs(), firstRevision, longestValue, leases.hasOwners()),
+            users, tree.freeze(), changes.freeze(told),
+            new ArrayList<>(leases.all().stream().map(KeyspaceView.LeaseState::of).toList()), views::decrementAndGet);
     }
 
     // Restoring.
@@ -438,6 +438,10 @@ public final class Keyspace
         longestValue = head.longestValue();
         mostHistoryBytes = head.mostHistoryBytes();
         leases.clear();
+        if (head.hasOwners())
+        {
+            leases.recordOwners();
+        }
         leases.clock().restore(head.replicatedNs(), head.leaseNs());
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -16,15 +17,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *   format, head, leases, the keys as they were before the first change that is left, all changes since
  * </pre>
  * The format is 2, with the first revision and what can be renewed, if the cluster was restored from a backup; 3, with
- * the length of the longest value besides, if it has allowed longer ones; and 4, with the users, if there are any.
- * Earlier releases refuse those.
+ * the length of the longest value besides, if it has allowed longer ones; 4, with the users, if there are any; and
+ * 5, with the owner of each lease, once owners are recorded. Earlier releases refuse those.
  */
 public final class KeyspaceView implements AutoCloseable
 {
     private static final int FIRST_FORMAT = 1;
     private static final int RESTORED_FORMAT = 2;
     private static final int LONG_VALUES_FORMAT = 3;
-    private static final int FORMAT = 4;
+    private static final int USERS_FORMAT = 4;
+    private static final int FORMAT = 5;
     private static final long FIRST_REVISION = 1;
     private static final int END = -1;
 
@@ -36,21 +38,22 @@ public final class KeyspaceView implements AutoCloseable
         long replicatedNs,
         long leaseNs,
         long firstRevision,
-        int longestValue)
+        int longestValue,
+        boolean hasOwners)
     {
-        int format()
+        int format(final boolean hasUsers)
         {
-            return longestValue > 0 ? LONG_VALUES_FORMAT :
+            return hasOwners ? FORMAT : hasUsers ? USERS_FORMAT : longestValue > 0 ? LONG_VALUES_FORMAT :
                 firstRevision == FIRST_REVISION ? FIRST_FORMAT : RESTORED_FORMAT;
         }
     }
 
     /** A lease without its keys, which know it. */
-    record LeaseState(long id, long ttlNs, long deadlineNs, boolean isRenewable)
+    record LeaseState(long id, long ttlNs, long deadlineNs, boolean isRenewable, String owner)
     {
         static LeaseState of(final Lease lease)
         {
-            return new LeaseState(lease.id(), lease.ttlNs(), lease.deadlineNs(), lease.isRenewable());
+            return new LeaseState(lease.id(), lease.ttlNs(), lease.deadlineNs(), lease.isRenewable(), lease.owner());
         }
     }
 
@@ -82,7 +85,7 @@ public final class KeyspaceView implements AutoCloseable
     public void writeTo(final OutputStream to) throws IOException
     {
         final DataOutputStream out = new DataOutputStream(to);
-        final int format = users.length > 0 ? FORMAT : head.format();
+        final int format = head.format(users.length > 0);
         final boolean isRestored = format >= RESTORED_FORMAT;
         out.writeByte(format);
         out.writeLong(head.revision());
@@ -98,20 +101,14 @@ public final class KeyspaceView implements AutoCloseable
         {
             out.writeInt(head.longestValue());
         }
-        if (format == FORMAT)
+        if (format >= USERS_FORMAT)
         {
             write(out, users);
         }
         out.writeInt(leases.size());
         for (final LeaseState lease : leases)
         {
-            out.writeLong(lease.id());
-            out.writeLong(lease.ttlNs());
-            out.writeLong(lease.deadlineNs());
-            if (isRestored)
-            {
-                out.writeBoolean(lease.isRenewable());
-            }
+            writeLease(out, lease, format);
         }
         try
         {
@@ -126,6 +123,26 @@ public final class KeyspaceView implements AutoCloseable
             throw ex.getCause();
         }
         out.flush();
+    }
+
+    private static void writeLease(final DataOutputStream out, final LeaseState lease, final int format)
+        throws IOException
+    {
+        out.writeLong(lease.id());
+        out.writeLong(lease.ttlNs());
+        out.writeLong(lease.deadlineNs());
+        if (format >= RESTORED_FORMAT)
+        {
+            out.writeBoolean(lease.isRenewable());
+        }
+        if (format == FORMAT && lease.owner() == null)
+        {
+            out.writeInt(END);
+        }
+        else if (format == FORMAT)
+        {
+            write(out, lease.owner().getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private static boolean writeOld(final DataOutputStream out, final Version newest, final long revision)
@@ -193,12 +210,15 @@ public final class KeyspaceView implements AutoCloseable
         }
         final boolean isRestored = format >= RESTORED_FORMAT;
         keyspace.clear(new Head(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong(),
-            isRestored ? in.readLong() : FIRST_REVISION, format >= LONG_VALUES_FORMAT ? in.readInt() : 0));
-        keyspace.restoreUsers(format == FORMAT ? readBytes(in) : new byte[0]);
+            isRestored ? in.readLong() : FIRST_REVISION, format >= LONG_VALUES_FORMAT ? in.readInt() : 0,
+            format == FORMAT));
+        keyspace.restoreUsers(format >= USERS_FORMAT ? readBytes(in) : new byte[0]);
         for (int left = in.readInt(); left > 0; left--)
         {
-            keyspace.leases().add(
+            final Lease lease = keyspace.leases().add(
                 in.readLong(), in.readLong(), in.readLong(), !isRestored || in.readBoolean());
+            final byte[] owner = format == FORMAT ? readBytes(in) : null;
+            lease.owner(owner == null ? null : new String(owner, StandardCharsets.UTF_8));
         }
         for (byte[] key = readBytes(in); key != null; key = readBytes(in))
         {

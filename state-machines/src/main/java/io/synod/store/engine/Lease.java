@@ -13,6 +13,7 @@ public final class Lease
     private final TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
     private final boolean isRenewable;
     private long deadlineNs;
+    private String owner;
 
     Lease(final long id, final long ttlNs, final long deadlineNs, final boolean isRenewable)
     {
@@ -36,6 +37,20 @@ public final class Lease
     public boolean isRenewable()
     {
         return isRenewable;
+    }
+
+    /**
+     * The name of the client with a prefix that may use it; empty if none may. Null if it was granted before the store
+     * {@link Leases#hasOwners}, and no such client has used it since.
+     */
+    public String owner()
+    {
+        return owner;
+    }
+
+    public void owner(final String newOwner)
+    {
+        owner = newOwner;
     }
 
     /** By the {@link LeaseClock}. */

@@ -14,6 +14,18 @@ public final class Leases
     private final TreeMap<Long, Lease> byId = new TreeMap<>();
     private final TreeSet<Lease> byDeadline =
         new TreeSet<>(Comparator.<Lease>comparingLong(Lease::deadlineNs).thenComparingLong(Lease::id));
+    private boolean hasOwners;
+
+    /** Whether owners are recorded. From then on, releases before 0.1.0 can read neither the log nor snapshots. */
+    public boolean hasOwners()
+    {
+        return hasOwners;
+    }
+
+    public void recordOwners()
+    {
+        hasOwners = true;
+    }
 
     /** Goes on to a replicated time. */
     public void advance(final long timeNs)
@@ -46,7 +58,9 @@ public final class Leases
 
     public Lease grant(final long id, final long ttlNs)
     {
-        return add(id, ttlNs, clock.nowNs() + ttlNs, true);
+        final Lease lease = add(id, ttlNs, clock.nowNs() + ttlNs, true);
+        lease.owner(hasOwners ? "" : null);
+        return lease;
     }
 
     Lease add(final long id, final long ttlNs, final long deadlineNs, final boolean isRenewable)
@@ -75,6 +89,7 @@ public final class Leases
         {
             byDeadline.remove(lease);
             final Lease ending = add(lease.id(), lease.ttlNs(), clock.nowNs() + lease.ttlNs(), false);
+            ending.owner(lease.owner());
             lease.keys().forEach(ending::attach);
         }
     }
@@ -129,6 +144,7 @@ public final class Leases
 
     void clear()
     {
+        hasOwners = false;
         byId.clear();
         byDeadline.clear();
     }

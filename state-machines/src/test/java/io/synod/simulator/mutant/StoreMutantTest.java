@@ -47,6 +47,19 @@ class StoreMutantTest
     }
 
     @Test
+    void aLeaseHasOnlyKeysOfItsOwner()
+    {
+        StoreSeeds.owners().run(Seeds.first(SEEDS));
+    }
+
+    @Test
+    void findsEveryMistakeOfOwners() throws InterruptedException
+    {
+        Assumptions.assumeTrue(IS_LONG, "each takes up to some dozen seeds");
+        assertAllFound(StoreSeeds.Owners.class, StoreMutants.OWNERS);
+    }
+
+    @Test
     void neverDoTwoHaveALockThatABackupHas()
     {
         runRestored(StoreSeeds.restoredLocks());
@@ -109,6 +122,7 @@ class StoreMutantTest
         StoreMutants.LOCKS.forEach(runner::compile);
         StoreMutants.WATCHES.forEach(runner::compile);
         StoreMutants.ROOMS.forEach(runner::compile);
+        StoreMutants.OWNERS.forEach(runner::compile);
         StoreMutants.RESTORED_LOCKS.forEach(runner::compile);
         StoreMutants.RESTORED_WATCHES.forEach(runner::compile);
     }

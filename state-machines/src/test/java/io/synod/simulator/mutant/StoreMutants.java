@@ -56,6 +56,14 @@ final class StoreMutants
             "puts(txn.steps(true)) || puts(txn.steps(false))",
             "puts(txn.steps(true))"));
 
+    static final List<Mutant> OWNERS = List.of(
+        Mutant.of("A client with a prefix uses any lease", "store.md, leases", "store/Tenant.java",
+            "return lease.owner().equals(name);",
+            "return !name.isEmpty();"),
+        Mutant.of("A snapshot loses the owners of leases", "store.md, leases", "store/engine/KeyspaceView.java",
+            "lease.isRenewable(), lease.owner());",
+            "lease.isRenewable(), null);"));
+
     static final List<Mutant> RESTORED_LOCKS = List.of(
         Mutant.of("Revisions and leases go on from the backup", "protocol-truncation.md 10, restored", SPACE,
             "now > revision ? now : revision + RESTORED_GAP",

@@ -9,6 +9,7 @@ import io.synod.simulation.Simulation;
 import io.synod.store.KeyWatchUser;
 import io.synod.store.RoomUser;
 import io.synod.store.StoreMachine;
+import io.synod.store.TenantCommands;
 import io.synod.store.WatchUser;
 import io.synod.store.WriteUser;
 
@@ -63,6 +64,19 @@ public final class StoreSeeds
         }
     }
 
+    /** Clients with prefixes that try to use each other's leases. */
+    public static final class Owners
+    {
+        private Owners()
+        {
+        }
+
+        public static Result run(final long seed)
+        {
+            return Result.of(owners().findFailure(seed));
+        }
+    }
+
     /** Programs that share a lock while their cluster is restored from backups. */
     public static final class RestoredLocks
     {
@@ -107,6 +121,12 @@ public final class StoreSeeds
     static Simulation<StoreMachine> locks()
     {
         return Simulation.of(StoreMachine::new).programs(4, LockUser::new);
+    }
+
+    static Simulation<StoreMachine> owners()
+    {
+        return Simulation.of(StoreMachine::new).clients(3, TenantCommands::next).commands(200)
+            .always("a lease has only keys of its owner", TenantCommands::hasOnlyKeysOfOwners);
     }
 
     static Simulation<StoreMachine> rooms()

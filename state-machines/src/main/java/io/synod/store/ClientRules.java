@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.store;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Caller;
+
+/**
+ * Applies a client's credentials to its requests, before they reach the log: a command that reveals stored data needs
+ * the right to read, and a client with a prefix is restricted to its keys ({@link PrefixRule}) and its leases
+ * ({@link Tenant}).
+ */
+final class ClientRules
+{
+    /** The first protocol version between members whose stores know {@link Request#OF_TENANT}. */
+    private static final int OWNERS_VERSION = 3;
+
+    private volatile boolean isEveryMemberUpgraded;
+    private volatile boolean hasSeenOlderMember;
+    private volatile boolean hasOwners;
+
+    void onClusterVersion(final int version)
+    {
+        isEveryMemberUpgraded = version >= OWNERS_VERSION;
+        if (version > 0 && version < OWNERS_VERSION)
+        {
+            hasSeenOlderMember = true;
+        }
+    }
+
+    /** Once the store records owners, all members must know them, even those that are down. */
+    void onState(final boolean newHasOwners)
+    {
+        if (hasOwners != newHasOwners)
+        {
+            hasOwners = newHasOwners;
+        }
+    }
+
+    /** See {@link io.synod.StateLimit#authorize}. */
+    DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        if (length > 0 && request.getByte(offset) == Request.OF_TENANT)
+        {
+            return PrefixRule.refused("only members may make a request in the name of a client", refusals);
+        }
+        final String revealed = caller.mayRead() ? null : revealedBy(new MessageReader(request, offset, length));
+        if (revealed != null)
+        {
+            return PrefixRule.refused(revealed + " needs the right 'read', and the credentials of this client lack " +
+                "it: create new ones with --may append,read", refusals);
+        }
+        if (caller.prefix().isEmpty())
+        {
+            return request;
+        }
+        final DirectBuffer confined = PrefixRule.confined(caller.prefix(), request, offset, length, refusals);
+        final boolean isRefused = confined != request && confined.getByte(0) == Request.NO_RIGHT;
+        return !isRefused && (hasOwners || isEveryMemberUpgraded) &&
+            isAboutLeases(new MessageReader(request, offset, length)) ?
+            new UnsafeBuffer(Request.ofTenant(
+                new Tenant(caller.name(), caller.prefix(), hasSeenOlderMember), request, offset, length)) :
+            confined;
+    }
+
+    private static boolean isAboutLeases(final MessageReader in)
+    {
+        return switch (in.readByte())
+        {
+            case Request.GRANT, Request.RENEW, Request.REVOKE, Request.LEASE, Request.LEASES -> true;
+            case Op.TXN -> Txn.read(in, 1).leases().findAny().isPresent();
+            default -> false;
+        };
+    }
+
+    /** Names the part of a command whose result depends on stored data; null if there is none. */
+    private static String revealedBy(final MessageReader in)
+    {
+        try
+        {
+            return switch (in.readByte())
+            {
+                case Op.TXN -> Txn.read(in, 1).everyStep().map(ClientRules::revealedBy)
+                    .filter(Objects::nonNull).findFirst().orElse(null);
+                case Request.GRANT, Request.RENEW, Request.REVOKE, Request.COMPACT, Request.KEEP_HISTORY,
+                    Request.ALLOW_VALUES -> null;
+                default -> "this command";
+            };
+        }
+        catch (final MalformedMessageException ex)
+        {
+            // A member of a later release may understand it.
+            return "a command that this release cannot check";
+        }
+    }
+
+    /** Deleting one key is a plain write, although its result says whether the key existed. */
+    private static String revealedBy(final Op step)
+    {
+        if (step instanceof Txn txn)
+        {
+            return txn.conditions.isEmpty() ? null : "a condition";
+        }
+        if (step instanceof Put put)
+        {
+            return put.returnsOld() || put.keepsValue() || put.keepsLease() ? "a put that uses the old key" : null;
+        }
+        if (step instanceof Delete delete)
+        {
+            return delete.returnsOld ? "a delete that returns the old value" :
+                delete.range.isSingleKey() ? null : "a range delete, which counts keys,";
+        }
+        return step instanceof Add ? "adding to a counter" : "a read in a transaction";
+    }
+}
