@@ -1,5 +1,5 @@
-# A backup each night, of which the newest 14 are kept. Apply it beside synod.yaml; the volume should be on other disks
-# than those of the members.
+# Takes a backup every night and keeps the newest 14. Apply it in the same namespace as synod.yaml. The volume should
+# not share disks with the members.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

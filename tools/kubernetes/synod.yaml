@@ -1,8 +1,10 @@
-# Three members of Synod, for the namespace in which you apply this. First make their keys:
+# A three-member Synod cluster. Set your image and storage size below, then create the key file and apply:
 #   synod keys new cluster.keys
 #   kubectl create secret generic synod-keys --from-file=cluster.keys
 #   kubectl apply -f synod.yaml
-# Name your image and the storage that you want below. Clients in the same namespace use
+# A later change of the pods takes effect only when you run the script next to this file:
+#   kubectl apply -f synod.yaml && ./rolling-update
+# Clients in the same namespace use
 #   --members 0=synod-0.synod:20110,1=synod-1.synod:20110,2=synod-2.synod:20110
 apiVersion: v1
 kind: Service
@@ -28,11 +30,11 @@ data:
     members=0=synod-0.synod:20110,1=synod-1.synod:20110,2=synod-2.synod:20110
     keys=/etc/synod/keys/cluster.keys
     dataDirectory=/var/lib/synod/data
-    # The service does not know a new pod's name for some seconds: so a member does not look up its own.
+    # A new pod's DNS name takes a few seconds to appear, so a member does not resolve its own name.
     listen=0.0.0.0
-    # Probes need it. Whoever reaches a pod can see the page.
+    # Serves the probes, the metrics and the status page. Names on the status page need a token.
     http=0.0.0.0:9190
-    # A member whose volume was lost takes its old place by itself.
+    # A member that has lost its volume rejoins automatically.
     autoReplace=true
 ---
 apiVersion: policy/v1
@@ -53,16 +55,18 @@ metadata:
 spec:
   serviceName: synod
   replicas: 3
-  # The first start needs all members. An update still restarts one after the other, and waits until each is ready.
+  # A member is not ready without a majority, so pods must start together: at first, and after all of them have died.
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  # With Parallel, RollingUpdate would stop synod-2 even while synod-0 is down, and it ignores the disruption budget.
+  # The script rolling-update replaces the pods instead.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: synod}
   template:
     metadata:
       labels: {app: synod}
     spec:
-      # A leader hands over before it ends.
+      # A leader transfers leadership before it exits.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -73,7 +77,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       affinity:
         podAntiAffinity:
-          # Take this out to try it on one machine.
+          # Remove this to try the cluster on a single node.
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
@@ -90,7 +94,7 @@ spec:
           ports:
             - {name: members, containerPort: 20110, protocol: UDP}
             - {name: http, containerPort: 9190}
-          # A first start waits for the others for as long as it takes, and is alive.
+          # A member that is waiting for the others passes this probe.
           livenessProbe:
             httpGet: {path: /livez, port: http}
             initialDelaySeconds: 30
@@ -102,7 +106,7 @@ spec:
             timeoutSeconds: 2
           resources:
             requests: {cpu: 500m, memory: 1Gi}
-            # Heap, Java itself, and what /dev/shm holds.
+            # The heap, the JVM's own memory, and /dev/shm.
             limits: {memory: 2Gi}
           securityContext:
             allowPrivilegeEscalation: false
@@ -119,7 +123,7 @@ spec:
           configMap: {name: synod}
         - name: keys
           secret: {secretName: synod-keys, defaultMode: 0440}
-        # Container engines give 64 MiB, which is too little for the buffers of the connections.
+        # The default of 64 MiB is too small for the connection buffers.
         - name: shm
           emptyDir: {medium: Memory, sizeLimit: 1Gi}
         - name: tmp

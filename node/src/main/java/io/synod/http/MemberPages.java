@@ -20,6 +20,7 @@ import io.synod.process.NodeProcess;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 
 /**
@@ -30,6 +31,7 @@ public final class MemberPages implements AutoCloseable
 {
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
+    private static final String RISK = ": stopping another member now could cost the majority";
     /** Heartbeats come more often than this. */
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -200,8 +202,13 @@ public final class MemberPages implements AutoCloseable
         {
             return "no leader is known";
         }
-        return metrics.get(Metric.CAUGHT_UP) == 0 ?
-            "the member has not caught up yet: stopping another member now could cost the majority" : null;
+        if (metrics.get(Metric.CAUGHT_UP) == 0)
+        {
+            return "the member has not caught up yet" + RISK;
+        }
+        final long awaited = metrics.get(Metric.AWAITED_LINKS);
+        return awaited == MemberSet.EMPTY ? null :
+            "the member has no two-way link to " + StatusWords.members(awaited) + " yet" + RISK;
     }
 
     @Override

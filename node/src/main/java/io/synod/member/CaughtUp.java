@@ -2,12 +2,15 @@
 package io.synod.member;
 
 import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.replica.Replica;
+import io.synod.replica.ReplicaView;
 
 /**
  * Finds out when this member has had, since its start, what its leader had: its log, the state of its machine, and its
- * vote. Only then may another member be stopped.
+ * vote; and then a two-way link to every voter that is running. Only then may another member be stopped: after a
+ * change of address, the leader may reach this member long before another follower does.
  */
 final class CaughtUp
 {
@@ -23,6 +26,7 @@ final class CaughtUp
     private long leadersSlot = Slot.NONE;
     /** What the state machine must have applied. */
     private long sequence = NOT_KNOWN;
+    private boolean hasLog;
     private boolean isDone;
 
     CaughtUp(
@@ -43,7 +47,41 @@ final class CaughtUp
     /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
     void look(final long ballot)
     {
-        if (isDone || ballot == Ballot.NONE || !compareWithLeader(ballot))
+        if (isDone || ballot == Ballot.NONE)
+        {
+            return;
+        }
+        // Published before CAUGHT_UP, so that a reader of both never takes the initial value for a result.
+        final long awaited = awaitedLinks();
+        metrics.set(Metric.AWAITED_LINKS, awaited);
+        if (!hasLog)
+        {
+            lookAtLog(ballot);
+        }
+        isDone = hasLog && awaited == MemberSet.EMPTY;
+    }
+
+    /** The voters that this member or one of its peers hears, and that have no two-way link with this member. */
+    private long awaitedLinks()
+    {
+        final ReplicaView view = replica.view();
+        final long peers = view.group().peersOf(memberId);
+        long running = MemberSet.EMPTY;
+        long linked = MemberSet.of(memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            if (view.isHeard(peer))
+            {
+                running |= MemberSet.with(view.heardBy(peer), peer);
+                linked |= MemberSet.contains(view.heardBy(peer), memberId) ? MemberSet.of(peer) : MemberSet.EMPTY;
+            }
+        }
+        return running & view.group().voters() & ~linked;
+    }
+
+    private void lookAtLog(final long ballot)
+    {
+        if (!compareWithLeader(ballot))
         {
             return;
         }
@@ -53,7 +91,7 @@ final class CaughtUp
         }
         if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && !membership.isNextVoter())
         {
-            isDone = true;
+            hasLog = true;
             metrics.set(Metric.CAUGHT_UP, 1);
         }
     }

@@ -52,7 +52,8 @@ public enum Metric
     CAUGHT_UP("caughtUp: 1 as soon as it has what its leader had, and votes if it is to vote"),
     HELD_CLIENTS("heldClients: that wait because they append more than their limits allow"),
     KEYS_FINGERPRINT("keysFingerprint: Identifies the contents of the key file in use; 0 without one."),
-    UNKNOWN_SECRET("unknownSecret: 1 for each silent peer that seems to use an unknown secret.", Unit.MEMBERS);
+    UNKNOWN_SECRET("unknownSecret: 1 for each silent peer that seems to use an unknown secret.", Unit.MEMBERS),
+    AWAITED_LINKS("awaitedLinks: 1 for each running voter that has had no two-way link since startup.", Unit.MEMBERS);
 
     /** What a metric counts, and what that is called by Prometheus' rules. */
     public enum Unit

@@ -87,7 +87,7 @@ final class StatusTable
             case "diskGrowth" -> StatusWords.growth(report.counter("freeBytes"), value);
             case "logHold" -> StatusWords.hold(value);
             case "keysFingerprint" -> value == 0 ? "-" : Keys.fingerprintText(value);
-            case "hears", "members", "unknownSecret" ->
+            case "hears", "members", "unknownSecret", "awaitedLinks" ->
                 value == MemberSet.EMPTY ? "-" : "members " + MemberSet.toString(value);
             default -> StatusWords.number(value);
         }));
