@@ -103,32 +103,33 @@ public interface Appender extends AutoCloseable
     {
         if (code >= PENDING)
         {
-            return code == PENDING ? "it is not acknowledged yet" : "it is in the log, with sequence " + code;
+            return code == PENDING ? "the request is not acknowledged yet" :
+                "the command is in the log, with sequence " + code;
         }
         return switch ((int)code)
         {
-            case (int)NOT_CONNECTED -> "no member leads, or none is reached, or they do not reach this client " +
-                "(responseHost), or refuse it (clusterName, ids in members, version, or keys, which are missing, " +
-                "withdrawn or of an old secret): 'synod doctor' says why";
-            case (int)BACK_PRESSURED -> "too many commands wait for their acknowledgement: poll, then try again";
-            case (int)TOO_LONG -> "the limit is the least of limits.maxCommandLength of the members and what fits a " +
-                "frame, an eighth of transport.requestTermLength of the client: shorten the command, or raise them";
-            case (int)CLOSED -> "the appender was closed: ask for a new one";
-            case (int)JOURNAL_FULL -> "the leader's disk is full, or its process has no file " +
-                "descriptors left, as 'synod doctor' says: make room, then waiting commands are appended";
-            case (int)UNKNOWN -> "its session ended before it was acknowledged: it is in the log once, or not at all";
-            case (int)FORGOTTEN -> "it is too old: only the outcomes of the latest requests are kept";
-            case (int)SESSION_LIMIT -> "the members have limits.maxSessions open sessions already: close " +
-                "clients, wait until sessions of dead clients expire (sessionTimeout), or raise the limit";
-            case (int)CONNECTION_LIMIT -> "the members have as many clients as maxConnections or their " +
-                "limit of open files allows: close some, wait until dead ones are dropped (sessionTimeout), or raise " +
-                "the limit";
-            case (int)NO_STATE_MACHINE -> "the member that was asked hosts no state machine: hand it to " +
-                "SynodNode.launch on each member";
-            case (int)QUERY_FAILED -> "the state machine threw an exception in onQuery: the log of the member that " +
-                "was asked has it";
-            case (int)REPLACED -> "it waits for a command of another cluster: the members belong to a new one, " +
-                "perhaps restored from a backup. Ask again, for all that is known";
+            case (int)NOT_CONNECTED -> "there is no leader, or no member is reachable, or the members cannot reach " +
+                "this client (responseHost) or reject it (clusterName, member ids, version, or missing, revoked or " +
+                "outdated credentials): run 'synod doctor' to find the cause";
+            case (int)BACK_PRESSURED -> "too many commands are unacknowledged: poll, then try again";
+            case (int)TOO_LONG -> "the limit is the members' limits.maxCommandLength, or an eighth of the client's " +
+                "transport.requestTermLength if that is less: shorten the command, or raise these options";
+            case (int)CLOSED -> "the appender was closed: open a new one";
+            case (int)JOURNAL_FULL -> "the leader's disk is full, or its process is out of file descriptors ('synod " +
+                "doctor' shows which): free some, and pending commands are then appended";
+            case (int)UNKNOWN ->
+                "the session closed before the command was acknowledged: it is in the log once, or not at all";
+            case (int)FORGOTTEN -> "the request is too old: only the outcomes of recent requests are retained";
+            case (int)SESSION_LIMIT -> "the cluster already has limits.maxSessions open sessions: close some " +
+                "clients, wait for the sessions of dead clients to expire (sessionTimeout), or raise the limit";
+            case (int)CONNECTION_LIMIT -> "the members have reached maxConnections or their limit of open files: " +
+                "close some clients, wait for dead ones to be dropped (sessionTimeout), or raise the limit";
+            case (int)NO_STATE_MACHINE ->
+                "the queried member hosts no state machine: pass one to NodeBuilder.stateMachine on every member";
+            case (int)QUERY_FAILED ->
+                "the state machine threw an exception in onQuery: see the log of the queried member";
+            case (int)REPLACED -> "the query was waiting for a command of a cluster that has been replaced, perhaps " +
+                "by a restore from a backup: repeat it with Consistency.LINEARIZABLE";
             default -> "unknown code " + code;
         };
     }

@@ -20,7 +20,7 @@ public final class LogTruncatedException extends IllegalStateException
      */
     public LogTruncatedException(final long wantedSequence, final long firstSequence)
     {
-        super("command " + wantedSequence + " is no longer in the log, which begins with command " + firstSequence +
+        super("command " + wantedSequence + " is no longer in the log, which starts at command " + firstSequence +
             ": subscribe from " + firstSequence + ", or load a snapshot first and subscribe from the command after it");
         this.wantedSequence = wantedSequence;
         this.firstSequence = firstSequence;

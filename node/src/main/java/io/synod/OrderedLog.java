@@ -39,7 +39,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default Appender newSubmitter()
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has no answers of a state machine");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support state machine results");
     }
 
     /**
@@ -85,7 +85,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
     {
-        throw new UnsupportedOperationException("this log has no named subscriptions");
+        throw new UnsupportedOperationException("this log does not support named subscriptions");
     }
 
     /**
@@ -121,7 +121,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has no answers of a state machine");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support state machine results");
     }
 
     /**
@@ -169,7 +169,7 @@ public interface OrderedLog extends AutoCloseable
     default CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
         throws InterruptedException
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has no state machine to ask");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support queries");
     }
 
     /**
@@ -197,7 +197,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default CompletableFuture<Long> appendAsync(final byte[] command)
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has only methods that may wait for room");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support non-blocking requests");
     }
 
     /**
@@ -206,7 +206,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has only methods that may wait for room");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support non-blocking requests");
     }
 
     /**
@@ -215,7 +215,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has only methods that may wait for room");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support non-blocking requests");
     }
 
     /**
@@ -225,7 +225,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default Querier newQuerier()
     {
-        throw new UnsupportedOperationException(getClass().getName() + " has no state machine to ask");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support queries");
     }
 
     /**

@@ -109,7 +109,7 @@ public interface ReplicatedStateMachine
      */
     default void onQuery(final Query query, final Reply reply)
     {
-        throw new UnsupportedOperationException(getClass().getName() + " answers no queries: implement onQuery");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support queries: implement onQuery");
     }
 
     /**

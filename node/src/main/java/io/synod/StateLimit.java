@@ -116,7 +116,7 @@ public interface StateLimit
         final int length,
         final Consumer<String> refusals)
     {
-        refusals.accept("the state machine has no keys with prefixes");
+        refusals.accept("the state machine does not support credentials with a prefix");
         return null;
     }
 

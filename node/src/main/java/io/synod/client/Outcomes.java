@@ -36,7 +36,8 @@ final class Outcomes
     {
         if (requestId < 1 || requestId >= next)
         {
-            throw new IllegalArgumentException("requestId=" + requestId + " was never given: the next id is " + next);
+            throw new IllegalArgumentException(
+                "requestId=" + requestId + " has not been issued: the next id is " + next);
         }
         if (requestId <= next - 1 - REMEMBERED)
         {

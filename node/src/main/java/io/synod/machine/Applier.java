@@ -222,9 +222,9 @@ public final class Applier
         }
         catch (final Throwable ex)
         {
-            throw new StateMachineFault(digests.lastSequence(), "the state machine threw " + ex + " when it was told " +
-                "that the cluster was restored, after command " + digests.lastSequence() + ". Its method onRestored " +
-                "must not throw: mend it, and start the member again", ex);
+            throw new StateMachineFault(digests.lastSequence(), "the state machine threw " + ex +
+                " in onRestored, after command " + digests.lastSequence() +
+                ". That method must not throw: fix it, and restart the member", ex);
         }
     }
 
@@ -251,7 +251,7 @@ public final class Applier
     private static String memoryAdvice(final Throwable thrown)
     {
         return thrown instanceof OutOfMemoryError ?
-            ": " + MemoryAdvice.of(thrown) + ". If it is this command alone that wants too much: " : ". ";
+            ": " + MemoryAdvice.of(thrown) + ". If only this command needs too much memory: " : ". ";
     }
 
     private void skip(final long what)
@@ -264,12 +264,12 @@ public final class Applier
         if (!isApplying || isAnswered)
         {
             throw new IllegalStateException(isApplying ?
-                "command " + batch.sequence() + " has been answered: each has one reply" :
+                "command " + batch.sequence() + " already has a reply: call reply at most once per command" :
                 "no command is being applied: call reply only during onCommand");
         }
         if (length < 0 || length > ReplicatedStateMachine.Reply.MAX_LENGTH)
         {
-            throw new IllegalArgumentException("reply of " + length + " bytes must have from 0 to " +
+            throw new IllegalArgumentException("the reply has " + length + " bytes, but must have from 0 to " +
                 ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
         isAnswered = true;
@@ -361,20 +361,21 @@ public final class Applier
         catch (final Throwable ex)
         {
             in.throwFailure();
-            throw restoreFault("threw " + ex + " when it restored", host, ex);
+            throw restoreFault("threw " + ex + " while restoring", host, ex);
         }
         in.throwFailure();
         if (isLeftUnread)
         {
-            throw restoreFault("did not read to its end", host, null);
+            throw restoreFault("did not read all of", host, null);
         }
     }
 
     private static StateMachineFault restoreFault(final String what, final HostPart host, final Throwable cause)
     {
-        return new StateMachineFault(host.lastSequence(), "the state machine " + what + " the snapshot behind slot " +
+        return new StateMachineFault(host.lastSequence(), "the state machine " + what + " the snapshot at slot " +
             host.appliedThrough() + " (command " + host.lastSequence() + "). Its method restore must read exactly " +
-            "what its snapshots write, also those of its earlier releases: mend it, and start the member again", cause);
+            "what its snapshots contain, including snapshots of its earlier versions: fix it, and restart the " +
+            "member", cause);
     }
 
     /** The last slot whose entry was applied; 0 if there is none. */

@@ -63,7 +63,8 @@ record HostPart(
         }
         catch (final EOFException ex)
         {
-            throw new IOException("the snapshot ends before the state of the machine begins: use another snapshot", ex);
+            throw new IOException(
+                "the snapshot is truncated before the state machine's data: use another snapshot", ex);
         }
     }
 
@@ -72,8 +73,8 @@ record HostPart(
         final int format = in.readInt();
         if (format != FORMAT)
         {
-            throw new IOException("a snapshot begins with " + Integer.toHexString(FORMAT) + ", this with " +
-                Integer.toHexString(format) + ": use another snapshot");
+            throw new IOException("a snapshot must start with " + Integer.toHexString(FORMAT) +
+                ", but this one starts with " + Integer.toHexString(format) + ": use another snapshot");
         }
         final int version = in.readInt();
         if (version < 1 || version > VERSION)

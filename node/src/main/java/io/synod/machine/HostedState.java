@@ -145,8 +145,8 @@ public final class HostedState implements Closeable
 
     private IOException failed(final String verb, final Throwable cause)
     {
-        return new IOException("the state machine threw " + cause + " when it " + verb + " its snapshot behind slot " +
-            host.appliedThrough() + " (command " + host.lastSequence() + "). The member goes on, and keeps its log " +
-            "until a later snapshot succeeds: mend the state machine", cause);
+        return new IOException("the state machine threw " + cause + " when it " + verb + " its snapshot at slot " +
+            host.appliedThrough() + " (command " + host.lastSequence() + "). The member keeps running, and retains " +
+            "its log until a later snapshot succeeds: fix the state machine", cause);
     }
 }

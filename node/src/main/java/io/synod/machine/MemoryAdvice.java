@@ -16,16 +16,17 @@ public final class MemoryAdvice
         final String text = error == null ? "" : String.valueOf(error.getMessage());
         if (text.contains("native thread"))
         {
-            return "this process got no further thread: raise what the system allows it, threads (ulimit -u, " +
-                "TasksMax) or memory";
+            return "this process cannot create another thread: raise its limit of threads (ulimit -u, TasksMax) or " +
+                "memory";
         }
         final long heap = Runtime.getRuntime().maxMemory() / MIB;
         if (text.contains("direct buffer"))
         {
-            return "this process has no memory left for buffers outside of the heap: start java with a larger " +
-                "-XX:MaxDirectMemorySize, which is " + heap + "m if nobody says more";
+            return "this process is out of direct (off-heap) memory: start java with a larger " +
+                "-XX:MaxDirectMemorySize; the default is " + heap + "m";
         }
-        return "this process has no heap left, " + heap + " MiB are too little for what the member and its state " +
-            "machine keep: start java with more, as in -Xmx" + 2 * heap + "m (./synod takes it from SYNOD_JAVA_OPTS)";
+        return "this process is out of heap: " + heap +
+            " MiB is too little for the member and its state machine. Start java with more, such as -Xmx" + 2 * heap +
+            "m (for ./synod, set SYNOD_JAVA_OPTS)";
     }
 }

@@ -88,8 +88,8 @@ public final class SkipList
         }
         else
         {
-            throw new ConfigException(file + ", line " + number + ": '" + line +
-                "' must be the sequence of a command, as '17', or a timer, as 'timer 5 at 1766000000000000000'");
+            throw new ConfigException(file + ", line " + number + ": '" + line + "' must be the sequence of a " +
+                "command, such as '17', or a timer, such as 'timer 5 at 1766000000000000000'");
         }
     }
 
@@ -111,8 +111,8 @@ public final class SkipList
     /** Says what to do if a state machine throws an exception at a command or timer. */
     String advice(final String line)
     {
-        return "Every member stops here, at each start, until the state machine is mended. To go on without that: " +
-            "stop all members, write the line '" + line + "' into " + file + ", and into the same file of every " +
-            "other member, leave it there, and start them";
+        return "Every member stops here, at every restart, until the state machine is fixed. To skip this instead: " +
+            "stop all members, add the line '" + line + "' to " + file +
+            " and to the same file on every other member, and restart them. Never remove that line";
     }
 }

@@ -97,7 +97,8 @@ sealed interface AdminPoller extends AutoCloseable
         {
             if (client.obstacle() == Appender.CLOSED)
             {
-                throw new IllegalStateException("this administrator was closed, or could not connect to other members");
+                throw new IllegalStateException(
+                    "this ClusterAdmin was closed, or could not connect to the other members");
             }
             call.begin().accept(client.core().admin());
             try

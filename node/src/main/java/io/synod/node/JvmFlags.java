@@ -28,10 +28,10 @@ final class JvmFlags
             final String flag = "--add-opens java.base/" + PACKAGE + "=" +
                 (agrona.isNamed() ? agrona.getName() : "ALL-UNNAMED");
             throw new ConfigException("the JVM was started without a flag that Agrona's buffers need: add " + flag +
-                " to the command, before -jar or the main class. For tests: <argLine>" + flag +
-                "</argLine> of maven-surefire-plugin, or jvmArgs '" + flag.replace(' ', '=') +
-                "' of Gradle's test task. An executable jar may say 'Add-Opens: java.base/" + PACKAGE +
-                "' in its manifest instead");
+                " to the java command, before -jar or the main class. For tests, use <argLine>" + flag +
+                "</argLine> in maven-surefire-plugin, or jvmArgs '" + flag.replace(' ', '=') +
+                "' in Gradle's test task. An executable jar can instead have 'Add-Opens: java.base/" + PACKAGE +
+                "' in its manifest");
         }
     }
 }

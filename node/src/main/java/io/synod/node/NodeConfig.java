@@ -79,7 +79,7 @@ public record NodeConfig(
         }
         if (dataDirectory.toString().isEmpty())
         {
-            throw new ConfigException("dataDirectory must not be empty: name a directory for this member alone");
+            throw new ConfigException("dataDirectory must not be empty: name a directory that only this member uses");
         }
         if (clusterName.isEmpty())
         {
@@ -91,7 +91,7 @@ public record NodeConfig(
         checkFrame("transport.requestTermLength", transport.requestTermLength(), "limits.maxCommandLength",
             limits.maxCommandLength());
         checkFrame("transport.answersTermLength", transport.answersTermLength(),
-            "a part of a state machine's answer", MachineReplies.MAX_PART_LENGTH);
+            "a part of a state machine's result", MachineReplies.MAX_PART_LENGTH);
         checkFrame("transport.commandsTermLength", transport.commandsTermLength(), "a part of a batch",
             MemberConfig.MAX_PART_LENGTH);
         // The constructors of these records check the values, so that mistakes are found before anything is opened.
@@ -106,7 +106,8 @@ public record NodeConfig(
         final int greatest = TransportConfig.maxFrameLength(MAX_TERM_LENGTH) - FRAME_ROOM;
         if (length > greatest)
         {
-            throw new ConfigException(what + "=" + length + " must be <= " + greatest + ": no frame is longer");
+            throw new ConfigException(what + "=" + length + " must be <= " + greatest +
+                ", the maximum length of a frame");
         }
     }
 
@@ -117,8 +118,8 @@ public record NodeConfig(
         final int room = TransportConfig.maxFrameLength(termLength) - FRAME_ROOM;
         if (length > room)
         {
-            throw new ConfigException(option + "=" + termLength + " lets one frame hold " + room +
-                " bytes, and must hold " + what + "=" + length + ": make it at least " +
+            throw new ConfigException(option + "=" + termLength + " limits a frame to " + room +
+                " bytes, but a frame must hold " + what + "=" + length + ": make it at least " +
                 Long.highestOneBit(16L * (length + FRAME_ROOM) - 1));
         }
     }

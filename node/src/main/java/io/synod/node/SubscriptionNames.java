@@ -30,7 +30,7 @@ final class SubscriptionNames
         if (name.isEmpty() || name.length() > SubscriptionDescriptor.MAX_NAME_LENGTH || !isPrintable)
         {
             throw new IllegalArgumentException("the name of a subscription, '" + name + "', must have 1 to " +
-                SubscriptionDescriptor.MAX_NAME_LENGTH + " printable ASCII characters and no blanks");
+                SubscriptionDescriptor.MAX_NAME_LENGTH + " printable ASCII characters and no spaces");
         }
     }
 }

@@ -193,8 +193,8 @@ public final class BackupSender implements AutoCloseable
             BackupSnapshot.open(parts.store, firstSlot, decidedThrough, isMachineHosted, parts.reports);
         if (snapshot == null && firstSlot > 1)
         {
-            throw new IOException("a backup needs a snapshot for the slots before " + firstSlot +
-                ", which were truncated, and there is none: take the backup of another member");
+            throw new IOException("a backup needs a snapshot for the truncated slots before " + firstSlot +
+                ", but there is none: back up another member");
         }
         return new BackupSource(
             new BackupHead(clusterId, wallClockMs.getAsLong(), firstSlot, decidedThrough,

@@ -8,19 +8,19 @@ public enum LogHold
     NOTHING(""),
 
     /** Nobody has said that anything may go. */
-    WHOLE_LOG("its whole log is kept: with retention.bytes set and a restart it removes old commands"),
+    WHOLE_LOG("it retains its entire log: to delete old commands, set retention.bytes and restart it"),
 
     /** The hosted state machine cannot go on without the whole log. */
-    MACHINE("its whole log is kept, because its state machine takes no snapshots"),
+    MACHINE("it retains its entire log, because its state machine takes no snapshots"),
 
     /** What the options ask for fills the disk. */
-    OPTIONS("retention.bytes or retention.age keeps all that is left of its log: lower them, and start it again"),
+    OPTIONS("retention.bytes or retention.age retains the rest of its log: lower them, and restart it"),
 
     /** A named subscription or a backup needs it, or an application has not released it. */
     READERS("a named subscription, a backup or an application still needs its log: see 'synod subscriptions'"),
 
     /** Files are removed as a whole. */
-    LAST_FILES("its log has only the files that it works with: the disk is too small, or others fill it");
+    LAST_FILES("its log is already at its minimum size: the disk is too small, or other files are filling it");
 
     private static final LogHold[] ALL = values();
 

@@ -47,7 +47,7 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     {
         if (value < 0)
         {
-            throw new ConfigException(option + "=" + value + " must be >= 0; without it everything is kept");
+            throw new ConfigException(option + "=" + value + " must be >= 0; omit it to retain everything");
         }
     }
 

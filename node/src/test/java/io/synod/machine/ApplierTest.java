@@ -230,7 +230,8 @@ final class ApplierTest
 
         final StateMachineFault fault = assertThrows(StateMachineFault.class, () -> applier.work(1, 1));
 
-        assertEquals("command 1 has been answered: each has one reply", fault.getCause().getMessage());
+        assertEquals("command 1 already has a reply: call reply at most once per command",
+            fault.getCause().getMessage());
     }
 
     @Test
@@ -267,7 +268,7 @@ final class ApplierTest
         assertInstanceOf(IllegalArgumentException.class, fault.getCause());
         assertTrue(fault.getMessage().contains("cannot read this at command 2. "), fault::getMessage);
         assertTrue(
-            fault.getMessage().contains("write the line '2' into " + directory.resolve("skipped")), fault::getMessage);
+            fault.getMessage().contains("add the line '2' to " + directory.resolve("skipped")), fault::getMessage);
     }
 
     @Test

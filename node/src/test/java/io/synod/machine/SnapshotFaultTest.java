@@ -197,7 +197,7 @@ final class SnapshotFaultTest
 
         state.close();
         assertSame(machine.failure, failure.getCause());
-        assertTrue(failure.getMessage().contains("not now when it took its snapshot behind slot 3 (command 6)"),
+        assertTrue(failure.getMessage().contains("not now when it took its snapshot at slot 3 (command 6)"),
             failure::getMessage);
         assertGoesOn();
     }
@@ -328,7 +328,7 @@ final class SnapshotFaultTest
             StateMachineFault.class, () -> applier.restore(new ByteArrayInputStream(newer)));
 
         assertEquals(10, fault.sequence());
-        assertTrue(fault.getMessage().contains("version 7 when it restored the snapshot behind slot 5 (command 10)"),
+        assertTrue(fault.getMessage().contains("version 7 while restoring the snapshot at slot 5 (command 10)"),
             fault::getMessage);
         assertFalse(applier.isStateWhole());
         assertThrows(InvariantViolation.class, () -> applier.work(10, 1));
@@ -351,8 +351,8 @@ final class SnapshotFaultTest
         final StateMachineFault tooMuch = assertThrows(
             StateMachineFault.class, () -> applier.restore(new ByteArrayInputStream(snapshot)));
 
-        assertTrue(tooLittle.getMessage().contains("did not read to its end the snapshot"), tooLittle::getMessage);
-        assertTrue(tooMuch.getMessage().contains("threw java.io.EOFException when"), tooMuch::getMessage);
+        assertTrue(tooLittle.getMessage().contains("did not read all of the snapshot"), tooLittle::getMessage);
+        assertTrue(tooMuch.getMessage().contains("threw java.io.EOFException while"), tooMuch::getMessage);
     }
 
     @Test
@@ -423,7 +423,7 @@ final class SnapshotFaultTest
         final IOException refusal = assertThrows(
             IOException.class, () -> applier.restore(new ByteArrayInputStream(ofLaterRelease)));
 
-        assertTrue(cut.getMessage().startsWith("the snapshot ends before"), cut::getMessage);
+        assertTrue(cut.getMessage().startsWith("the snapshot is truncated before"), cut::getMessage);
         assertTrue(refusal.getMessage().startsWith("the snapshot has version 4"), refusal::getMessage);
         assertGoesOn();
     }

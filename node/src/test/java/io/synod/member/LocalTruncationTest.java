@@ -99,7 +99,7 @@ final class LocalTruncationTest
 
         final LogTruncatedException gone = assertThrows(LogTruncatedException.class, () -> subscription.poll(10));
 
-        assertEquals("command 2 is no longer in the log, which begins with command 8: subscribe from 8, or load a " +
+        assertEquals("command 2 is no longer in the log, which starts at command 8: subscribe from 8, or load a " +
             "snapshot first and subscribe from the command after it", gone.getMessage());
         assertEquals(2, subscription.nextSequence());
         subscription.close();

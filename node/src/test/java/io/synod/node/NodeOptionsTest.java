@@ -238,11 +238,11 @@ final class NodeOptionsTest
         assertRefusal("memberId", "7", "memberId=7 must be one of members=" + MEMBERS);
         assertRefusal("transport.driverDirectory", "data/driver", "must not be dataDirectory=data, nor lie in it");
         assertRefusal("members", "0=nowhere", "members: '0=nowhere' has no port");
-        assertRefusal("limits.maxBatchLength", "3m", "transport.peerTermLength=16777216 lets one frame hold 2096128 " +
-            "bytes, and must hold limits.maxBatchLength=3145728: make it at least 33554432");
-        assertRefusal("limits.maxBatchLength", "16m", "limits.maxBatchLength=16777216 must be <= 16776192: no frame");
-        assertRefusal("limits.maxBatchLength", "20m", "limits.maxBatchLength=20971520 must be <= 16776192: no frame");
-        assertRefusal("limits.maxCommandLength", "20m", "limits.maxCommandLength=20971520 must be <= 16776192: no fra");
+        assertRefusal("limits.maxBatchLength", "3m", "transport.peerTermLength=16777216 limits a frame to 2096128 " +
+            "bytes, but a frame must hold limits.maxBatchLength=3145728: make it at least 33554432");
+        assertRefusal("limits.maxBatchLength", "16m", "limits.maxBatchLength=16777216 must be <= 16776192, the max");
+        assertRefusal("limits.maxBatchLength", "20m", "limits.maxBatchLength=20971520 must be <= 16776192, the max");
+        assertRefusal("limits.maxCommandLength", "20m", "limits.maxCommandLength=20971520 must be <= 16776192, the ma");
         assertRefusal("limits.maxCommandLength", "2m", "limits.maxCommandLength=2097152 must fit with its header " +
             "into limits.maxBatchLength=1052672: make that at least 2097");
         assertRefusal("limits.windowBytes", "1m", "limits.windowBytes=1048576 must be at least limits.maxBatchLength=" +

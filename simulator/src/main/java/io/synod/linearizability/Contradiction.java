@@ -15,7 +15,7 @@ record Contradiction<S, I, O>(List<Operation<I, O>> operations, int operationCou
     String inWords(final String ofKey)
     {
         final int others = operationCount - operations.size();
-        final String whatever = others == 0 ? "" : ", whatever the other " + others + " did";
+        final String whatever = others == 0 ? "" : ", regardless of the other " + others;
         final String lines = operations.stream().map(operation -> "\n  " + operation).collect(Collectors.joining());
         final String these = operations.size() == 1 ? "this operation" : "these " + operations.size() + " operations";
         return "Not linearizable: no order explains " + these + ofKey + whatever + ":" + lines +

@@ -55,6 +55,6 @@ public record Operation<I, O>(long client, long calledAt, long returnedAt, I inp
     {
         return hasReturned() ?
             "client " + client + ": " + input + " -> " + output + ", from " + calledAt + " to " + returnedAt :
-            "client " + client + ": " + input + " without an answer, from " + calledAt;
+            "client " + client + ": " + input + " without a response, from " + calledAt;
     }
 }

@@ -50,7 +50,7 @@ final class StateGraph<S, I, O>
 
     StateNode<S> nodeOf(final S state)
     {
-        return nodes.computeIfAbsent(Objects.requireNonNull(state, "the model gave null as a state"),
+        return nodes.computeIfAbsent(Objects.requireNonNull(state, "the model returned null as a state"),
             key -> new StateNode<>(key, pending.length));
     }
 

@@ -24,9 +24,9 @@ final class FactoryFile
         }
         catch (final NotSerializableException | InvalidClassException ex)
         {
-            throw new IllegalArgumentException("the lambda that makes the state machine uses an object that cannot " +
-                "be sent to other processes: " + ex.getMessage() + " is not serializable. Often it is the test " +
-                "itself: use only static methods and variables", ex);
+            throw new IllegalArgumentException("the lambda that creates the state machine captures an object that " +
+                "cannot be sent to other processes: " + ex.getMessage() +
+                " is not serializable. This is often the test itself: use only static methods and variables", ex);
         }
     }
 

@@ -24,8 +24,8 @@ public final class FreePorts
         if (found.size() < count)
         {
             throw new ConfigException(
-                "no " + count + " free UDP ports on 127.0.0.1 in [" + LoopbackPorts.FIRST + ", " + LoopbackPorts.LIMIT +
-                "): end what has them");
+                "could not find " + count + " free UDP ports on 127.0.0.1 in [" + LoopbackPorts.FIRST + ", " +
+                LoopbackPorts.LIMIT + "): stop the processes that use them");
         }
         return found;
     }

@@ -66,7 +66,7 @@ final class MemberProcess extends JavaProcess
     {
         if (!awaitEnd(END_SECONDS))
         {
-            throw new AssertionError("not within " + END_SECONDS + " s, and then killed: the end of" + this);
+            throw new AssertionError("killed after it did not exit within " + END_SECONDS + " s:" + this);
         }
     }
 }

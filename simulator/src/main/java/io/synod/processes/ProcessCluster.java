@@ -185,7 +185,7 @@ public final class ProcessCluster implements AutoCloseable
     public int awaitLeader()
     {
         final int[] found = {MemberSet.NOBODY};
-        await("a member leads", () ->
+        await("there is a leader", () ->
         {
             found[0] = leader();
             return found[0] != MemberSet.NOBODY;
@@ -200,7 +200,7 @@ public final class ProcessCluster implements AutoCloseable
      */
     public void awaitMembers()
     {
-        await("each member that runs knows a leader, if it is not cut off from it", () ->
+        await("every running member knows a leader, unless it is cut off from it", () ->
         {
             final int[] unaware = IntStream.range(0, members.size())
                 .filter(id -> members.get(id).isRunning() && members.get(id).leaderBallot() == Ballot.NONE).toArray();
@@ -238,7 +238,8 @@ public final class ProcessCluster implements AutoCloseable
             checkNoneDied();
             if (System.nanoTime() - startNs > DEADLINE_NS)
             {
-                throw new AssertionError("not within " + TimeUnit.NANOSECONDS.toSeconds(DEADLINE_NS) + " s: " + what +
+                throw new AssertionError("timed out after " + TimeUnit.NANOSECONDS.toSeconds(DEADLINE_NS) +
+                    " s waiting until " + what +
                     members.stream().map(MemberProcess::toString).collect(Collectors.joining()));
             }
             try
@@ -248,7 +249,7 @@ public final class ProcessCluster implements AutoCloseable
             catch (final InterruptedException ex)
             {
                 Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted before this was so: " + what, ex);
+                throw new AssertionError("interrupted while waiting until " + what, ex);
             }
         }
     }
@@ -259,7 +260,7 @@ public final class ProcessCluster implements AutoCloseable
             .collect(Collectors.joining());
         if (!died.isEmpty())
         {
-            throw new AssertionError("a member has ended by itself" + died);
+            throw new AssertionError("a member has exited unexpectedly" + died);
         }
     }
 
@@ -412,7 +413,7 @@ public final class ProcessCluster implements AutoCloseable
             }
             catch (final IOException ex)
             {
-                throw new UncheckedIOException("the files of the members cannot be made: " + ex, ex);
+                throw new UncheckedIOException("the members' files cannot be created: " + ex, ex);
             }
         }
     }

@@ -111,7 +111,7 @@ final class Clients
         check(inOrder.add(name), "a command is applied twice", name);
         final ByteBuffer bytes = ByteBuffer.wrap(command.bytes().byteArray());
         check(asked.get(name).bytes.equals(bytes) || refusals.contains(bytes),
-            "a command is in the log with other bytes than were sent", name);
+            "a command in the log differs from what its client sent", name);
         order.add(name);
         sessionOf.add(session);
         return name;
@@ -179,9 +179,11 @@ final class Clients
         {
             return;
         }
-        check(command.sequence == 0 || command.sequence == sequence, "a client is told two sequences of a command",
+        check(command.sequence == 0 || command.sequence == sequence,
+            "a client received two different sequences for one command",
             name);
-        check(sequence > command.knownBefore, "a command lies before one that was known when it was sent", name);
+        check(sequence > command.knownBefore,
+            "a command is ordered before one that had completed when it was sent", name);
         command.sequence = sequence;
         known = Math.max(known, sequence);
     }
@@ -189,7 +191,7 @@ final class Clients
     void onAnswer(final Name name, final long sequence, final byte[] answer)
     {
         final Asked query = asked.get(name);
-        check(!query.isAnswered, "a client gets two answers", name);
+        check(!query.isAnswered, "a client received two results", name);
         query.isAnswered = true;
         if (query.isLost)
         {
@@ -197,9 +199,9 @@ final class Clients
         }
         if (query.isQuery())
         {
-            check(sequence >= query.leastSequence(), "a query is answered from an old state", name);
+            check(sequence >= query.leastSequence(), "a query was served from a stale state", name);
             check(answered.contains(new Answered(query.bytes, sequence, ByteBuffer.wrap(answer))),
-                "a client gets another answer than the state machine gave", name);
+                "a client received a result that differs from the state machine's", name);
             // An answer from before a restore may still have been under way.
             known = Math.max(known, Math.min(sequence, order.size()));
         }
@@ -208,7 +210,7 @@ final class Clients
             onAcknowledged(name, sequence);
             check(sequence <= answers.size() && name.equals(at(sequence)) &&
                 answers.get((int)sequence - 1).equals(ByteBuffer.wrap(answer)),
-                "a client gets another answer than the state machine gave", name);
+                "a client received a result that differs from the state machine's", name);
         }
     }
 
@@ -218,7 +220,7 @@ final class Clients
         asked.forEach((name, command) -> check(
             command.sequence == 0 || command.isQuery() || command.isLost ||
                 command.sequence <= order.size() && name.equals(at(command.sequence)),
-            "a command that was acknowledged is not where it was said to be", name));
+            "an acknowledged command is not at its acknowledged sequence", name));
     }
 
     /** As in "command 3 of client 1 (...)". */
@@ -238,7 +240,7 @@ final class Clients
     {
         if (!holds)
         {
-            throw new Failure("Synod is wrong: " + what, name == null ? "" : ": " + describe(name), null);
+            throw new Failure("bug in Synod: " + what, name == null ? "" : ": " + describe(name), null);
         }
     }
 }

@@ -73,9 +73,10 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
             if (difference != null)
             {
                 throw restoredAt == 0 ?
-                    new Failure("the state machine is not deterministic: instances got the same commands", difference,
+                    new Failure(
+                    "the state machine is not deterministic: instances applied the same commands", difference,
                         null) :
-                    new Failure("a state machine that was restored from a snapshot is not the one that wrote it",
+                    new Failure("a state machine restored from a snapshot differs from the one that wrote it",
                         difference + "\n    The snapshot was taken " + judge.reference().behind(restoredAt), null);
             }
             judge.checkInvariants(machine);
@@ -165,7 +166,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
                 final ByteBuffer known = judge.reference().state(at).snapshot();
                 if (known != null && !known.equals(ByteBuffer.wrap(bytes.toByteArray())))
                 {
-                    throw new Failure("a snapshot shows later commands, or is not written the same way each time",
+                    throw new Failure("a snapshot reflects later commands, or is not written deterministically",
                         "; it was taken " + judge.reference().behind(at) + " and written " +
                             judge.reference().behind(index), null);
                 }
@@ -199,7 +200,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     {
         final int at = new DataInputStream(in).readInt();
         final ByteBuffer bytes = ByteBuffer.wrap(in.readAllBytes());
-        judge.tell(() -> "member " + memberId + " goes on from a snapshot " + judge.reference().behind(at));
+        judge.tell(() -> "member " + memberId + " resumes from a snapshot taken " + judge.reference().behind(at));
         try
         {
             subject.restore(bytes);

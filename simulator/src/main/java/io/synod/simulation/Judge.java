@@ -96,7 +96,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         {
             if (!event.isSame(reference.event(index)))
             {
-                throw new Failure("Synod is wrong: members apply other commands", "", null);
+                throw new Failure("bug in Synod: members apply different commands", "", null);
             }
             return reference.outcome(index);
         }
@@ -115,7 +115,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         {
             if (!invariant.holds().test(machine))
             {
-                throw new Failure("what must always hold does not: " + invariant.name(), "", null);
+                throw new Failure("invariant violated: " + invariant.name(), "", null);
             }
         }
     }
@@ -172,7 +172,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         }
         final String rule =
             thrown instanceof Violation found ? "rule " + found.invariant() : thrown.getClass().getName();
-        return new Failure("Synod is wrong: " + rule, ", " + thrown.getMessage() + "\n  at " +
+        return new Failure("bug in Synod: " + rule, ", " + thrown.getMessage() + "\n  at " +
             Texts.ofTime(clock.getAsLong()) + " of virtual time", thrown);
     }
 
@@ -249,7 +249,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     {
         final Name name = new Name(client, number);
         clients.onQuery(name, query, consistency);
-        onAsked(name, query, " asks query ");
+        onAsked(name, query, " sends query ");
     }
 
     private void onAsked(final Name name, final byte[] asked, final String what)
@@ -271,14 +271,14 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     @Override
     public void onAnswer(final int client, final int number, final long sequence, final byte[] answer)
     {
-        tell(() -> workload.who(client) + " gets the answer to " + number + ": " + Texts.ofBytes(answer));
+        tell(() -> workload.who(client) + " receives the result of " + number + ": " + Texts.ofBytes(answer));
         clients.onAnswer(new Name(client, number), sequence, answer);
     }
 
     @Override
     public void onNoAnswer(final int client, final int number, final RuntimeException reason)
     {
-        tell(() -> workload.who(client) + " will get no answer to " + number);
+        tell(() -> workload.who(client) + " will receive no result for " + number);
     }
 
     @Override
@@ -311,7 +311,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     @Override
     public void onProgramEndless(final int client, final String state)
     {
-        keep(client, new Failure("a program does not end, though nothing fails any more", ": " + state, null));
+        keep(client, new Failure("a program does not finish, although all faults have stopped", ": " + state, null));
     }
 
     private void keep(final int client, final Failure found)

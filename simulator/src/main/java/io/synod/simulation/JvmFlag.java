@@ -19,9 +19,9 @@ final class JvmFlag
         {
             final String flag = "--add-opens java.base/" + PACKAGE + "=" +
                 (agrona.isNamed() ? agrona.getName() : "ALL-UNNAMED");
-            throw new IllegalStateException("the JVM of the tests needs the flag " + flag + ". Maven: <argLine>" +
-                flag + "</argLine> in the configuration of maven-surefire-plugin. Gradle: jvmArgs '" +
-                flag.replace(' ', '=') + "' in the test task. An IDE: the VM options of the run configuration");
+            throw new IllegalStateException("the test JVM needs the flag " + flag + ". Maven: add <argLine>" + flag +
+                "</argLine> to the configuration of maven-surefire-plugin. Gradle: add jvmArgs '" +
+                flag.replace(' ', '=') + "' to the test task. IDE: add it to the VM options of the run configuration");
         }
     }
 }

@@ -19,7 +19,7 @@ record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffe
     {
         if (!Objects.equals(answer, other.answer))
         {
-            return lines("answers", mine, Texts.ofAnswer(answer), others, Texts.ofAnswer(other.answer));
+            return lines("results", mine, Texts.ofAnswer(answer), others, Texts.ofAnswer(other.answer));
         }
         if (!timers.equals(other.timers))
         {

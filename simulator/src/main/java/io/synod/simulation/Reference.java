@@ -88,7 +88,7 @@ final class Reference<M extends ReplicatedStateMachine>
             outcome.differenceFrom(second.apply(event, null, withSnapshot), "one", "another");
         if (difference != null)
         {
-            throw new Failure("the state machine is not deterministic: instances got the same commands", difference,
+            throw new Failure("the state machine is not deterministic: instances applied the same commands", difference,
                 null);
         }
         events.add(event);
@@ -112,8 +112,8 @@ final class Reference<M extends ReplicatedStateMachine>
     {
         if (query.sequence() != sequenceAt(index))
         {
-            throw new Failure("Synod is wrong: a state is said to be another one", ": " + query.sequence() +
-                ", and is " + behind(index), null);
+            throw new Failure("bug in Synod: a query was given the wrong sequence",
+                ": " + query.sequence() + ", but the state is " + behind(index), null);
         }
         final Reaction before = reactions.putIfAbsent(new QueryKey(index, text, reaction.delay()), reaction);
         compare(reaction, before == null ? reaction : before);
@@ -142,8 +142,8 @@ final class Reference<M extends ReplicatedStateMachine>
     {
         if (!reaction.isSame(other))
         {
-            throw new Failure("the state machine is not deterministic: instances in the same state were asked " +
-                "the same query", Outcome.lines("answers", "one", reaction.text(), "another", other.text()), null);
+            throw new Failure("the state machine is not deterministic: instances in the same state ran the same " +
+                "query", Outcome.lines("results", "one", reaction.text(), "another", other.text()), null);
         }
     }
 
@@ -153,7 +153,7 @@ final class Reference<M extends ReplicatedStateMachine>
             restored.apply(event, null, outcome.snapshot() != null), "written", "restored");
         if (difference != null)
         {
-            throw new Failure("a state machine that was restored from a snapshot is not the one that wrote it",
+            throw new Failure("a state machine restored from a snapshot differs from the one that wrote it",
                 difference + "\n    The snapshot was taken " + behind(restoredAt), null);
         }
     }
@@ -170,7 +170,7 @@ final class Reference<M extends ReplicatedStateMachine>
         final String difference = outcome.stateDifferenceFrom(restored.state(true), "written", "restored");
         if (difference != null)
         {
-            throw new Failure("a state machine that was restored from a snapshot is not the one that wrote it",
+            throw new Failure("a state machine restored from a snapshot differs from the one that wrote it",
                 difference, null);
         }
     }
@@ -190,6 +190,6 @@ final class Reference<M extends ReplicatedStateMachine>
     String behind(final int index)
     {
         final long sequence = sequenceAt(index);
-        return sequence == 0 ? "before the first command" : "behind sequence " + sequence;
+        return sequence == 0 ? "before the first command" : "after sequence " + sequence;
     }
 }

@@ -160,23 +160,23 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         {
             final long faultsKept = enough.stream().filter(number -> number < faults.size()).count();
             text.append(smallest.getMessage())
-                .append("\nThis is enough for it: ")
+                .append("\nMinimal reproduction: ")
                 .append(workload.size() == 0 ? "" :
                     enough.size() - faultsKept + " of " + workload.size() + " commands, ")
-                .append(faultsKept).append(" of ").append(faults.size()).append(" faults. The last steps:");
+                .append(faultsKept).append(" of ").append(faults.size()).append(" faults. The last events:");
             story.subList(Math.max(0, story.size() - MAX_LINES), story.size())
                 .forEach(line -> text.append("\n  ").append(line));
         }
         else
         {
             text.append(failure.getMessage())
-                .append("\nThe same run has not failed a second time: something beside the commands decides.");
+                .append("\nThe failure did not recur with the same seed: the state depends on more than the commands.");
         }
         if (lines != null)
         {
             story.forEach(lines);
         }
-        text.append("\nTo run it again, with all its steps: .trace().run(Seeds.of(").append(seed).append("))");
+        text.append("\nTo replay it with a full trace: .trace().run(Seeds.of(").append(seed).append("))");
         return new AssertionError(text.toString(), failure.getCause());
     }
 }

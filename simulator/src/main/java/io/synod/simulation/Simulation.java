@@ -307,12 +307,12 @@ public final class Simulation<M extends ReplicatedStateMachine>
         if (submitters.isEmpty() && programs.isEmpty())
         {
             throw new IllegalStateException(
-                "nobody submits commands: call clients(5, random -> ...) or programs(3, ...) before run");
+                "the simulation has no clients: call clients(5, random -> ...) or programs(3, ...) before run");
         }
         if (hasRestores && commandsOfEach() > 0)
         {
-            throw new IllegalStateException("restores() is for programs only: clients and queries expect that " +
-                "nothing acknowledged is lost");
+            throw new IllegalStateException("restores() works only with programs: clients(...) and questions(...) " +
+                "assume that no acknowledged command is lost");
         }
         JvmFlag.check();
         if (!askers.isEmpty())
@@ -350,7 +350,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
         if (!isAnswering)
         {
             throw new IllegalStateException(
-                "queries are asked, but " + type.getName() + " answers none: implement onQuery");
+                "the simulation sends queries, but " + type.getName() + " does not support them: implement onQuery");
         }
     }
 

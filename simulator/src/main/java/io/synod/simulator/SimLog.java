@@ -236,7 +236,7 @@ final class SimLog implements ProgramLog, ClientListener
     {
         final List<Integer> waiting = new ArrayList<>(sequences.keySet());
         waiting.addAll(answers.keySet());
-        return "the log has not answered what it has asked as number " + waiting.get(0) +
+        return "it is waiting for the result of request " + waiting.get(0) +
             (waiting.size() == 1 ? "" : ", and " + (waiting.size() - 1) + " more");
     }
 

@@ -238,7 +238,7 @@ public final class SimProcess
     /** In words: what the program waits for. */
     String describe()
     {
-        return log.isWaiting() ? log.describe() : scheduled > 0 ? "tasks of it are scheduled" :
-            "no answer is under way to it, and no task is scheduled";
+        return log.isWaiting() ? log.describe() : scheduled > 0 ? "it has scheduled tasks" :
+            "it has no pending request and no scheduled task";
     }
 }

@@ -95,7 +95,7 @@ class ProcessClusterTest
         }).getMessage().contains("negative: -7"));
         assertFalse(answer.isDone() && !answer.isCompletedExceptionally());
         final String message = assertThrows(AssertionError.class, cluster::close).getMessage();
-        assertTrue(message.contains("member 0 (has ended by itself, exit code 127)"), message);
+        assertTrue(message.contains("member 0 (exited unexpectedly with code 127)"), message);
         assertTrue(Files.exists(directory.resolve("member-0.log")), "the user's directory stays");
     }
 

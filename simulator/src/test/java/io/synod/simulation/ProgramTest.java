@@ -110,8 +110,8 @@ class ProgramTest
             answer -> assertEquals(1, Counter.number(answer), "the first number is not mine")));
         final AssertionError error = assertThrows(AssertionError.class, () -> simulation.run(Seeds.first(1)));
         assertHas(error.getMessage(), "a program has failed: AssertionFailedError at ProgramTest.java:",
-            "the first number is not mine", "in program ", "of virtual time", "This is enough for it: 0 of ",
-            "gets the answer to 1", ".trace().run(Seeds.of(1))");
+            "the first number is not mine", "in program ", "of virtual time", "Minimal reproduction: 0 of ",
+            "receives the result of 1", ".trace().run(Seeds.of(1))");
         assertHas(error.getCause().getMessage(), "the first number is not mine");
     }
 
@@ -130,7 +130,8 @@ class ProgramTest
     void programsThatWaitForNothingAreFoundAtOnce()
     {
         assertHas(messageOf(simulationOf(() -> host -> new CompletableFuture<>()), 1),
-            "a program does not end, though nothing fails any more: no answer is under way to it", "in program 1");
+            "a program does not finish, although all faults have stopped: it has no pending request",
+            "in program 1");
     }
 
     @Test
@@ -141,7 +142,7 @@ class ProgramTest
             final ScheduledFuture<?> task = host.executor().scheduleAtFixedRate(() -> host.tell("turns"), 1, 1,
                 TimeUnit.SECONDS);
             return new CompletableFuture<>().thenRun(() -> task.cancel(false));
-        }), 1), "a program does not end", "tasks of it are scheduled", "program 1: turns");
+        }), 1), "a program does not finish", "it has scheduled tasks", "program 1: turns");
     }
 
     @Test
@@ -233,7 +234,7 @@ class ProgramTest
         final List<String> lines = new ArrayList<>();
         simulationOf(() -> host -> host.number() == 1 ? watch(host, 0) : count(host, 0, 10)).withoutFaults()
             .trace(lines::add).run(Seeds.first(SEEDS));
-        final long queries = lines.stream().filter(line -> line.contains("asks query")).count();
+        final long queries = lines.stream().filter(line -> line.contains("sends query")).count();
         assertTrue(queries < 15L * SEEDS, () -> queries + " queries");
     }
 

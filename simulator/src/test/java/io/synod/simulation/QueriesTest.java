@@ -92,7 +92,7 @@ class QueriesTest
     void answersOfAClockAreFound()
     {
         assertFound(asked(Simulation.of(Clock::new)),
-            "instances in the same state were asked the same query; their answers differ");
+            "instances in the same state ran the same query; their results differ");
     }
 
     @Test
@@ -100,13 +100,13 @@ class QueriesTest
     {
         final List<String> lines = new ArrayList<>();
         asked(Simulation.of(Shy::new)).trace(lines::add).run(Seeds.first(5));
-        assertTrue(lines.stream().anyMatch(line -> line.contains("will get no answer to ")));
+        assertTrue(lines.stream().anyMatch(line -> line.contains("will receive no result for ")));
     }
 
     @Test
     void anExceptionOfOneIsFound()
     {
-        assertFound(asked(Simulation.of(Moody::new)), "asked the same query; their answers differ",
+        assertFound(asked(Simulation.of(Moody::new)), "ran the same query; their results differ",
             "throws java.lang.IllegalArgumentException: I do not tell");
     }
 
@@ -125,6 +125,6 @@ class QueriesTest
         };
         final String message = assertThrows(IllegalStateException.class, () -> Simulation.of(() -> silent)
             .clients(1, Bank::randomTransfer).questions(1, Bank::randomQuery).run(Seeds.first(1))).getMessage();
-        assertTrue(message.contains("answers none: implement onQuery"), message);
+        assertTrue(message.contains("does not support them: implement onQuery"), message);
     }
 }

@@ -95,7 +95,7 @@ class SimulationTest
     void aClockIsFound()
     {
         assertHas(messageOf(simulationOf(Mistakes.Clock::new)),
-            "not deterministic", "their answers differ", "Seeds.of(1)");
+            "not deterministic", "their results differ", "Seeds.of(1)");
     }
 
     @Test
@@ -115,7 +115,7 @@ class SimulationTest
     @Test
     void aFieldThatSnapshotsForgetIsFound()
     {
-        assertHas(messageOf(simulationOf(Mistakes.Forgetful::new)), "restored from a snapshot is not the one");
+        assertHas(messageOf(simulationOf(Mistakes.Forgetful::new)), "restored from a snapshot differs from the one");
     }
 
     @Test
@@ -149,7 +149,7 @@ class SimulationTest
     @Test
     void aSnapshotThatLaterCommandsChangeIsFound()
     {
-        assertHas(messageOf(simulationOf(Mistakes.Unfrozen::new)), "a snapshot shows later commands");
+        assertHas(messageOf(simulationOf(Mistakes.Unfrozen::new)), "a snapshot reflects later commands");
     }
 
     @Test

@@ -38,7 +38,7 @@ final class ChronicleNeeds
         catch (final ClassNotFoundException ex)
         {
             throw new IllegalStateException("a MapMachine needs the dependency net.openhft:chronicle-map, which is " +
-                "not in the class path; the Javadoc of MapMachine shows it", ex);
+                "not on the class path; see the Javadoc of MapMachine", ex);
         }
         final List<String> missing = new ArrayList<>();
         for (final String[] opened : OPENED)

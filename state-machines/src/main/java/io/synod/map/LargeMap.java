@@ -259,8 +259,8 @@ public final class LargeMap
         if (answer.length == 0 || answer[0] < Message.DONE || answer[0] > Message.REFUSED ||
             answer[0] == Message.NOT_DONE && answer.length > 1)
         {
-            throw new IllegalStateException("no map answers so: is a MapMachine launched on the members, of this " +
-                "release or an earlier one?");
+            throw new IllegalStateException(
+                "unexpected response: check that the members host a MapMachine of this release or an earlier one");
         }
         return ByteBuffer.wrap(answer);
     }
@@ -273,7 +273,7 @@ public final class LargeMap
             case Message.DONE -> true;
             case Message.NOT_DONE -> false;
             case Message.FULL -> throw new MapFullException(Message.readText(answer));
-            default -> throw new IllegalStateException("the members refuse: " + Message.readText(answer));
+            default -> throw new IllegalStateException("the members rejected the request: " + Message.readText(answer));
         };
     }
 }

@@ -282,8 +282,8 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         final int format = data.readByte();
         if (format != TableSnapshot.FORMAT)
         {
-            throw new IOException("a map of format " + format + " is of a later release: this one reads format " +
-                TableSnapshot.FORMAT);
+            throw new IOException("the snapshot has map format " + format +
+                ", from a later release: this release reads format " + TableSnapshot.FORMAT);
         }
         // First, so that there is memory for one table only.
         table.close();

@@ -104,8 +104,9 @@ public class Acquirable extends StoreUser
 
     private UnknownOutcomeException noAnswer()
     {
-        return new UnknownOutcomeException("the cluster has not said for " + ANSWER_TIME.toSeconds() + " s whether " +
-            prefix + " is free. If it comes later, it is given back. Try again when the cluster answers");
+        return new UnknownOutcomeException("the cluster did not respond within " + ANSWER_TIME.toSeconds() +
+            " s, so it is unknown whether " + prefix +
+            " is free. If the lock is granted later, it is released. Try again when the cluster is reachable");
     }
 
     /**

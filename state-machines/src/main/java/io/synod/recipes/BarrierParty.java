@@ -97,7 +97,7 @@ final class BarrierParty extends StoreUser implements WatchListener
     {
         if (passed.isDone())
         {
-            return CompletableFuture.failedFuture(new CancellationException("nobody waits any more"));
+            return CompletableFuture.failedFuture(new CancellationException("the wait was abandoned"));
         }
         return store.commit(Txn.when(Condition.isMissing(key)).then(Op.put(key, NOTHING).withLease(lease)));
     }
@@ -171,8 +171,8 @@ final class BarrierParty extends StoreUser implements WatchListener
         {
             if (keys.readRevision() >= joinedAt)
             {
-                passed.completeExceptionally(new UnknownOutcomeException("this process could not reach the cluster " +
-                    "for so long that nobody can say whether the others have waited for it at " + prefix));
+                passed.completeExceptionally(new UnknownOutcomeException("this process was cut off from the cluster " +
+                    "for so long that it is unknown whether the others waited for it at " + prefix));
             }
             return;
         }

@@ -90,8 +90,8 @@ public final class DistributedQueue
     {
         return waiters.next(elements::take, elements::putBack, timeout, () ->
         {
-            throw new UnknownOutcomeException("the cluster has not said for a second whether there was an element. " +
-                "If one was taken, it is put back when the answer comes; without an answer it is lost");
+            throw new UnknownOutcomeException("the cluster did not respond within a second. If an element was taken, " +
+                "it is put back when the response arrives; without a response, it is lost");
         });
     }
 

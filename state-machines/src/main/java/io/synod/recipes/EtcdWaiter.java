@@ -60,8 +60,8 @@ final class EtcdWaiter extends StoreUser implements Turn
                 final Optional<KeyValue> mine = found.keys().stream().filter(any -> any.key().equals(key)).findFirst();
                 if (mine.isEmpty() || !lease.isHeld())
                 {
-                    return CompletableFuture.failedFuture(new LostLockException("the lease has ended, or somebody " +
-                        "has deleted " + key));
+                    return CompletableFuture.failedFuture(new LostLockException(
+                        "the lease has expired, or another client has deleted " + key));
                 }
                 created = mine.get().created();
                 final Optional<KeyValue> before = found.keys().stream().filter(other -> other.created() < created)
@@ -71,7 +71,7 @@ final class EtcdWaiter extends StoreUser implements Turn
                     return CompletableFuture.completedFuture(null);
                 }
                 return isPatient ? awaitEnd(before.get(), found.revision()).thenCompose(gone -> awaitTurn(true)) :
-                    CompletableFuture.failedFuture(new LostLockException("others have it, or wait for it"));
+                    CompletableFuture.failedFuture(new LostLockException("the lock is held, or has other waiters"));
             });
     }
 

@@ -38,8 +38,8 @@ final class KeyPrefixes
         Objects.requireNonNull(name, "name must not be null");
         if (name.isEmpty() || name.startsWith("/") || name.endsWith("/") || name.contains(END))
         {
-            throw new IllegalArgumentException("the name '" + name + "' must not be empty, nor begin or end with " +
-                "'/', nor have two of them in a row");
+            throw new IllegalArgumentException(
+                "the name '" + name + "' must not be empty, start or end with '/', or contain '//'");
         }
         checkLength(name);
         return recipe + "/" + name + END;

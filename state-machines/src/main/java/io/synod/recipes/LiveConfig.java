@@ -104,7 +104,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            warn("cannot be read, and is replaced when the cluster is there", ex);
+            warn("cannot be read, and will be replaced once the cluster is reachable", ex);
             return Duration.ZERO;
         }
     }
@@ -150,7 +150,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
             {
                 if (isSaved)
                 {
-                    warn("cannot be written, and is tried again", ex);
+                    warn("cannot be written; the write will be retried", ex);
                 }
                 isSaved = false;
             }
@@ -191,8 +191,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     {
         if (texts == null)
         {
-            throw new IllegalStateException("nothing is known of " + prefix + " yet: the cluster has not answered, " +
-                "and there is no copy in a file. Call awaitConnected first");
+            throw new IllegalStateException(prefix + " is not available yet: the cluster has not responded, and " +
+                "there is no local copy. Call awaitConnected first");
         }
         return own.all();
     }

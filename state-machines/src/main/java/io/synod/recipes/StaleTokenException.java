@@ -8,7 +8,7 @@ public final class StaleTokenException extends RuntimeException
 
     StaleTokenException(final long token, final long greatest)
     {
-        super("fencing token " + token + " is stale: " + greatest + " was here. Whoever had the lock " +
-            "with it has lost it");
+        super("fencing token " + token + " is stale: " + greatest +
+            " has already been used, so the caller has lost the lock");
     }
 }

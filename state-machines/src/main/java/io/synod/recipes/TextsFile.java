@@ -30,8 +30,8 @@ final class TextsFile
         this.path = path.toAbsolutePath();
         if (!Files.isDirectory(this.path.getParent()))
         {
-            throw new IllegalArgumentException("file=" + path + " cannot be written: its directory does not exist. " +
-                "Make it first");
+            throw new IllegalArgumentException(
+                "file=" + path + " cannot be written: its directory does not exist. Create it first");
         }
     }
 
@@ -75,8 +75,8 @@ final class TextsFile
     /** Replaces the file atomically, also across a crash. */
     void write(final Map<String, String> texts, final Duration age) throws IOException
     {
-        final StringBuilder lines = new StringBuilder("# A copy for starts without the cluster. Changes made here " +
-            "are lost.\n");
+        final StringBuilder lines = new StringBuilder(
+            "# A local copy, used at startup while the cluster is unreachable. Edits to this file are overwritten.\n");
         texts.forEach((key, text) ->
         {
             append(lines, key, true);

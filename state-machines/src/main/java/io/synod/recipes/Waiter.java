@@ -262,8 +262,8 @@ final class Waiter extends StoreUser implements WatchListener, Turn
 
     private void onLost()
     {
-        end(new LostLockException("the lease has ended: this process could not reach the cluster for too long, or " +
-            "the store was closed"));
+        end(new LostLockException(
+            "the lease has expired: this process could not reach the cluster for too long, or the store was closed"));
     }
 
     private void end(final Throwable why)
@@ -294,7 +294,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
             CloseHelper.close(watch);
         }
         over.complete(null);
-        turn.completeExceptionally(new LostLockException("it was given back before it was there"));
+        turn.completeExceptionally(new LostLockException("the lock was released before it was granted"));
         if (isInLine && lease.isHeld())
         {
             Outcomes.then(told.get(), (nothing, thrown) -> delete());

@@ -80,7 +80,7 @@ class WrongMachineTest
     {
         assertStoreIsTold("is a StoreMachine launched", new DirectLog(new MapMachine()));
         assertStoreIsTold("is a StoreMachine launched", new DirectLog(new Bank()));
-        assertMapIsTold("is a MapMachine launched", new DirectLog(new StoreMachine()));
-        assertMapIsTold("is a MapMachine launched", new DirectLog(new Bank()));
+        assertMapIsTold("members host a MapMachine", new DirectLog(new StoreMachine()));
+        assertMapIsTold("members host a MapMachine", new DirectLog(new Bank()));
     }
 }

@@ -77,7 +77,7 @@ class StoreExamplesTest
             {
                 final ExecutionException ex =
                     assertThrows(ExecutionException.class, () -> future.get(20, TimeUnit.SECONDS));
-                assertTrue(ex.getMessage().contains("hosts no state machine: hand it to SynodNode.launch"),
+                assertTrue(ex.getMessage().contains("hosts no state machine: pass one to NodeBuilder.stateMachine"),
                     ex.getMessage());
             }
         }

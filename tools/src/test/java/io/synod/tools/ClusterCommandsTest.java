@@ -290,7 +290,8 @@ final class ClusterCommandsTest
         final Run append = Processes.synod(
             "append", "--members", all(), "--timeout", "1", "--file", directory.resolve("lines").toString());
         assertEquals(3, append.exitCode());
-        assertHolds(append.err(), "gave up after 1 s, nothing was appended: no member leads, or none is reached");
+        assertHolds(append.err(),
+            "gave up after 1 s, nothing was appended: there is no leader, or no member is reachable");
     }
 
     private static void assertHolds(final String text, final String part)

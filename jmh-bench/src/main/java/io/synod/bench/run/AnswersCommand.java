@@ -17,31 +17,33 @@ import io.synod.protocol.ConfigException;
 /** What answers and queries cost, beside commands alone. */
 @Command(
     name = "answers", mixinStandardHelpOptions = true,
-    description = "Synod alone, with --state 1 or more, or with --store: commands, commands with their answers, and " +
-        "queries to the state machine, by one thread, with futures and polled: how long one takes, and how many a " +
-        "second with 1,024 at once.")
+    description = "Measures the latency and throughput (1,024 in flight) of appends, submits and queries from one " +
+    "thread, with futures and with polling. Synod only; needs --state 1 or more, or --store.")
 final class AnswersCommand extends SynodCommand
 {
     private static final double NANOS_PER_MICRO = 1e3;
 
-    @Option(names = "--seconds", defaultValue = "5", description = "That count, of each kind (${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", defaultValue = "5",
+        description = "Measured seconds for each kind of request (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--warm-up", defaultValue = "5", description = "Seconds before them (${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", defaultValue = "5",
+        description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
     @Option(
         names = "--store",
-        description = "The members host a store: of append, put, get and lock-and-release, of a lock that is free.")
+        description = "Host a store on the members, and measure append, put, get and lock-and-release (uncontended).")
     private boolean hasStore;
 
     @Option(
         names = "--kinds", split = ",",
-        description = "Of append, submit, query-linearizable, query-local, polled-append, polled-query-linearizable, " +
-            "polled-query-local (all).")
+        description = "Requests to measure: append, submit, query-linearizable, query-local, polled-append, " +
+        "polled-query-linearizable, polled-query-local (default: all).")
     private List<String> kinds;
 
     @Override
@@ -66,11 +68,11 @@ final class AnswersCommand extends SynodCommand
         }
         if (!hasStore && !launch.spec().setup().options().containsKey(SynodContender.STATE))
         {
-            throw new ConfigException("--state=0 must be >= 1: without a state machine nobody answers");
+            throw new ConfigException("--state=0 must be >= 1: this benchmark needs a state machine");
         }
         if (!known.containsAll(kinds))
         {
-            throw new ConfigException("--kinds=" + String.join(",", kinds) + " must be of " + known);
+            throw new ConfigException("--kinds=" + String.join(",", kinds) + " must be among " + known);
         }
         final StringBuilder report = new StringBuilder(
             "| | p50, us | p99, us | a second, 1,024 at once |\n|---|---|---|---|\n");

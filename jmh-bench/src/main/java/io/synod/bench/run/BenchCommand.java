@@ -18,8 +18,8 @@ import io.synod.protocol.ConfigException;
         EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class,
         ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class, JmhCommand.class, RemovedCommand.class
     },
-    description = "Whole clusters under load, each member and client a process of its own, by turns with other " +
-        "systems.")
+    description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +
+    "with other systems for comparison.")
 public final class BenchCommand implements Runnable
 {
     private static final int USAGE = 2;
@@ -58,6 +58,6 @@ public final class BenchCommand implements Runnable
     @Override
     public void run()
     {
-        throw new CommandLine.ParameterException(spec.commandLine(), "which one? see --help");
+        throw new CommandLine.ParameterException(spec.commandLine(), "name a benchmark; see --help");
     }
 }

@@ -20,27 +20,29 @@ final class BenchOptions extends ClusterOptions
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
-        description = "Systems to compare with, in the same run, by turns: aeron (the bare round of " +
-            "frames, no logic), store (Synod's), and, built by ./mvnw -Pcontenders -DskipTests package: " +
-            "aeron-cluster, zookeeper, etcd, jraft, gateway (Synod for etcd's clients) and zookeeper-gateway (for " +
-            "ZooKeeper's).")
+        description = "Systems to compare with, in alternating runs: aeron (a plain Aeron round trip, without " +
+        "consensus) and store (Synod's key-value store). After ./mvnw -Pcontenders -DskipTests package, also " +
+        "aeron-cluster, zookeeper, etcd, jraft, gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's " +
+        "ZooKeeper gateway).")
     private List<String> against = List.of();
 
-    @Option(names = "--without-synod", description = "Only the others.")
+    @Option(names = "--without-synod", description = "Run only the systems named by --against.")
     private boolean isWithoutSynod;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Runs of each; medians are taken (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "3",
+        description = "Runs per system; the median is reported (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
-        names = "--seconds", defaultValue = "10", description = "Of each run that count (${DEFAULT-VALUE}).")
+        names = "--seconds", defaultValue = "10", description = "Measured seconds per run (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
-        names = "--warm-up", defaultValue = "10", description = "Seconds before them (${DEFAULT-VALUE}).")
+        names = "--warm-up", defaultValue = "10", description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 
-    @Option(names = "--clients", defaultValue = "1", description = "Processes that append (${DEFAULT-VALUE}).")
+    @Option(names = "--clients", defaultValue = "1",
+        description = "Number of client processes (default: ${DEFAULT-VALUE}).")
     private int clients;
 
     List<String> contenders()
@@ -53,7 +55,7 @@ final class BenchOptions extends ClusterOptions
         names.addAll(against);
         if (names.isEmpty())
         {
-            throw new ConfigException("--without-synod: name others with --against");
+            throw new ConfigException("--without-synod: name other systems with --against");
         }
         return names;
     }

@@ -18,8 +18,8 @@ import io.synod.protocol.ConfigException;
 /** A member that was away. */
 @Command(
     name = "catchup", mixinStandardHelpOptions = true,
-    description = "Synod alone: a follower is killed, is away for many commands, and comes back under load: how long " +
-        "until it votes, and until it has all that it lacked; and the rate meanwhile.")
+    description = "Kills a follower, lets it miss many commands, and restarts it under load. Measures the time until " +
+    "it votes and until it has caught up, and the throughput meanwhile. Synod only.")
 final class CatchUpCommand extends SynodCommand
 {
     private static final Duration STEP = Duration.ofMillis(1);
@@ -29,7 +29,8 @@ final class CatchUpCommand extends SynodCommand
     private LoadOptions options;
 
     @Option(
-        names = "--commands", defaultValue = "1000000", description = "That it is away for (${DEFAULT-VALUE}).")
+        names = "--commands", defaultValue = "1000000",
+        description = "Commands that the follower misses (default: ${DEFAULT-VALUE}).")
     private long commands;
 
     @Override
@@ -48,7 +49,8 @@ final class CatchUpCommand extends SynodCommand
         final ClusterSetup setup = launch.spec().setup();
         if (setup.members() < 3)
         {
-            throw new ConfigException("--members=" + setup.members() + " must be >= 3: others go on without it");
+            throw new ConfigException("--members=" + setup.members() +
+                " must be >= 3, so that the cluster has a quorum without the follower");
         }
         try (Processes processes = launch.processes())
         {

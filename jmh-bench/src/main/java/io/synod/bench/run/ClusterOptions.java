@@ -17,41 +17,43 @@ import io.synod.protocol.ConfigException;
 /** What all the commands that put clusters under load take. */
 class ClusterOptions
 {
-    @Option(names = "--members", defaultValue = "3", description = "Of each cluster (${DEFAULT-VALUE}).")
+    @Option(names = "--members", defaultValue = "3", description = "Members per cluster (default: ${DEFAULT-VALUE}).")
     private int members;
 
     @Option(
-        names = "--forced", description = "Commands are acknowledged when a majority has forced them to disk. " +
-            "Else when a majority has written them: they survive the death of processes, not of machines.")
+        names = "--forced",
+        description = "Acknowledge a command once a majority has synced it to disk (fsync). Without this option, a " +
+        "write to the page cache suffices, which survives process crashes but not machine crashes.")
     private boolean isForced;
 
     @Option(
-        names = "--mtu", defaultValue = "8192", description = "Bytes of a datagram (${DEFAULT-VALUE}).")
+        names = "--mtu", defaultValue = "8192",
+        description = "Maximum datagram size in bytes (default: ${DEFAULT-VALUE}).")
     private int mtuLength;
 
     @Option(
         names = "--set", paramLabel = "NAME=VALUE",
-        description = "Option of Synod's members; transport.* of clients too. Of another system, if it begins with " +
-            "its name and a dot.")
+        description = "Sets an option on Synod's members; transport.* also applies to clients. For another system, " +
+        "prefix the option with that system's name and a dot.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
         names = "--state", paramLabel = "MIB", defaultValue = "0",
-        description = "Size of a state machine that each member of Synod hosts and takes snapshots of; up to " +
-            "1024 (0: there is none).")
+        description =
+        "Size of a state machine that each Synod member hosts and snapshots, up to 1024 MiB (default: 0, for none).")
     private int stateMebibytes;
 
     /** A heap that was never touched makes the first collections wait for memory, 100 ms and more. */
     @Option(
         names = "--jvm", paramLabel = "OPTION",
-        description = "Of the JVM of each member and client, beside those that a contender needs; instead of " +
-            "-Xms256m -Xmx1g -XX:+AlwaysPreTouch -XX:+UseParallelGC -XX:ParallelGCThreads=1.")
+        description = "JVM options for each member and client, in addition to those that the system needs. They " +
+        "replace -Xms256m -Xmx1g -XX:+AlwaysPreTouch -XX:+UseParallelGC -XX:ParallelGCThreads=1.")
     private List<String> jvmOptions =
         List.of("-Xms256m", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:ParallelGCThreads=1");
 
     @Option(
         names = "--out", paramLabel = "DIR",
-        description = "For results, plots, and the journals of the runs (bench-results/ with the time).")
+        description = "Directory for results, plots and journals (default: a timestamped directory in bench-results/).")
     private Path out = Path.of(
         "bench-results",
         LocalDateTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")));

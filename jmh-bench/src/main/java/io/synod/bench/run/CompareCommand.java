@@ -12,8 +12,8 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 /** The table of docs/reference/performance.md. */
 @Command(
     name = "compare", mixinStandardHelpOptions = true,
-    description = "All of it in one table: latency, open loops, throughput, processor time, fail-over. " +
-        "One in flight and the open loops are warmed up thrice as long.")
+    description = "Measures latency, open-loop latency, throughput, CPU time and failover, and prints one table. The " +
+    "latency runs warm up three times as long.")
 final class CompareCommand extends LoadCommand
 {
     private static final int PAYLOAD = 100;

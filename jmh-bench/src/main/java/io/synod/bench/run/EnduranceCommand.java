@@ -24,9 +24,8 @@ import io.synod.protocol.ConfigException;
 /** Whether a cluster is as fast after many minutes, and what its log takes of the disk. */
 @Command(
     name = "endurance", mixinStandardHelpOptions = true,
-    description = "Synod alone, for many minutes: commands a second and the disk space of the members, again and " +
-        "again. Then a follower is killed and started again: how long until it has all. Use it with --state, or " +
-        "with --set retention.bytes=1g, or the disk fills up.")
+    description = "Samples throughput and disk usage over many minutes, then kills and restarts a follower and " +
+    "measures its catch-up time. Synod only. Use --state or --set retention.bytes=1g, or the disk fills up.")
 final class EnduranceCommand extends SynodCommand
 {
     private static final double MEBIBYTE = 1 << 20;
@@ -34,7 +33,7 @@ final class EnduranceCommand extends SynodCommand
     @Mixin
     private LoadOptions options;
 
-    @Option(names = "--times", defaultValue = "10", description = "How many rates are taken (${DEFAULT-VALUE}).")
+    @Option(names = "--times", defaultValue = "10", description = "Number of samples (default: ${DEFAULT-VALUE}).")
     private int times;
 
     @Override

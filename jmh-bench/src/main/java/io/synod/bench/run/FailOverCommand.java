@@ -12,18 +12,20 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 /** The leader is killed. */
 @Command(
     name = "failover", mixinStandardHelpOptions = true,
-    description = "The leader is killed, five times a run: until a command that was offered after it is acknowledged.")
+    description = "Kills the leader five times per run, and measures the time until a command offered after the kill " +
+    "is acknowledged.")
 final class FailOverCommand extends LoadCommand
 {
     /** The load ends when the last leader has been killed. */
     private static final int AT_MOST_SECONDS = 600;
 
-    @Option(names = "--rate", defaultValue = "1000", description = "Commands a second meanwhile (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", defaultValue = "1000",
+        description = "Load in commands per second (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Option(
         names = "--tuned", split = ",", defaultValue = "DEFAULT,FAST",
-        description = "Times as they come, or as short as the system can be asked for: ${COMPLETION-CANDIDATES}.")
+        description = "Use each system's default timeouts, or the shortest that it supports: ${COMPLETION-CANDIDATES}.")
     private List<FailOver> tuned;
 
     @Override

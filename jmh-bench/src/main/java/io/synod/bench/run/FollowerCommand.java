@@ -12,20 +12,22 @@ import io.synod.protocol.ConfigException;
 /** What a follower that stands still costs the others. */
 @Command(
     name = "follower", mixinStandardHelpOptions = true,
-    description = "As many commands as the window lets through, with all members, and with followers that are " +
-        "stopped (SIGSTOP) in the time that counts.")
+    description =
+    "Measures peak throughput with all members running, and with followers suspended (SIGSTOP) during the measurement.")
 final class FollowerCommand extends LoadCommand
 {
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
     @Option(
         names = "--window", defaultValue = "1024",
-        description = "Commands without an acknowledgement at once (${DEFAULT-VALUE}).")
+        description = "Maximum commands in flight (default: ${DEFAULT-VALUE}).")
     private int window;
 
     @Option(
-        names = "--stopped", defaultValue = "1", description = "Followers, less than half (${DEFAULT-VALUE}).")
+        names = "--stopped", defaultValue = "1",
+        description = "Followers to suspend; fewer than half of the members (default: ${DEFAULT-VALUE}).")
     private int stopped;
 
     @Override
@@ -34,7 +36,7 @@ final class FollowerCommand extends LoadCommand
         if (stopped < 1 || stopped > of.members() / 2)
         {
             throw new ConfigException("--stopped=" + stopped + " must be in [1, " + of.members() / 2 +
-                "], so that a majority of --members=" + of.members() + " goes on");
+                "], so that a majority of --members=" + of.members() + " keeps running");
         }
         final Load load = new Load(Load.Kind.WINDOW, payload, window, 0, of.warmUpSeconds(), of.seconds());
         return List.of(of.caseOf(load), of.caseOf(load.withStopped(stopped)));

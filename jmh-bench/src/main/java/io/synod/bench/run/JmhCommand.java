@@ -13,7 +13,7 @@ import picocli.CommandLine.Unmatched;
 import io.synod.bench.BenchMain;
 
 /** The benchmarks of the parts. */
-@Command(name = "jmh", description = "The benchmarks of the parts, with JMH's own arguments: bench jmh -h")
+@Command(name = "jmh", description = "Runs the JMH microbenchmarks, with JMH's own arguments; see bench jmh -h.")
 final class JmhCommand implements Callable<Integer>
 {
     @Unmatched

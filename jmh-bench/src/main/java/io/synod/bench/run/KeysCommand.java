@@ -35,8 +35,8 @@ import io.synod.store.engine.KeyspaceView;
 /** What a store of many keys takes. */
 @Command(
     name = "keys", mixinStandardHelpOptions = true,
-    description = "The state of a store with many keys, in this JVM: its memory, its snapshot, and how long a put " +
-        "waits while that is written. SYNOD_JAVA_OPTS gives it the heap.")
+    description = "Measures a store with many keys in this JVM: memory, snapshot time, and put latency during a " +
+    "snapshot. Set the heap size with SYNOD_JAVA_OPTS.")
 final class KeysCommand implements Callable<Integer>
 {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -47,13 +47,13 @@ final class KeysCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--keys", defaultValue = "5000000", description = "How many (${DEFAULT-VALUE}).")
+    @Option(names = "--keys", defaultValue = "5000000", description = "Number of keys (default: ${DEFAULT-VALUE}).")
     private int keys;
 
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of a value (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100", description = "Value size in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
-    @Option(names = "--rate", defaultValue = "20000", description = "Puts a second (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", defaultValue = "20000", description = "Puts per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Override

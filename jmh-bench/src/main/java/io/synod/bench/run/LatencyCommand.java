@@ -11,11 +11,12 @@ import io.synod.bench.load.Load;
 /** One command in flight. */
 @Command(
     name = "latency", mixinStandardHelpOptions = true,
-    description = "One command at a time: how long one takes that waits for no other.")
+    description = "Measures latency with one command in flight.")
 final class LatencyCommand extends LoadCommand
 {
     @Option(
-        names = "--payload", split = ",", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+        names = "--payload", split = ",", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private List<Integer> payloads;
 
     @Override

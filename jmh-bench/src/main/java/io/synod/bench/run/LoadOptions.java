@@ -13,20 +13,24 @@ final class LoadOptions
 
     @Option(
         names = "--rate", defaultValue = "20000",
-        description = "Commands a second; 0 for as many as the cluster takes (${DEFAULT-VALUE}).")
+        description = "Commands per second; 0 for unlimited (default: ${DEFAULT-VALUE}).")
     private double rate;
 
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
     @Option(
-        names = "--window", defaultValue = "1024", description = "Commands in flight with --rate=0 (${DEFAULT-VALUE}).")
+        names = "--window", defaultValue = "1024",
+        description = "Commands in flight with --rate=0 (default: ${DEFAULT-VALUE}).")
     private int window;
 
-    @Option(names = "--seconds", defaultValue = "10", description = "Of each rate that is taken (${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", defaultValue = "10",
+        description = "Seconds per throughput sample (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--warm-up", defaultValue = "10", description = "Seconds before the first (${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", defaultValue = "10",
+        description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 
     Load load()

@@ -28,9 +28,9 @@ import io.synod.protocol.ConfigException;
 /** What many nodes and watches of ZooKeeper's clients take, of Synod and of a ZooKeeper. */
 @Command(
     name = "znodes", mixinStandardHelpOptions = true,
-    description = "Many nodes and watches in Synod for ZooKeeper's clients, and then in a real ZooKeeper: memory, " +
-        "the longest wait of clients that write meanwhile, and a member that is started again. A million nodes need " +
-        "--jvm=-Xms3g --jvm=-Xmx3g. Built by ./mvnw -Pcontenders -DskipTests package.")
+    description = "Compares Synod's ZooKeeper gateway with ZooKeeper under many znodes and watches: memory, the " +
+    "worst latency of concurrent writers, and a member's restart time. A million znodes need --jvm=-Xms3g " +
+    "--jvm=-Xmx3g. Build it with ./mvnw -Pcontenders -DskipTests package.")
 final class ManyNodesCommand implements Callable<Integer>
 {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -45,18 +45,21 @@ final class ManyNodesCommand implements Callable<Integer>
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--nodes", defaultValue = "1000000", description = "How many (${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", defaultValue = "1000000", description = "Number of znodes (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
-    @Option(names = "--watches", defaultValue = "10000", description = "Of one client (${DEFAULT-VALUE}).")
+    @Option(names = "--watches", defaultValue = "10000",
+        description = "Number of watches, all set by one client (default: ${DEFAULT-VALUE}).")
     private int watches;
 
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of data of a node (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100",
+        description = "Data size per znode in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
     @Option(
-        names = "--seconds", defaultValue = "20", description = "In which " + WRITERS + " clients write beside all " +
-            "these nodes (${DEFAULT-VALUE}).")
+        names = "--seconds", defaultValue = "20",
+        description = "Seconds for which " + WRITERS +
+        " clients write while these znodes exist (default: ${DEFAULT-VALUE}).")
     private double seconds;
 
     /** What was measured, with a cell for each system. */

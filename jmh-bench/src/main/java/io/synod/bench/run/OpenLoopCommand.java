@@ -11,11 +11,13 @@ import io.synod.bench.load.Load;
 /** By the clock. */
 @Command(
     name = "openloop", mixinStandardHelpOptions = true,
-    description = "So many a second, whatever the cluster does; each counts from when it should have been offered.")
+    description = "Offers commands at a fixed rate, whatever the cluster does. Latency is measured from each " +
+    "command's scheduled time, which avoids coordinated omission.")
 final class OpenLoopCommand extends LoadCommand
 {
     @Option(
-        names = "--payload", split = ",", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+        names = "--payload", split = ",", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private List<Integer> payloads;
 
     @Option(

@@ -27,8 +27,8 @@ import io.synod.protocol.ConfigException;
 /** The longest times without an acknowledgement. */
 @Command(
     name = "pauses", mixinStandardHelpOptions = true,
-    description = "Synod alone, at a steady rate: the longest times without an acknowledgement, and the safepoints " +
-        "(garbage collections and others) of the members' and the client's JVMs in each.")
+    description = "Lists the longest gaps between acknowledgements at a steady rate, with the JVM safepoints (such " +
+    "as garbage collections) of the members and the client in each gap. Synod only.")
 final class PausesCommand extends SynodCommand
 {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -36,21 +36,23 @@ final class PausesCommand extends SynodCommand
     private static final long MIN_SAFEPOINT_NS = 1_000_000L;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
-    @Option(names = "--seconds", defaultValue = "600", description = "That count (${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", defaultValue = "600", description = "Measured seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--warm-up", defaultValue = "20", description = "Seconds before them (${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", defaultValue = "20",
+        description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 
-    @Option(names = "--rate", defaultValue = "20000", description = "Commands a second (${DEFAULT-VALUE}).")
+    @Option(names = "--rate", defaultValue = "20000", description = "Commands per second (default: ${DEFAULT-VALUE}).")
     private double rate;
 
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
     @Option(
         names = "--limit", defaultValue = "20", paramLabel = "MS",
-        description = "Longer pauses are counted; at least 5 (${DEFAULT-VALUE}).")
+        description = "Count pauses longer than this many milliseconds; at least 5 (default: ${DEFAULT-VALUE}).")
     private int limitMs;
 
     @Override
@@ -59,7 +61,7 @@ final class PausesCommand extends SynodCommand
         if (limitMs * NANOS_PER_MILLI < GapLog.MIN_NS)
         {
             throw new ConfigException("--limit=" + limitMs + " must be >= " + GapLog.MIN_NS / NANOS_PER_MILLI +
-                " ms: shorter pauses are not kept");
+                " ms: shorter pauses are not recorded");
         }
         return new Load(Load.Kind.OPEN, payload, Load.MAX_WINDOW, rate, warmUpSeconds, seconds);
     }

@@ -17,6 +17,7 @@ final class RemovedCommand implements Callable<Integer>
     public Integer call()
     {
         throw new ConfigException(
-            "this command was removed: its estimates held for one machine. Measure yours: ./synod bench compare");
+            "this command was removed, because its estimates were valid for only one machine. Measure yours with " +
+            "./synod bench compare");
     }
 }

@@ -17,8 +17,8 @@ import io.synod.protocol.ConfigException;
 /** What many readers cost those that append, and how far they are behind. */
 @Command(
     name = "subscribers", mixinStandardHelpOptions = true,
-    description = "Synod alone: a follower under load with many subscriptions to it, all in one process: the rate " +
-        "without and with them, and how long a command takes from the leader to a subscriber.")
+    description = "Measures throughput with and without many subscriptions to one follower, all in one process, and " +
+    "the latency from the leader to a subscriber. Synod only.")
 final class SubscribersCommand extends SynodCommand
 {
     private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
@@ -27,7 +27,8 @@ final class SubscribersCommand extends SynodCommand
     @Mixin
     private LoadOptions options;
 
-    @Option(names = "--subscriptions", defaultValue = "10", description = "To one member (${DEFAULT-VALUE}).")
+    @Option(names = "--subscriptions", defaultValue = "10",
+        description = "Number of subscriptions (default: ${DEFAULT-VALUE}).")
     private int subscriptions;
 
     @Override

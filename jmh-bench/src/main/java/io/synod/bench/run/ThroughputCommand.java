@@ -11,15 +11,17 @@ import io.synod.bench.load.Load;
 /** As many as it takes. */
 @Command(
     name = "throughput", mixinStandardHelpOptions = true,
-    description = "As many as the cluster takes, with a bounded number in flight.")
+    description = "Measures peak throughput with a bounded number of commands in flight.")
 final class ThroughputCommand extends LoadCommand
 {
     @Option(
-        names = "--payload", split = ",", defaultValue = "100", description = "Bytes of a command (${DEFAULT-VALUE}).")
+        names = "--payload", split = ",", defaultValue = "100",
+        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
     private List<Integer> payloads;
 
     @Option(
-        names = "--window", split = ",", defaultValue = "1024", description = "Commands in flight (${DEFAULT-VALUE}).")
+        names = "--window", split = ",", defaultValue = "1024",
+        description = "Commands in flight (default: ${DEFAULT-VALUE}).")
     private List<Integer> windows;
 
     @Override

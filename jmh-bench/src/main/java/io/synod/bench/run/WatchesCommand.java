@@ -16,8 +16,8 @@ import io.synod.protocol.ConfigException;
 /** What many watches cost those that put. */
 @Command(
     name = "watches", mixinStandardHelpOptions = true,
-    description = "Synod's store alone: a client that puts keys in turn, without and with another process that " +
-        "watches them, a watch for each. The listener of one watch never comes back.")
+    description = "Measures store puts with and without another process that has a watch on each key. One watch's " +
+    "listener blocks forever. Synod only.")
 final class WatchesCommand extends SynodCommand
 {
     private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
@@ -25,7 +25,8 @@ final class WatchesCommand extends SynodCommand
     @Mixin
     private LoadOptions options;
 
-    @Option(names = "--watches", defaultValue = "10000", description = "In one process (${DEFAULT-VALUE}).")
+    @Option(names = "--watches", defaultValue = "10000",
+        description = "Number of watches, all in one process (default: ${DEFAULT-VALUE}).")
     private int watches;
 
     @Override

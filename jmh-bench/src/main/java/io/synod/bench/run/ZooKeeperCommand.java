@@ -30,8 +30,8 @@ import io.synod.protocol.ConfigException;
 /** How fast ZooKeeper's clients are served, by Synod and by a ZooKeeper. */
 @Command(
     name = "zookeeper", mixinStandardHelpOptions = true,
-    description = "Synod for ZooKeeper's clients and a real ZooKeeper, side by side: both run all the time, and have " +
-        "the same load in turns, each for some seconds. Built by ./mvnw -Pcontenders -DskipTests package.")
+    description = "Compares Synod's ZooKeeper gateway with ZooKeeper. Both run throughout, and get the same load in " +
+    "alternating turns of a few seconds. Build it with ./mvnw -Pcontenders -DskipTests package.")
 final class ZooKeeperCommand implements Callable<Integer>
 {
     private static final double NANOS_PER_MICRO = 1e3;
@@ -51,25 +51,29 @@ final class ZooKeeperCommand implements Callable<Integer>
 
     @Option(
         names = "--kinds", split = ",", defaultValue = "set,get",
-        description = "What they do: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+        description = "Operations to measure: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private List<Kind> kinds;
 
     @Option(
-        names = "--in-flight", defaultValue = "1", description = "Requests of each client at once (${DEFAULT-VALUE}).")
+        names = "--in-flight", defaultValue = "1",
+        description = "Requests in flight per client (default: ${DEFAULT-VALUE}).")
     private int inFlight;
 
-    @Option(names = "--payload", defaultValue = "100", description = "Bytes of data of a node (${DEFAULT-VALUE}).")
+    @Option(names = "--payload", defaultValue = "100",
+        description = "Data size per znode in bytes (default: ${DEFAULT-VALUE}).")
     private int payload;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Turns of each; medians count (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", defaultValue = "5",
+        description = "Turns per system; the median is reported (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--seconds", defaultValue = "2", description = "Of each load in a turn (${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", defaultValue = "2",
+        description = "Seconds per load in each turn (default: ${DEFAULT-VALUE}).")
     private double seconds;
 
     @Option(
         names = "--warm-up", defaultValue = "60",
-        description = "Seconds in which each system gets all loads before (${DEFAULT-VALUE}).")
+        description = "Warm-up time in seconds, in which each system gets all loads (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds;
 
     /** A load in one turn, and the processor time of all members together. */

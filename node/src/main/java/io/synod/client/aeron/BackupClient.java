@@ -71,7 +71,7 @@ public final class BackupClient implements AutoCloseable
             final long nowNs = clock.nanoTime();
             if (isStopped.getAsBoolean())
             {
-                refusal = "was not asked further: the command was told to end";
+                refusal = "was not asked for the rest, because the backup was interrupted";
             }
             else if (nowNs - heardNs >= SILENCE_NS)
             {
@@ -81,7 +81,7 @@ public final class BackupClient implements AutoCloseable
             idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + core.work());
             if (core.members().isRefusing(from))
             {
-                refusal = "serves no more clients: raise its option maxConnections, or close some";
+                refusal = "accepts no more clients: raise its option maxConnections, or close some clients";
             }
         }
         if (connection.links().isUp(memberId))
@@ -177,7 +177,7 @@ public final class BackupClient implements AutoCloseable
             }
             else if (position != writer.length())
             {
-                refusal = "has lost a part at byte " + writer.length();
+                refusal = "skipped part of the backup at byte " + writer.length();
             }
             else
             {
@@ -193,7 +193,7 @@ public final class BackupClient implements AutoCloseable
             }
             catch (final BackupDamage damage)
             {
-                refusal = "has sent what is damaged: " + damage.getMessage();
+                refusal = "sent damaged data: " + damage.getMessage();
             }
             catch (final IOException notWritten)
             {

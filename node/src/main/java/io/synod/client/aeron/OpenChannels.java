@@ -58,8 +58,9 @@ final class OpenChannels
     {
         if (config.driverMode() == DriverMode.EXTERNAL && !TransportDriver.isRunning(config.driverDirectory()))
         {
-            throw new AgentTerminationException("transport.driverDirectory=" + config.driverDirectory() +
-                " has no running media driver any more: start it again, or close this and use another node");
+            throw new AgentTerminationException("the media driver in transport.driverDirectory=" +
+                config.driverDirectory() +
+                " is no longer running: restart it, or close this client and use another node");
         }
     }
 

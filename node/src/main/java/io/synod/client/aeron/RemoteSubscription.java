@@ -83,8 +83,8 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
     /** What a subscription throws whose cluster was replaced by another one. */
     static IllegalStateException replaced()
     {
-        return new IllegalStateException("the members belong to a new cluster, perhaps restored from a backup: its " +
-            "log may differ from what was read. Subscribe again, from a command that both have");
+        return new IllegalStateException("the members now belong to a new cluster, perhaps restored from a backup, " +
+            "whose log may differ from what was read. Subscribe again, from a command that both clusters have");
     }
 
     @Override

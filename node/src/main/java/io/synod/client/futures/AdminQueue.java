@@ -56,7 +56,7 @@ final class AdminQueue
         for (Pending pending = added.poll(); pending != null; pending = added.poll())
         {
             pending.over.completeExceptionally(new IllegalStateException(
-                fault == null ? "the log was closed" : "the connection has ended: " + fault.getMessage(), fault));
+                fault == null ? "the log was closed" : "the connection has failed: " + fault.getMessage(), fault));
         }
     }
 

@@ -108,8 +108,8 @@ final class RequestQueue implements AckHandler, AnswerHandler
     {
         final Request<T> request = newRequest(bytes, consistency, outcome);
         return room.tryAcquire() ? add(request, polled) : CompletableFuture.failedFuture(new RejectedExecutionException(
-            "nothing was sent: " + MAX_WAITING + " requests wait for their outcome or their callbacks. Try again " +
-            "when some are done"));
+            "nothing was sent: " + MAX_WAITING +
+            " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
     }
 
     private <T> Request<T> newRequest(final byte[] bytes, final Consistency consistency, final Outcome<T> outcome)
@@ -171,7 +171,8 @@ final class RequestQueue implements AckHandler, AnswerHandler
         final Throwable cause = fault;
         return cause == null ?
             new IllegalStateException("the log was closed before this command was sent") :
-            new IllegalStateException("this command was not sent: appending has ended: " + cause.getMessage(), cause);
+            new IllegalStateException(
+            "this command was not sent, because the client has failed: " + cause.getMessage(), cause);
     }
 
     private RuntimeException unknown(final String message)
@@ -419,15 +420,15 @@ final class RequestQueue implements AckHandler, AnswerHandler
     @Override
     public void onAnswerLost(final long requestId)
     {
-        failSent(requestId, unknown("the command is in the log, but nobody answers request " + requestId +
-            ": its session has ended, or the leader hosts no state machine, or the members had to keep too many " +
-            "long answers until this one was fetched"));
+        failSent(requestId, unknown("the command is in the log, but the result of request " + requestId +
+            " is lost: its session has closed, the leader hosts no state machine, or too many long results were in " +
+            "flight for the members to retain it"));
     }
 
     @Override
     public void onUnknown(final long requestId)
     {
-        failSent(requestId, unknown("the session ended before request " + requestId + " was acknowledged"));
+        failSent(requestId, unknown("the session closed before request " + requestId + " was acknowledged"));
     }
 
     @Override

@@ -49,6 +49,6 @@ final class WaitWarning
     private static void log(final long obstacle)
     {
         System.getLogger("io.synod").log(Level.WARNING, "append has waited for " +
-            TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NS) + " s, and goes on waiting: " + Appender.describe(obstacle));
+            TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NS) + " s, and is still waiting: " + Appender.describe(obstacle));
     }
 }

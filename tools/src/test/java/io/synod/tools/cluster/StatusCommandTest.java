@@ -43,7 +43,7 @@ final class StatusCommandTest
         StatusTable.print(new PrintWriter(out, true), new NodeReport(0, 1, Instant.EPOCH, counters, List.of()));
         assertEquals(List.of(
             "hears            members 0, 2",
-            "logHold          its whole log is kept: with retention.bytes set and a restart it removes old commands",
+            "logHold          it retains its entire log: to delete old commands, set retention.bytes and restart it",
             "lowWater         128.0 MiB"), out.toString().lines().skip(3).toList());
         assertEquals("99", StatusWords.hold(99));
         final MemberStatus follower = new MemberStatus();

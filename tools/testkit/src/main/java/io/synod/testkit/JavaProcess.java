@@ -295,7 +295,7 @@ public class JavaProcess
     public String toString()
     {
         final String state = process == null ? "was not started" : process.isAlive() ? isPaused ? "paused" : "runs" :
-            isEnded ? "was ended" : "has ended by itself, exit code " + process.exitValue();
+            isEnded ? "was stopped" : "exited unexpectedly with code " + process.exitValue();
         final List<String> lines = log == null ? List.of() : lastLines(LAST_LINES);
         return "\n" + name + " (" + state + ") has printed " +
             (lines.isEmpty() ? "nothing" : ":\n  " + String.join("\n  ", lines));
