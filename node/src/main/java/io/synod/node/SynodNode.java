@@ -232,7 +232,8 @@ public final class SynodNode extends FutureLog
         if (fault != null)
         {
             throw new IllegalStateException(
-                "the node of member " + config.memberId() + " has ended by a fault: " + fault.getMessage(), fault);
+                "the node of member " + config.memberId() + " has stopped because of a fault: " +
+                fault.getMessage(), fault);
         }
     }
 

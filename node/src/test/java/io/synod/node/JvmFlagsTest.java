@@ -72,6 +72,6 @@ final class JvmFlagsTest
         final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
-        assertTrue(output.contains("add --add-opens java.base/jdk.internal.misc=ALL-UNNAMED to the java command"), output);
+        assertTrue(output.contains("add --add-opens java.base/jdk.internal.misc=ALL-UNNAMED to the java"), output);
     }
 }

@@ -66,7 +66,8 @@ public final class HeldLease implements AutoCloseable
     }
 
     /**
-     * Calls a listener once, when the lease is lost or closed; at once if it already is. The listener must not block.
+     * Calls a listener once, when the lease is lost or closed; immediately if it already is. The listener must not
+     * block.
      */
     public void addListener(final Runnable listener)
     {

@@ -12,7 +12,7 @@ import io.synod.Consistency;
 
 /**
  * All leases of a cluster by id: {@link Store#leaseTable}. For servers whose own clients hold leases and renew them.
- * Other programs use {@link Store#newLease}, which renews the lease automatically.
+ * Other applications use {@link Store#newLease}, which renews the lease automatically.
  * <p>
  * A client whose credentials have a prefix sees and uses only its own leases; others fail with
  * {@link Refusal#NO_RIGHT}.

@@ -35,7 +35,7 @@ public enum Refusal
 
     private static final Refusal[] ALL = values();
 
-    /** As it is written: 0 stands for no refusal. */
+    /** The wire code; 0 stands for no refusal. */
     int code()
     {
         return ordinal() + 1;

@@ -19,7 +19,7 @@ import io.synod.store.engine.Keyspace;
 
 /**
  * A replicated key-value store: keys in byte order, with transactions, watches, leases and the history of each key.
- * Each member of the cluster hosts a {@link StoreMachine}; programs use the store through a node or a client:
+ * Each member of the cluster hosts a {@link StoreMachine}; applications use the store through a node or a client:
  * <pre>{@code
  * try (Store store = Store.on(log))
  * {
@@ -31,12 +31,12 @@ import io.synod.store.engine.Keyspace;
  * Every change gets a revision, one higher than the change before; all steps of a {@link Txn} share one.
  * <p>
  * <b>Errors.</b> If the store refuses a request, its future fails with a {@link StoreException}. Otherwise futures fail
- * as those of {@link OrderedLog#submit} and {@link OrderedLog#query} do: with {@link io.synod.UnknownOutcomeException}
- * if it is unknown whether a change was made. A future waits for as long as the cluster has no leader; use
+ * as for {@link OrderedLog#submit} and {@link OrderedLog#query}: with {@link io.synod.UnknownOutcomeException} if it is
+ * unknown whether a change was made. A future waits for as long as the cluster has no leader; use
  * {@link CompletableFuture#orTimeout} to limit that.
  * <p>
- * <b>Threads.</b> A store may be used by any thread. Methods return at once, unless thousands of requests are pending:
- * then they block until there is room.
+ * <b>Threads.</b> A store may be used by any thread. Methods return immediately, unless thousands of requests are
+ * pending: then they block until there is capacity.
  */
 public final class Store implements AutoCloseable
 {
@@ -330,7 +330,8 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * All leases of the cluster by id. For servers whose own clients hold leases; other programs use {@link #newLease}.
+     * All leases of the cluster by id. For servers whose own clients hold leases; other applications use
+     * {@link #newLease}.
      */
     public LeaseTable leaseTable()
     {

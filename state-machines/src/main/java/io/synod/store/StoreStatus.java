@@ -2,7 +2,7 @@
 package io.synod.store;
 
 /**
- * What a store holds: {@link Store#status()}. See {@link StoreCapacity} for the room that is left.
+ * What a store holds: {@link Store#status()}. See {@link StoreCapacity} for the remaining capacity.
  *
  * @param revision       of the last change.
  * @param oldestRevision the oldest revision that can still be read and watched from.

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * <pre>{@code
  * Txn.when(Condition.isMissing("leader")).then(Op.put("leader", me)).otherwise(Op.get("leader"))
  * }</pre>
- * If all conditions hold, the steps of {@link #then} run, otherwise those of {@link #otherwise}. Each step sees the
- * changes of the steps before it. All conditions, including those of nested transactions, see the state before the
+ * If all conditions hold, the steps of {@link #then} run, and otherwise the steps of {@link #otherwise}. Each step sees
+ * the changes of the steps before it. All conditions, including those of nested transactions, see the state before the
  * first step.
  * <p>
  * Transactions are immutable: each method returns a new one.

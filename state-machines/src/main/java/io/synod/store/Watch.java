@@ -134,7 +134,7 @@ public final class Watch implements AutoCloseable
     }
 
     /**
-     * Completes when the watch is closed. If it ends by itself, fails with the exception that is passed to
+     * Completes when the watch is closed. If it terminates on an error, fails with the exception that is passed to
      * {@link WatchListener#onEnd}.
      */
     public CompletableFuture<Void> end()

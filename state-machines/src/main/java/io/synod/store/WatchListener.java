@@ -9,7 +9,7 @@ public interface WatchListener
 {
     /**
      * Called with the changes of one revision, in order of the revisions, by one thread at a time. It may block:
-     * further changes then wait, and other watches go on.
+     * further changes then wait, and other watches continue.
      * <p>
      * If it throws, even an error, the exception is printed and the watch ends: a listener that has missed a change
      * must not get the next one.
@@ -28,7 +28,7 @@ public interface WatchListener
     }
 
     /**
-     * Called if the watch ends by itself, not if it is closed.
+     * Called if the watch terminates on an error, but not if it is closed.
      *
      * @param why what {@link #onChanges} threw, or a {@link StoreException} with {@link Refusal#COMPACTED} if the store
      *            no longer has the changes that the watch needs. In that case read the keys again, and watch from the

@@ -2,12 +2,12 @@
 /**
  * A replicated key-value store with transactions, watches, leases and history: {@link io.synod.store.Store}.
  *
- * <p>What holds for every method here and in {@code io.synod.recipes}:
+ * <p>Conventions for all methods here and in {@code io.synod.recipes}:
  * <ul>
- * <li>A method whose name ends with {@code Async} returns a future, and is the twin of a method that waits:
- * {@code lock.acquire()} and {@code lock.acquireAsync()}. What exists only as a future has a plain name:
+ * <li>A method whose name ends with {@code Async} returns a future, and has a blocking counterpart:
+ * {@code lock.acquire()} and {@code lock.acquireAsync()}. An operation that exists only as a future has a plain name:
  * {@code store.put(...)}, {@code lock.lost()}.</li>
- * <li>No method returns null: what may be missing is an {@code Optional}. No argument may be null, unless its
+ * <li>No method returns null: a value that may be missing is an {@code Optional}. No argument may be null, unless its
  * description says what null means.</li>
  * <li>Times are {@code Duration}s.</li>
  * </ul>

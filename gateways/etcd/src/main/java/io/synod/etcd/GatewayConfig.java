@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Where and how a gateway serves etcd's clients. */
+/** The settings of an {@link EtcdGateway}. Instances are immutable: each {@code with} method returns a copy. */
 public final class GatewayConfig
 {
     /** As etcd's. */
@@ -38,10 +38,9 @@ public final class GatewayConfig
     }
 
     /**
-     * A gateway without encryption.
+     * Returns the default settings, without TLS.
      *
-     * @param address to listen on; with port 0 on one that is free.
-     * @return a configuration.
+     * @param address the address to listen on; port 0 selects a free port.
      */
     public static GatewayConfig listen(final InetSocketAddress address)
     {
@@ -49,10 +48,9 @@ public final class GatewayConfig
     }
 
     /**
-     * Sets what clients are told of the cluster.
+     * Sets the view of the cluster that is reported to clients.
      *
-     * @param newCluster without this, what the gateway knows by itself.
-     * @return a new configuration.
+     * @param newCluster by default, the gateway derives it from its log.
      */
     public GatewayConfig withCluster(final ClusterView newCluster)
     {
@@ -60,10 +58,9 @@ public final class GatewayConfig
     }
 
     /**
-     * Sets the encryption.
+     * Enables TLS.
      *
-     * @param newTls null for none.
-     * @return a new configuration.
+     * @param newTls null, the default, for no TLS.
      */
     public GatewayConfig withTls(final Tls newTls)
     {
@@ -71,19 +68,16 @@ public final class GatewayConfig
     }
 
     /**
-     * Sets which web pages may have programs that use the gateway from a browser (CORS).
+     * Sets the origins from which browser scripts may use the gateway (CORS).
      *
-     * @param newOrigins as in {@code http://app:8080}; {@code *} for all, as it is without this.
-     * @return a new configuration.
+     * @param newOrigins as in {@code http://app:8080}; {@code *}, the default, allows all.
      */
     public GatewayConfig withOrigins(final Set<String> newOrigins)
     {
         return new GatewayConfig(address, cluster, tls, newOrigins, progressNs, passwordCost);
     }
 
-    /**
-     * Sets how often watches without news tell how far they are, if their clients want that: 10 minutes without this.
-     */
+    /** Sets the interval of progress notifications for idle watches that request them. The default is 10 minutes. */
     public GatewayConfig withProgressInterval(final Duration newInterval)
     {
         return new GatewayConfig(
