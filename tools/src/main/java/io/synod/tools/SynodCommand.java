@@ -33,10 +33,10 @@ import io.synod.tools.demo.DemoCommand;
 /** The {@code synod} command. Each tool is a subcommand with a class of its own. */
 @Command(
     name = "synod",
-    description = "Synod gives commands one order, and keeps it on several machines.",
+    description = "Synod is a totally ordered log that is replicated across machines.",
     footer = {
         "",
-        "Begin with 'synod demo'. 'synod COMMAND --help' explains a command."
+        "Start with 'synod demo'. 'synod COMMAND --help' explains a command."
     })
 public final class SynodCommand extends CommandGroup
 {
@@ -160,7 +160,7 @@ public final class SynodCommand extends CommandGroup
                 "the ZooKeeper gateway is not on the class path: run synod zookeeper%1$s with the synod script, or " +
                     "java -jar synod-zookeeper.jar%1$s");
             case "bench" -> ElsewhereCommand.of(
-                "Measures clusters under load; only in the source tree, as ./synod bench.",
+                "Runs benchmarks. Needs the source tree.",
                 "the benchmarks are not in synod.jar, they need the source tree: run ./synod bench%s there");
             case "warm-up" -> new WarmUpCommand();
             default -> new CommandLine.HelpCommand();

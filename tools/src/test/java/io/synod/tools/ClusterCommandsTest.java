@@ -279,7 +279,7 @@ final class ClusterCommandsTest
         Files.move(Path.of(dirOf(1)), Path.of(dirOf(1) + ".moved"));
         members.get(1).destroy();
         assertEquals(127, processes.awaitExit(members.get(1), logOf(1)), processes.log(logOf(1)));
-        assertHolds(processes.log(logOf(1)), "synod node: the member was not closed in order: ");
+        assertHolds(processes.log(logOf(1)), "synod node: the member did not stop cleanly: ");
         assertFalse(processes.log(logOf(1)).contains("stopped in order"), processes.log(logOf(1)));
         assertEquals(3, Processes.synod("status", "--members", all(), "--timeout", "200").exitCode());
         assertEquals(3, Processes.synod("doctor", "--members", all(), "--timeout", "200", "--pause", "1").exitCode());

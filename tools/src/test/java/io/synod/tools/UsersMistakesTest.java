@@ -50,6 +50,20 @@ final class UsersMistakesTest
         assertRefusal("Unknown option: '--bogus'", "node", "--bogus");
     }
 
+    /** The packaged service has one options file for the member, its gateways and a restore. */
+    @Test
+    void aRestoreAcceptsTheOptionsOfGateways() throws IOException
+    {
+        final Path options = Files.write(directory.resolve("options"), List.of("memberId=0", "members=" + MEMBERS,
+            "dataDirectory=" + directory.resolve("data"), "etcd.listen=127.0.0.1:0"));
+        final Path backup = Files.writeString(directory.resolve("backup"), "not a backup");
+
+        final Run run = Processes.synod("restore", backup.toString(), "--config", options.toString());
+
+        assertEquals(1, run.exitCode(), () -> "the backup is rejected, and not the options: " + run.err());
+        assertTrue(run.err().contains(backup.toString()), run.err());
+    }
+
     @Test
     void clientsSayWhatTheyLack()
     {
@@ -133,7 +147,7 @@ final class UsersMistakesTest
         assertRefusal("is too large", "append", "--timeout", "9999999999");
         assertRefusal("rate=1k must be from 64k to 1024g a second",
             "backup", "--members", MEMBERS, "--rate", "1k", "f");
-        assertRefusal("'synod status --help' lists what there is", "status", "--bogus");
+        assertRefusal("'synod status --help' lists the options", "status", "--bogus");
         assertRefusal(ServiceLoader.load(MemberGateway.class).findFirst().isPresent() ? "must be an address" :
             "run java -jar synod-etcd.jar node with the same options",
             "node", "--id", "0", "--members", MEMBERS, "--dir", "never-made", "--etcd", "nowhere");

@@ -42,8 +42,8 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         {
             if (error instanceof OutOfMemoryError)
             {
-                err.println("synod: " + error + ": start java with more, as in -Xmx1g, which ./synod takes from " +
-                    "SYNOD_JAVA_OPTS");
+                err.println("synod: " + error + ": give the JVM more memory, as with " +
+                    "SYNOD_JAVA_OPTS=-Xmx1g");
             }
             else
             {
@@ -85,7 +85,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         {
             err.println("Commands come from the standard input or --file: echo hello | " + name + " --members ...");
         }
-        err.println("'" + name + " --help' lists what there is.");
+        err.println("'" + name + " --help' lists the options.");
         err.flush();
         return Exit.USAGE;
     }
@@ -122,7 +122,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         catch (final Throwable ex)
         {
             final PrintWriter err = commandLine.getErr();
-            err.println(commandLine.getCommandSpec().qualifiedName() + ": the member was not closed in order: " +
+            err.println(commandLine.getCommandSpec().qualifiedName() + ": the member did not stop cleanly: " +
                 messageOf(ex));
             err.flush();
             return exitCodeOf(ex, commandLine);

@@ -31,8 +31,8 @@ import io.synod.retention.Survivor;
     footer = {
         "",
         "Example:",
-        "  synod recover --check /var/lib/synod",
-        "  synod recover /var/lib/synod left.synod",
+        "  synod recover --check /var/lib/synod/data",
+        "  synod recover /var/lib/synod/data left.synod",
         "",
         "Exit codes: 0 the file is written; 1 it is not: the directory cannot be read, or the disk is full; 2 wrong " +
             "usage."

@@ -35,7 +35,9 @@ import io.synod.protocol.ConfigException;
         "",
         "Example, for the first of three members:",
         "  M=0=10.0.0.1:20110,1=10.0.0.2:20110,2=10.0.0.3:20110",
-        "  synod restore monday.synod --id 0 --dir /var/lib/synod --members $M",
+        "  synod restore monday.synod --id 0 --dir data/0 --members $M",
+        "For the packaged service, with an empty /var/lib/synod/data:",
+        "  runuser -u synod -- synod restore FILE --config /etc/synod/synod.properties",
         "",
         "Exit codes: 0 the directory is whole; 1 the file is damaged, or cannot be read or written; 2 wrong usage, " +
             "or the directory is not empty; 127 the disk failed."

@@ -283,7 +283,7 @@ final class Server
             final String command = commandLine.getCommandSpec().qualifiedName();
             final PrintWriter err = commandLine.getErr();
             err.println(
-                command + ": member " + config.memberId() + " has ended by a fault: " + Mistakes.messageOf(fault()));
+                command + ": member " + config.memberId() + " stopped after a fault: " + Mistakes.messageOf(fault()));
             if (exitCode == Exit.FAULT)
             {
                 err.println(command + ": for the stack trace, run: synod status --dir " + config.dataDirectory());
