@@ -123,6 +123,7 @@
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jackson.version>2.23.1</jackson.version>
         <jmh.version>1.37</jmh.version>
+        <jazzer.version>0.30.0</jazzer.version>
         <jcstress.version>0.16</jcstress.version>
         <junit.version>6.1.3</junit.version>
         <picocli.version>4.7.7</picocli.version>
@@ -767,6 +768,18 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <!-- For .ci/fuzz. The fuzz targets compile and run as ordinary tests without Jazzer. -->
+            <id>fuzz</id>
+            <dependencies>
+                <dependency>
+                    <groupId>com.code-intelligence</groupId>
+                    <artifactId>jazzer</artifactId>
+                    <version>${jazzer.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
         </profile>
         <profile>
             <!-- Other systems to measure beside. Who builds or uses Synod never meets what they bring. -->
