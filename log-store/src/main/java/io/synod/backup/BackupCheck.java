@@ -127,6 +127,10 @@ final class BackupCheck
         {
             throw new BackupDamage(file, offset, "the snapshot in it is damaged: " + damage.reason(), damage);
         }
+        if (length == snapshotLeft && !snapshot.isComplete())
+        {
+            throw new BackupDamage(file, offset, "the snapshot in it is incomplete. " + OTHERS);
+        }
         contents.onSnapshot(head, buffer, index, length);
         snapshotLeft -= length;
         offset += length;
@@ -136,6 +140,14 @@ final class BackupCheck
     private int takePart(final DirectBuffer buffer, final int index, final int room) throws IOException
     {
         final int length = Math.min(room, partLength - filled);
+        if (filled + length > part.capacity())
+        {
+            // It grows with the bytes that arrive, not with the length that an entry claims.
+            final int capacity = (int)Math.min(partLength, Math.max(filled + length, 2L * part.capacity()));
+            final UnsafeBuffer longer = new UnsafeBuffer(new byte[capacity]);
+            longer.putBytes(0, part, 0, filled);
+            part = longer;
+        }
         part.putBytes(filled, buffer, index, length);
         filled += length;
         if (filled == partLength)
@@ -200,12 +212,6 @@ final class BackupCheck
         }
         isBodyKnown = true;
         partLength = ENTRY_HEAD_LENGTH + length;
-        if (partLength > part.capacity())
-        {
-            final UnsafeBuffer longer = new UnsafeBuffer(new byte[Math.max(partLength, 2 * part.capacity())]);
-            longer.putBytes(0, part, 0, filled);
-            part = longer;
-        }
     }
 
     private void onEntry() throws IOException

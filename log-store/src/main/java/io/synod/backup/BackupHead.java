@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.backup;
 
+import io.synod.protocol.Ballot;
+import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
@@ -15,6 +17,9 @@ import io.synod.snapshot.SnapshotInfo;
  */
 public record BackupHead(long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot)
 {
+    /** The greatest slot and sequence that members accept from each other. */
+    static final long MAX_NUMBER = 1L << 62;
+
     /** Length of the snapshot file inside; 0 without one. */
     long snapshotLength()
     {
@@ -24,9 +29,17 @@ public record BackupHead(long clusterId, long writtenMs, long firstSlot, long la
     /** Whether the slots follow each other as they must. */
     boolean isSensible()
     {
-        return firstSlot >= 1 && lastSlot >= firstSlot - 1 &&
+        return firstSlot >= 1 && lastSlot <= MAX_NUMBER && (snapshot == null || isSensible(snapshot)) &&
+            lastSlot >= firstSlot - 1 &&
             (snapshot == null ? firstSlot == 1 :
                 snapshot.head().slot() >= firstSlot - 1 && snapshot.head().slot() <= lastSlot);
+    }
+
+    private static boolean isSensible(final SnapshotInfo info)
+    {
+        final SnapshotHead head = info.head();
+        return info.length() > 0 && (head.ballot() == Ballot.NONE || Ballot.isValid(head.ballot())) &&
+            head.nextSequence() >= 1 && head.nextSequence() <= MAX_NUMBER && head.timeNs() >= 0 && head.epoch() >= 1;
     }
 
     /** Whether a snapshot stands for a slot. */

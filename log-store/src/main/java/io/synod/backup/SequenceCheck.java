@@ -46,7 +46,8 @@ final class SequenceCheck
             next = entry.firstSequence();
             first = next;
         }
-        if (entry.firstSequence() != next || entry.timeNs() < timeNs)
+        if (entry.firstSequence() != next || entry.timeNs() < timeNs || entry.epoch() < 1 ||
+            next < 1 || next > BackupHead.MAX_NUMBER)
         {
             return false;
         }

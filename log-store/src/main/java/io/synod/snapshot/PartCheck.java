@@ -111,6 +111,10 @@ final class PartCheck
         {
             acceptTable(part.slice(PIECE_HEADER_LENGTH, bodyLength));
         }
+        else if (sections.size() > SectionTable.MAX_SECTIONS)
+        {
+            throw damage("there are more than " + SectionTable.MAX_SECTIONS + " sections.");
+        }
         else
         {
             sections.addPiece(section, offset, bodyLength);

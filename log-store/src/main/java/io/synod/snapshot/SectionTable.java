@@ -63,6 +63,13 @@ final class SectionTable
         return null;
     }
 
+    /** Whether every section starts and ends in {@code [from, limit]}. */
+    boolean liesWithin(final long from, final long limit)
+    {
+        return sections.stream().allMatch(section -> section.offset >= from && section.offset <= limit &&
+            section.length >= 0 && section.length <= limit - section.offset);
+    }
+
     int size()
     {
         return sections.size();

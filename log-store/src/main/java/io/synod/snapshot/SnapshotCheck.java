@@ -40,4 +40,10 @@ public final class SnapshotCheck
             }
         }
     }
+
+    /** Whether the bytes so far are the complete snapshot. */
+    public boolean isComplete()
+    {
+        return check.isComplete();
+    }
 }

@@ -44,6 +44,11 @@ public final class SnapshotReader implements AutoCloseable
         final int bodyLength = readPiece(ends.end().tableOffset(), TABLE_SECTION, raw);
         sections = SectionTable.decode(
             raw.slice(PIECE_HEADER_LENGTH, bodyLength).order(SnapshotFormat.BYTE_ORDER));
+        if (!sections.liesWithin(SnapshotFormat.HEAD_LENGTH, ends.end().tableOffset()))
+        {
+            throw new SnapshotDamage(
+                name, ends.end().tableOffset(), "the section table points outside the file's data. " + OTHERS);
+        }
     }
 
     /** What the snapshot stands for. */
@@ -92,6 +97,17 @@ public final class SnapshotReader implements AutoCloseable
         return length;
     }
 
+    /**
+     * Marks this snapshot as damaged because a section has valid checksums but invalid contents. The store no longer
+     * lists it. Returns the exception to throw.
+     */
+    public SnapshotDamage rejectSection(final int id, final String reason)
+    {
+        final SectionTable.Section section = sections.find(id);
+        return store.onDamage(
+            info, new SnapshotDamage(name, section == null ? 0 : section.offset(), reason + ". " + OTHERS));
+    }
+
     /** Checks every byte. */
     void verify() throws IOException
     {
@@ -129,7 +145,8 @@ public final class SnapshotReader implements AutoCloseable
     {
         read(offset, into.clear().limit((int)Math.min(MAX_PIECE_LENGTH, info.length() - offset)));
         final int bodyLength = SnapshotFormat.bodyLength(into);
-        if (bodyLength < 0 || bodyLength > into.limit() - PIECE_HEADER_LENGTH ||
+        if (bodyLength < 0 || bodyLength > info.length() - SnapshotFormat.END_LENGTH - offset - PIECE_HEADER_LENGTH ||
+            bodyLength > SnapshotFormat.MAX_BODY_LENGTH ||
             !SnapshotFormat.isWhole(into, headChecksum, offset) || SnapshotFormat.section(into) != section)
         {
             throw store.onDamage(
@@ -196,7 +213,7 @@ public final class SnapshotReader implements AutoCloseable
         /** Reads the next piece if this one is used up. Returns false at the end of the section. */
         private boolean fillPiece() throws IOException
         {
-            if (!piece.hasRemaining() && left > 0)
+            while (!piece.hasRemaining() && left > 0)
             {
                 readNext();
             }
@@ -208,6 +225,10 @@ public final class SnapshotReader implements AutoCloseable
             try
             {
                 final int bodyLength = readPiece(nextOffset, section.id(), piece);
+                if (bodyLength > left)
+                {
+                    throw rejectSection(section.id(), "section " + section.id() + " is longer than its table entry");
+                }
                 piece.limit(PIECE_HEADER_LENGTH + bodyLength).position(PIECE_HEADER_LENGTH);
                 nextOffset += PIECE_HEADER_LENGTH + bodyLength;
                 left -= bodyLength;

@@ -301,6 +301,34 @@ public final class KeptReplies
         {
             throw new EOFException("answers: " + bytes.length + " bytes of " + length);
         }
-        return new UnsafeBuffer(bytes);
+        final DirectBuffer copy = new UnsafeBuffer(bytes);
+        if (length > 0 && !isWellFormed(copy))
+        {
+            throw new IOException("the replies in the snapshot are malformed: use another snapshot");
+        }
+        return copy;
+    }
+
+    /** Whether the counts and lengths in a copy add up to its length. */
+    private static boolean isWellFormed(final DirectBuffer copy)
+    {
+        long at = Integer.BYTES;
+        for (int left = copy.capacity() < at ? 0 : copy.getInt(0); left > 0; left--)
+        {
+            at += Long.BYTES + Integer.BYTES;
+            if (at > copy.capacity())
+            {
+                return false;
+            }
+            for (int count = copy.getInt((int)at - Integer.BYTES); count > 0; count--)
+            {
+                if (at + Integer.BYTES > copy.capacity() || copy.getInt((int)at) < HEADER_LENGTH)
+                {
+                    return false;
+                }
+                at += Integer.BYTES + (long)copy.getInt((int)at);
+            }
+        }
+        return at == copy.capacity();
     }
 }

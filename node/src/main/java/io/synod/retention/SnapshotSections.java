@@ -10,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.machine.HostedState;
 import io.synod.session.LogState;
+import io.synod.session.LogStateCheck;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotReader;
@@ -84,10 +85,23 @@ public final class SnapshotSections
             InputStream positions = reader.section(POSITIONS);
             InputStream membership = reader.section(MEMBERSHIP))
         {
-            return new LogState(
+            final LogState state = new LogState(
                 head.slot(), head.ballot(), head.nextSequence(), head.timeNs(),
                 new UnsafeBuffer(sessions.readAllBytes()), new UnsafeBuffer(positions.readAllBytes()),
                 new UnsafeBuffer(membership.readAllBytes()));
+            if (!LogStateCheck.areSessions(state.sessions()))
+            {
+                throw reader.rejectSection(SESSIONS, "the sessions are malformed");
+            }
+            if (!LogStateCheck.arePositions(state.positions()))
+            {
+                throw reader.rejectSection(POSITIONS, "the subscription positions are malformed");
+            }
+            if (!LogStateCheck.isMembership(state.membership()))
+            {
+                throw reader.rejectSection(MEMBERSHIP, "the membership is malformed");
+            }
+            return state;
         }
     }
 

@@ -43,7 +43,7 @@ public abstract class FuzzTarget
      *
      * @throws Exception if the parser has a bug.
      */
-    protected final boolean run(final byte[] input) throws Exception
+    public final boolean run(final byte[] input) throws Exception
     {
         long allocated = 0;
         // The first attempt may also load and instrument classes.

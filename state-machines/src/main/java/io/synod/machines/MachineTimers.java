@@ -3,9 +3,8 @@ package io.synod.machines;
 
 import java.io.DataInput;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.BitSet;
 
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 
 import io.synod.ReplicatedStateMachine;
@@ -19,13 +18,21 @@ import io.synod.ReplicatedStateMachine;
 final class MachineTimers implements ReplicatedStateMachine.Timers
 {
     private static final int NONE = -1;
-    private static final int INITIAL_ROOM = 64;
+    private static final int PAGE_LENGTH = Long.SIZE;
+
+    /** Consecutive places. */
+    private static final class Page
+    {
+        private final long[] ids = new long[PAGE_LENGTH];
+        /** One bit for each place. */
+        private long used;
+    }
 
     private final ReplicatedStateMachine.Timers timers;
     private final int machineNumber;
     private final Long2LongHashMap placeById = new Long2LongHashMap(NONE);
-    private final BitSet used = new BitSet(INITIAL_ROOM);
-    private long[] idByPlace = new long[INITIAL_ROOM];
+    /** Sparse, so that a snapshot costs memory for its timers only, whatever places it names. */
+    private final Int2ObjectHashMap<Page> pages = new Int2ObjectHashMap<>();
     /** No place below this one is free. */
     private int firstFree;
 
@@ -33,6 +40,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     {
         this.timers = timers;
         this.machineNumber = machineNumber;
+        pages.put(0, new Page());
     }
 
     @Override
@@ -41,7 +49,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         int place = (int)placeById.get(timerId);
         if (place == NONE)
         {
-            place = used.nextClearBit(firstFree);
+            place = lowestFree();
             use(place, timerId);
             firstFree = place + 1;
         }
@@ -62,7 +70,38 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     /** Whether a timer of the log was set by this machine. */
     boolean has(final long logTimerId)
     {
-        return (int)(logTimerId >> 32) == machineNumber && (int)logTimerId >= 0 && used.get((int)logTimerId);
+        return (int)(logTimerId >> 32) == machineNumber && (int)logTimerId >= 0 && isUsed((int)logTimerId);
+    }
+
+    private boolean isUsed(final int place)
+    {
+        return (usedIn(place / PAGE_LENGTH) & bitOf(place)) != 0;
+    }
+
+    private long usedIn(final int pageNumber)
+    {
+        final Page page = pages.get(pageNumber);
+        return page == null ? 0 : page.used;
+    }
+
+    private static long bitOf(final int place)
+    {
+        return 1L << (place % PAGE_LENGTH);
+    }
+
+    private int lowestFree()
+    {
+        int pageNumber = firstFree / PAGE_LENGTH;
+        while (usedIn(pageNumber) == -1L)
+        {
+            pageNumber++;
+        }
+        return pageNumber * PAGE_LENGTH + Long.numberOfTrailingZeros(~usedIn(pageNumber));
+    }
+
+    private long idAt(final int place)
+    {
+        return pages.get(place / PAGE_LENGTH).ids[place % PAGE_LENGTH];
     }
 
     /** A timer of the log is due: it is not set any more. Returns the id that the machine knows. */
@@ -70,7 +109,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     {
         final int place = (int)logTimerId;
         free(place);
-        return idByPlace[place];
+        return idAt(place);
     }
 
     private long logTimerId(final int place)
@@ -80,19 +119,16 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
 
     private void use(final int place, final long timerId)
     {
-        if (place >= idByPlace.length)
-        {
-            idByPlace = Arrays.copyOf(idByPlace, Math.max(place + 1, 2 * idByPlace.length));
-        }
-        idByPlace[place] = timerId;
+        final Page page = pages.computeIfAbsent(place / PAGE_LENGTH, number -> new Page());
+        page.ids[place % PAGE_LENGTH] = timerId;
+        page.used |= bitOf(place);
         placeById.put(timerId, place);
-        used.set(place);
     }
 
     private void free(final int place)
     {
-        placeById.remove(idByPlace[place]);
-        used.clear(place);
+        placeById.remove(idAt(place));
+        pages.get(place / PAGE_LENGTH).used &= ~bitOf(place);
         firstFree = Math.min(firstFree, place);
     }
 
@@ -101,10 +137,14 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     {
         final long[] copy = new long[2 * placeById.size()];
         int next = 0;
-        for (int place = used.nextSetBit(0); place >= 0; place = used.nextSetBit(place + 1))
+        for (final int pageNumber : pages.keySet().stream().mapToInt(Integer::intValue).sorted().toArray())
         {
-            copy[next++] = place;
-            copy[next++] = idByPlace[place];
+            for (long left = usedIn(pageNumber); left != 0; left &= left - 1)
+            {
+                final int place = pageNumber * PAGE_LENGTH + Long.numberOfTrailingZeros(left);
+                copy[next++] = place;
+                copy[next++] = idAt(place);
+            }
         }
         return copy;
     }
@@ -113,7 +153,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     void clear()
     {
         placeById.clear();
-        used.clear();
+        pages.values().forEach(page -> page.used = 0);
         firstFree = 0;
     }
 
@@ -123,7 +163,13 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         clear();
         for (int i = 0; i < count; i++)
         {
-            use((int)in.readLong(), in.readLong());
+            final long place = in.readLong();
+            final long timerId = in.readLong();
+            if (place < 0 || place > Integer.MAX_VALUE || isUsed((int)place) || placeById.containsKey(timerId))
+            {
+                throw new IOException("the snapshot has an invalid or duplicate entry for timer " + timerId);
+            }
+            use((int)place, timerId);
         }
     }
 }

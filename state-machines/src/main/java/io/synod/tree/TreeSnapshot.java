@@ -92,7 +92,22 @@ final class TreeSnapshot
 
     static Head read(final InputStream from, final Tree tree, final Sessions sessions) throws IOException
     {
-        final DataInputStream in = new DataInputStream(from);
+        try
+        {
+            return readAll(new DataInputStream(from), tree, sessions);
+        }
+        catch (final UncheckedIOException ex)
+        {
+            throw ex.getCause();
+        }
+        catch (final MalformedRecordException ex)
+        {
+            throw new IOException("the snapshot of the tree is malformed: " + ex.getMessage(), ex);
+        }
+    }
+
+    private static Head readAll(final DataInputStream in, final Tree tree, final Sessions sessions) throws IOException
+    {
         final int format = in.readByte();
         if (format != FORMAT)
         {
@@ -109,13 +124,10 @@ final class TreeSnapshot
             sessions.put(new Session(record.readLong(), record.readBytes(), record.readInt(), record.readLong(),
                 record.readLong(), record.readLong(), record.readBoolean()));
         }
-        try
+        tree.restore(zxid, add -> readNodes(in, add));
+        if (tree.get(TreePath.ROOT) == null)
         {
-            tree.restore(zxid, add -> readNodes(in, add));
-        }
-        catch (final UncheckedIOException ex)
-        {
-            throw ex.getCause();
+            throw new MalformedRecordException("there is no root node");
         }
         return head;
     }
@@ -126,6 +138,10 @@ final class TreeSnapshot
         for (RecordReader record = readRecord(in); !record.isAtEnd(); record = readRecord(in))
         {
             final byte[] key = record.readBytes();
+            if (key == null)
+            {
+                throw new MalformedRecordException("a node has no path");
+            }
             final byte[] data = record.readBytes();
             final List<Acl> acl = known.computeIfAbsent(record.readAcl(), Acl::shared);
             add.accept(Znode.restored(key, data, acl, record.readStat(), record.readInt()));
@@ -136,8 +152,13 @@ final class TreeSnapshot
     {
         try
         {
-            final byte[] record = new byte[in.readInt()];
-            in.readFully(record);
+            final int length = in.readInt();
+            // This allocates only for the bytes that are there.
+            final byte[] record = in.readNBytes(Math.max(0, length));
+            if (record.length != length)
+            {
+                throw new MalformedRecordException("a record claims " + length + " bytes and has " + record.length);
+            }
             return RecordReader.of(record);
         }
         catch (final IOException ex)

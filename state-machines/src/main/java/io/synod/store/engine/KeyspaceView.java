@@ -212,7 +212,9 @@ public final class KeyspaceView implements AutoCloseable
         keyspace.clear(new Head(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong(),
             isRestored ? in.readLong() : FIRST_REVISION, format >= LONG_VALUES_FORMAT ? in.readInt() : 0,
             format == FORMAT));
-        keyspace.restoreUsers(format >= USERS_FORMAT ? readBytes(in) : new byte[0]);
+        final byte[] users = format >= USERS_FORMAT ? readBytes(in) : new byte[0];
+        require(users != null && (users.length == 0 || users.length >= Long.BYTES), "the users have no version");
+        keyspace.restoreUsers(users);
         for (int left = in.readInt(); left > 0; left--)
         {
             final Lease lease = keyspace.leases().add(
@@ -220,19 +222,38 @@ public final class KeyspaceView implements AutoCloseable
             final byte[] owner = format == FORMAT ? readBytes(in) : null;
             lease.owner(owner == null ? null : new String(owner, StandardCharsets.UTF_8));
         }
+        readKeys(keyspace, in);
+        keyspace.compact(keyspace.oldest());
+    }
+
+    private static void readKeys(final Keyspace keyspace, final DataInputStream in) throws IOException
+    {
         for (byte[] key = readBytes(in); key != null; key = readBytes(in))
         {
             final byte[] value = readBytes(in);
+            require(value != null, "a key has no value");
             final long revision = in.readLong();
             final int part = in.readInt();
             final long lease = in.readLong();
             keyspace.restoreOld(new Version(key, value, revision, part, in.readLong(), in.readLong(), lease));
         }
+        long last = FIRST_REVISION;
         for (byte[] key = readBytes(in); key != null; key = readBytes(in))
         {
-            keyspace.restoreChange(key, readBytes(in), in.readLong(), in.readInt(), in.readLong());
+            final byte[] value = readBytes(in);
+            final long revision = in.readLong();
+            require(revision >= last && revision <= keyspace.revision(), "the changes are out of order");
+            keyspace.restoreChange(key, value, revision, in.readInt(), in.readLong());
+            last = revision;
         }
-        keyspace.compact(keyspace.oldest());
+    }
+
+    private static void require(final boolean holds, final String otherwise) throws IOException
+    {
+        if (!holds)
+        {
+            throw new IOException("the snapshot of the store is malformed: " + otherwise);
+        }
     }
 
     /** Returns null where -1 is written instead of a length. */
@@ -243,6 +264,7 @@ public final class KeyspaceView implements AutoCloseable
         {
             return null;
         }
+        require(length >= 0, "a length is negative");
         final byte[] bytes = in.readNBytes(length);
         if (bytes.length < length)
         {

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.session;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.MembershipDescriptor;
+import io.synod.protocol.SubscriptionDescriptor;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/** Checks the parts of a {@link LogState} that was read from a file. The core loads them without further checks. */
+public final class LogStateCheck
+{
+    private static final int SESSION_HEAD_LENGTH = 4 * Long.BYTES;
+    private static final int LAST_REQUEST_OFFSET = 8;
+    private static final int COUNT_OFFSET = 24;
+    private static final int POSITION_HEAD_LENGTH = Long.BYTES + SubscriptionDescriptor.HEADER_LENGTH;
+
+    private LogStateCheck()
+    {
+    }
+
+    /** Whether bytes have the layout of a {@link SessionsCopy}. */
+    public static boolean areSessions(final DirectBuffer copy)
+    {
+        long at = 0;
+        while (at + SESSION_HEAD_LENGTH <= copy.capacity())
+        {
+            final long sessionId = copy.getLong((int)at, LITTLE_ENDIAN);
+            final long lastRequestId = copy.getLong((int)at + LAST_REQUEST_OFFSET, LITTLE_ENDIAN);
+            final int count = copy.getInt((int)at + COUNT_OFFSET, LITTLE_ENDIAN);
+            if (sessionId <= 0 || lastRequestId < 0 || lastRequestId == Long.MAX_VALUE || count < 0)
+            {
+                return false;
+            }
+            at += SESSION_HEAD_LENGTH + (long)count * Long.BYTES;
+        }
+        return at == copy.capacity();
+    }
+
+    /** Whether bytes have the layout of {@link SavedPositions#copy}. */
+    public static boolean arePositions(final DirectBuffer copy)
+    {
+        long at = 0;
+        while (at + POSITION_HEAD_LENGTH <= copy.capacity())
+        {
+            final int nameLength = SubscriptionDescriptor.nameLength(copy, (int)at + Long.BYTES);
+            if (nameLength < 1 || nameLength > SubscriptionDescriptor.MAX_NAME_LENGTH)
+            {
+                return false;
+            }
+            at += Long.BYTES + (long)SubscriptionDescriptor.alignedLength(nameLength);
+        }
+        return at == copy.capacity();
+    }
+
+    /** Whether bytes describe a membership, or are empty, which stands for the first one. */
+    public static boolean isMembership(final DirectBuffer description)
+    {
+        return description.capacity() == 0 || MembershipDescriptor.isWellFormed(description, 0, description.capacity());
+    }
+}
