@@ -9,6 +9,7 @@ import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +23,7 @@ import io.etcd.jetcd.api.User;
 /**
  * Issues and verifies authentication tokens. A token has four parts in Base64, separated by dots:
  * <pre>
- *   user name . stamp . public key of the issuing gateway . signature of the first three parts
+ *   user name . stamp . end of the issuer's public key . signature of the first three parts
  * </pre>
  * The private key exists only in the memory of the gateway, and the store has the public keys, so the log, snapshots
  * and backups are not enough to make a token. The stamp ends a token when the password changes or authentication is
@@ -33,6 +34,8 @@ final class Tokens
     private static final String ALGORITHM = "Ed25519";
     private static final String STAMP_ALGORITHM = "HmacSHA256";
     private static final int PARTS = 4;
+    private static final int STAMP_LENGTH = 16;
+    private static final int KEY_ID_LENGTH = 9;
     private static final int MAX_VERIFIED = 10_000;
 
     /** Tokens with a correct signature. Checking one takes too long to repeat it for each call. */
@@ -71,7 +74,7 @@ final class Tokens
     String issue(final Users users, final User user)
     {
         final String signed = String.join(".",
-            encode(user.getName().toByteArray()), encode(stamp(users, user)), encode(publicKey().toByteArray()));
+            encode(user.getName().toByteArray()), encode(stamp(users, user)), encode(idOf(publicKey()).toByteArray()));
         try
         {
             final Signature signature = Signature.getInstance(ALGORITHM);
@@ -93,11 +96,10 @@ final class Tokens
         {
             final String name = new String(decode(parts[0]), StandardCharsets.UTF_8);
             final User user = users.find(name);
-            final byte[] issuer = decode(parts[2]);
-            if (user != null && !user.getPassword().isEmpty() &&
+            final ByteString issuer = issuerOf(users, ByteString.copyFrom(decode(parts[2])));
+            if (user != null && !user.getPassword().isEmpty() && issuer != null &&
                 MessageDigest.isEqual(stamp(users, user), decode(parts[1])) &&
-                isTrusted(users, ByteString.copyFrom(issuer)) &&
-                (verified.contains(token) || isSigned(token, issuer, decode(parts[3]))))
+                (verified.contains(token) || isSigned(token, issuer.toByteArray(), decode(parts[3]))))
             {
                 return name;
             }
@@ -105,9 +107,16 @@ final class Tokens
         throw EtcdError.INVALID_TOKEN.exception();
     }
 
-    private boolean isTrusted(final Users users, final ByteString issuer)
+    private static ByteString idOf(final ByteString publicKey)
     {
-        return users.hasIssuer(issuer) || keys != null && publicKey().equals(issuer);
+        return publicKey.substring(Math.max(0, publicKey.size() - KEY_ID_LENGTH));
+    }
+
+    /** The public key of this gateway or a stored one; null if none has this id. */
+    private ByteString issuerOf(final Users users, final ByteString id)
+    {
+        return keys != null && idOf(publicKey()).equals(id) ? publicKey() :
+            users.issuers.stream().filter(key -> idOf(key).equals(id)).findFirst().orElse(null);
     }
 
     private boolean isSigned(final String token, final byte[] issuer, final byte[] claimed)
@@ -147,7 +156,7 @@ final class Tokens
             final Mac mac = Mac.getInstance(STAMP_ALGORITHM);
             mac.init(new SecretKeySpec(users.epoch.toByteArray(), STAMP_ALGORITHM));
             mac.update(user.getPassword().toByteArray());
-            return mac.doFinal(user.getName().toByteArray());
+            return Arrays.copyOf(mac.doFinal(user.getName().toByteArray()), STAMP_LENGTH);
         }
         catch (final GeneralSecurityException ex)
         {

@@ -46,7 +46,7 @@ final class Users
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;
     /** Public keys of the gateways that have issued {@link Tokens}, newest first. */
-    private final List<ByteString> issuers;
+    final List<ByteString> issuers;
     /** As the store has it; null until somebody wants to know. */
     private byte[] bytes;
 
@@ -65,7 +65,7 @@ final class Users
         this.epoch = epoch;
         this.users = users;
         this.roles = roles;
-        this.issuers = issuers;
+        this.issuers = List.copyOf(issuers);
     }
 
     static Users of(final byte[] bytes)
@@ -356,15 +356,10 @@ final class Users
         return permission.getKey().equals(key) && permission.getRangeEnd().equals(end);
     }
 
-    boolean hasIssuer(final ByteString publicKey)
-    {
-        return issuers.contains(publicKey);
-    }
-
     /** Adds the public key of a gateway. If the oldest one is dropped for it, that gateway's clients sign in again. */
     Users withIssuer(final ByteString publicKey)
     {
-        return hasIssuer(publicKey) ? this : new Users(version + 1, isEnabled, revision, epoch, users, roles,
+        return issuers.contains(publicKey) ? this : new Users(version + 1, isEnabled, revision, epoch, users, roles,
             Stream.concat(Stream.of(publicKey), issuers.stream()).limit(MAX_ISSUERS).toList());
     }
 }

@@ -67,8 +67,8 @@ final class TokensTest
         {
             next = next.withIssuer(ByteString.copyFromUtf8("key " + i));
         }
-        assertTrue(next.hasIssuer(here.publicKey()));
-        assertFalse(next.withIssuer(there.publicKey()).hasIssuer(here.publicKey()));
+        assertTrue(next.issuers.contains(here.publicKey()));
+        assertFalse(next.withIssuer(there.publicKey()).issuers.contains(here.publicKey()));
         assertEquals(users.revision, next.revision);
     }
 }
