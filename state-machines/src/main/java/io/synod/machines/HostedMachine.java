@@ -195,8 +195,8 @@ final class HostedMachine
     {
         if (isUsed)
         {
-            throw new IOException("the snapshot has no part for the state machine '" + name + "', which has had " +
-                "commands here: it is from a member without this machine. Start that one with the present release. " +
+            throw new IOException("the snapshot has no part for the state machine '" + name + "', which has applied " +
+                "commands here: it comes from a member without this machine. Upgrade that member. " +
                 "Send a new machine its first command only when all members have it");
         }
         timers.clear();

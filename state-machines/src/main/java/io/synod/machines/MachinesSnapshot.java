@@ -87,7 +87,7 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
         {
             throw new IOException(format >> 8 == FORMAT >> 8 ?
                 "the snapshot has format " + (format & 0xff) + ", and this release reads up to " + (FORMAT & 0xff) :
-                "the snapshot was not written by StateMachines, but by a single state machine: begin with a new log");
+                "the snapshot was not written by StateMachines, but by a single state machine: start a new log");
         }
         return format == FORMAT ? in.readLong() : 0;
     }

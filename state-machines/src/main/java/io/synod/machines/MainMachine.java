@@ -190,7 +190,7 @@ public final class MainMachine implements ReplicatedStateMachine
             others.restore(part);
             if (part.skipRest())
             {
-                throw new IOException("the machines beside the main one did not read their part of the snapshot");
+                throw new IOException("the named state machines did not read all of their part of the snapshot");
             }
         }
         else

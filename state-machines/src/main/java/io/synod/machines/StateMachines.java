@@ -63,7 +63,7 @@ public final class StateMachines implements ReplicatedStateMachine
     {
         if (isStarted)
         {
-            throw new IllegalStateException("the state machine '" + name + "' comes too late: add it before the node " +
+            throw new IllegalStateException("the state machine '" + name + "' is too late: add it before the node " +
                 "is launched");
         }
         final HostedMachine added = new HostedMachine(MachineName.of(name), machine);
@@ -72,7 +72,7 @@ public final class StateMachines implements ReplicatedStateMachine
             if (other.number() == added.number())
             {
                 throw new IllegalArgumentException("a state machine is named '" + other.name + "' already: choose " +
-                    "another name than '" + name + "'");
+                    "a name other than '" + name + "'");
             }
         }
         byKey.put(added.name.key, added);
@@ -148,7 +148,7 @@ public final class StateMachines implements ReplicatedStateMachine
     {
         NoMachine.reply(reply, length < MachineName.PREFIX_LENGTH ?
             length + " bytes are too short for the name of a state machine, which takes " + MachineName.PREFIX_LENGTH +
-                ": send them by MachineLog" :
+                ": send them through a MachineLog" :
             "no state machine is named " + MachineName.textOf(MachineName.keyAt(buffer, offset)) +
                 ": add it to the StateMachines of each member, or correct the name");
     }

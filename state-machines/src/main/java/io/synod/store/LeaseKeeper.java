@@ -67,8 +67,8 @@ final class LeaseKeeper
         Objects.requireNonNull(ttl, "ttl must not be null");
         if (ttl.compareTo(Duration.ofNanos(MIN_TTL_NS)) < 0)
         {
-            throw new IllegalArgumentException("ttl=" + ttl + " must be at least 2 seconds: a change of leader " +
-                "takes a part of it");
+            throw new IllegalArgumentException("ttl=" + ttl + " must be at least 2 seconds: a leader change " +
+                "can use up part of it");
         }
         return ttl;
     }

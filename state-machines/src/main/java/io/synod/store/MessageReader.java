@@ -36,7 +36,7 @@ final class MessageReader
     {
         if (length < 0 || length > limit - at)
         {
-            throw new MalformedMessageException(length + " bytes are wanted where " + (limit - at) + " are left");
+            throw new MalformedMessageException(length + " bytes are expected, but only " + (limit - at) + " remain");
         }
         final int start = at;
         at += length;
@@ -117,7 +117,7 @@ final class MessageReader
         final int count = readInt();
         if (count < 0 || (long)count * leastLength > limit - at)
         {
-            throw new MalformedMessageException(count + " things do not fit into " + (limit - at) + " bytes");
+            throw new MalformedMessageException(count + " items do not fit into " + (limit - at) + " bytes");
         }
         return count;
     }

@@ -48,7 +48,7 @@ final class Reader
         if (revision < oldest)
         {
             throw new Refused(Refusal.COMPACTED, oldest, "revision " + revision +
-                " was forgotten: the oldest one that is left is " + oldest);
+                " was compacted: the oldest available revision is " + oldest);
         }
     }
 
@@ -136,7 +136,7 @@ final class Reader
         if (version == null || version.isDeleted())
         {
             throw new Refused(Refusal.COMPACTED, keyspace.oldest(), "the value that '" + Keys.text(key) +
-                "' got at revision " + revision + " was forgotten: read it again");
+                "' got at revision " + revision + " was compacted: read the key again");
         }
         final byte[] value = version.value();
         final int from = Math.max(0, Math.min(offset, value.length));

@@ -173,8 +173,8 @@ final class StoreLog
         }
         catch (final MalformedMessageException ex)
         {
-            throw new StoreException(Refusal.MALFORMED, 0, "no store answers so: is a StoreMachine launched on the " +
-                "members, of this release or an earlier one? " + ex.getMessage());
+            throw new StoreException(Refusal.MALFORMED, 0, "the reply is not from a store: check that the members " +
+                "host a StoreMachine of this release or an earlier one: " + ex.getMessage());
         }
     }
 

@@ -80,7 +80,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         limit.onApplied(keyspace, command.timeNs());
         if (answer.isTooLong())
         {
-            refuse(Refusal.ANSWER_TOO_LONG, keyspace.revision(), "all steps are done, but what they found has more " +
+            refuse(Refusal.ANSWER_TOO_LONG, keyspace.revision(), "all steps were applied, but the result is longer " +
                 "than " + Reply.MAX_LENGTH + " bytes: read it at revision " + keyspace.revision());
         }
         else if (answer.buffer.getByte(0) == 0)
@@ -206,7 +206,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     {
         if (!in.isAtEnd())
         {
-            throw new MalformedMessageException("the command goes on where it should end");
+            throw new MalformedMessageException("the command has unexpected trailing bytes");
         }
     }
 
@@ -271,13 +271,13 @@ public final class StoreMachine implements ReplicatedStateMachine
     {
         if (ttlNs < MIN_TTL_NS || ttlNs > MAX_TTL_NS)
         {
-            throw new Refused(Refusal.LIMIT, keyspace.revision(), "a lease of " + ttlNs + " ns must have from " +
+            throw new Refused(Refusal.LIMIT, keyspace.revision(), "a lease of " + ttlNs + " ns must last from " +
                 MIN_TTL_NS + " to " + MAX_TTL_NS);
         }
         long id = wantedId == 0 ? keyspace.leaseBase() + sequence : wantedId;
         if (wantedId != 0 && keyspace.leases().get(id) != null)
         {
-            throw new Refused(Refusal.LEASE_EXISTS, keyspace.revision(), "a lease " + id + " exists already");
+            throw new Refused(Refusal.LEASE_EXISTS, keyspace.revision(), "lease " + id + " already exists");
         }
         while (keyspace.leases().get(id) != null)
         {

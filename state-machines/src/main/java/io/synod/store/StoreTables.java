@@ -46,7 +46,7 @@ final class StoreTables
             {
                 if (keys == MAX_KEYS)
                 {
-                    return tables(keyspace, locks, "only the first " + MAX_KEYS + " keys were looked at");
+                    return tables(keyspace, locks, "only the first " + MAX_KEYS + " keys were scanned");
                 }
                 keys++;
                 final String name = lockOf(new String(key, UTF_8), lease.id());
@@ -60,7 +60,7 @@ final class StoreTables
                 }
             }
         }
-        return tables(keyspace, locks, "other keys that end with one: " + others);
+        return tables(keyspace, locks, "other keys with a lease: " + others);
     }
 
     /** The name of the lock that a key claims; null if there is none. Clients of etcd append the lease to the name. */
@@ -82,7 +82,7 @@ final class StoreTables
             .map(lock -> row(keyspace, lock.getKey(), lock.getValue())).toList();
         return List.of(new StateTable(
             "Locks and elections",
-            List.of("name", "held with the lease", "ends, unless it is renewed, in", "wait for it"),
+            List.of("name", "holder's lease", "expires in", "waiters"),
             rows,
             (locks.size() > MAX_ROWS ? locks.size() - MAX_ROWS + " more; " : "") + "leases: " +
                 keyspace.leases().all().size() + "; " + rest));

@@ -40,7 +40,7 @@ final class TxnRunner
         if (ranges > MAX_RANGES)
         {
             throw new Refused(Refusal.LIMIT, keyspace.revision(), "a transaction with " + ranges + " steps and " +
-                "conditions about ranges of keys may have " + MAX_RANGES + ": others wait while it looks at all keys");
+                "conditions on key ranges exceeds the limit of " + MAX_RANGES + ": split it into several");
         }
         final Branch branch = choose(txn);
         check(branch);
@@ -157,7 +157,7 @@ final class TxnRunner
         if (keyLength == 0 || keyLength > Store.MAX_KEY_LENGTH || valueLength > longest)
         {
             throw new Refused(Refusal.LIMIT, keyspace.revision(), "a key may have 1 to " + Store.MAX_KEY_LENGTH +
-                " bytes and a value " + longest + ", and not " + keyLength + " and " + valueLength);
+                " bytes and a value " + longest + ", not " + keyLength + " and " + valueLength);
         }
     }
 

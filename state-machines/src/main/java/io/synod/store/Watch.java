@@ -249,8 +249,8 @@ public final class Watch implements AutoCloseable
         catch (final Throwable ex)
         {
             // A listener that has missed a change must not get the next one.
-            Uncaught.tell(new IllegalStateException("a listener has thrown this at revision " +
-                changes.get(0).revision() + ", and hears of no more changes: catch it there, or watch again from " +
+            Uncaught.tell(new IllegalStateException("a watch listener threw at revision " +
+                changes.get(0).revision() + ", so the watch has ended: catch the exception, or watch again from " +
                 "that revision when Watch.end() is done", ex));
             endWith(ex);
         }

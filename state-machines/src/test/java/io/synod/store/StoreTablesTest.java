@@ -41,7 +41,7 @@ final class StoreTablesTest
 
         assertEquals(List.of(List.of("locks/nightly", "b", "10 s", "2"), List.of("printer", "7f", "10 s", "0")),
             table.rows());
-        assertEquals("leases: 4; other keys that end with one: 1", table.note());
+        assertEquals("leases: 4; other keys with a lease: 1", table.note());
     }
 
     @Test
@@ -55,6 +55,6 @@ final class StoreTablesTest
         final StateTable table = StoreTables.of(keyspace).get(0);
 
         assertEquals(StoreTables.MAX_ROWS, table.rows().size());
-        assertEquals("1900 more; leases: 2001; only the first 2000 keys were looked at", table.note());
+        assertEquals("1900 more; leases: 2001; only the first 2000 keys were scanned", table.note());
     }
 }

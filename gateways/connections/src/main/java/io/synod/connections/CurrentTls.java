@@ -52,7 +52,7 @@ public final class CurrentTls implements Supplier<SslContext>
             catch (final ConfigException ex)
             {
                 System.getLogger("io.synod").log(Level.WARNING,
-                    "a gateway keeps the certificate that it has: " + ex.getMessage());
+                    "the TLS files cannot be reloaded, so the gateway keeps its certificate: " + ex.getMessage());
             }
         }
         return context;

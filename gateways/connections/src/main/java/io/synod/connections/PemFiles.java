@@ -46,7 +46,7 @@ public record PemFiles(Path certificate, Path key, Path authorities)
         catch (final SSLException | IllegalArgumentException ex)
         {
             throw new ConfigException("the certificate " + certificate + " with the key " + key + " cannot be used: " +
-                ex.getMessage() + ". The key must be PKCS #8: openssl pkcs8 -topk8 -nocrypt makes one of others");
+                ex.getMessage() + ". The key must be PKCS #8: convert it with openssl pkcs8 -topk8 -nocrypt");
         }
     }
 }

@@ -332,8 +332,8 @@ final class Access implements ServerInterceptor
             {
                 if (!isSo)
                 {
-                    throw Status.UNAVAILABLE.withDescription("synod: for the first user all members must be there, " +
-                        "and run this release").asRuntimeException();
+                    throw Status.UNAVAILABLE.withDescription("synod: to add the first user or role, all " +
+                        "members must be reachable and run release 0.0.3 or later").asRuntimeException();
                 }
             });
     }

@@ -133,7 +133,7 @@ final class CallCounts extends ServerStreamTracer.Factory
             receivedBytes.sum());
         page.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of messages to clients.", sentBytes.sum());
         final List<Counts> all = List.copyOf(new TreeMap<>(methods).values());
-        page.begin("counter", "grpc_server_handled_total", "Calls that have ended, by how they did.");
+        page.begin("counter", "grpc_server_handled_total", "Completed calls, by status code.");
         for (final Counts method : all)
         {
             for (int code = 0; code < CODES.size(); code++)
@@ -143,7 +143,7 @@ final class CallCounts extends ServerStreamTracer.Factory
         }
         write(all, page, "grpc_server_msg_received_total", "Messages from clients.", method -> method.received);
         write(all, page, "grpc_server_msg_sent_total", "Messages to clients.", method -> method.sent);
-        write(all, page, "grpc_server_started_total", "Calls that have begun.", method -> method.started);
+        write(all, page, "grpc_server_started_total", "Started calls.", method -> method.started);
     }
 
     private static void write(

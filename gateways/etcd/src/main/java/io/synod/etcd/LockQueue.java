@@ -166,7 +166,7 @@ final class LockQueue
     {
         if (givenUp.isDone())
         {
-            throw Status.CANCELLED.withDescription("the client has given up").asRuntimeException();
+            throw Status.CANCELLED.withDescription("the client cancelled the call").asRuntimeException();
         }
     }
 

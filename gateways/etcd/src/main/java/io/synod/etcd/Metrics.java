@@ -55,17 +55,17 @@ final class Metrics
         {
             final int leader = node.leaderMemberId();
             page.gauge("etcd_server_has_leader", "1 if this member knows a leader.", leader < 0 ? 0 : 1)
-                .gauge("etcd_server_is_leader", "1 if this member leads.",
+                .gauge("etcd_server_is_leader", "1 if this member is the leader.",
                     leader == node.config().memberId() ? 1 : 0)
-                .counter("etcd_server_leader_changes_seen_total", "Leaders that this member has seen since its start.",
+                .counter("etcd_server_leader_changes_seen_total", "Leader changes seen since startup.",
                     leaderChanges.sum())
-                .gauge("etcd_server_proposals_committed_total", "Commands that this member knows decided.",
+                .gauge("etcd_server_proposals_committed_total", "Commands that this member knows are committed.",
                     node.decidedSequence())
-                .gauge("etcd_server_proposals_applied_total", "Commands that the store of this member has applied.",
+                .gauge("etcd_server_proposals_applied_total", "Commands applied to this member's store.",
                     node.appliedSequence());
         }
         capacity.ifPresent(found -> writeStore(found, page));
-        page.gauge("etcd_debugging_mvcc_watch_stream_total", "Streams with watches.", watches.streams())
+        page.gauge("etcd_debugging_mvcc_watch_stream_total", "Open watch streams.", watches.streams())
             .gauge("etcd_debugging_mvcc_watcher_total", "Watches.", watches.watches());
         calls.writeTo(page);
         return page.process().toString();
@@ -74,13 +74,13 @@ final class Metrics
     private static void writeStore(final StoreCapacity capacity, final MetricsPage page)
     {
         final StoreStatus status = capacity.status();
-        page.gauge("etcd_debugging_mvcc_compact_revision", "The oldest revision left; -1 if none was forgotten.",
+        page.gauge("etcd_debugging_mvcc_compact_revision", "Oldest revision retained; -1 if none is compacted.",
             status.oldestRevision() > 1 ? status.oldestRevision() : -1)
             .gauge("etcd_debugging_mvcc_current_revision", "The newest revision.", status.revision())
             .gauge("etcd_debugging_mvcc_keys_total", "Keys.", status.keys())
-            .gauge("etcd_mvcc_db_total_size_in_bytes", "Heap that the store takes, about, with its history.",
+            .gauge("etcd_mvcc_db_total_size_in_bytes", "Estimated heap of the store, including history.",
                 MaintenanceService.sizeOf(capacity))
-            .gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Keys and values, about, without their history.",
+            .gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Estimated size of current keys and values.",
                 status.bytes())
             .gauge("etcd_server_quota_backend_bytes", "Heap above which puts are refused.", capacity.heapLimit());
     }

@@ -55,7 +55,7 @@ record SnapshotCall(
         }
         catch (final IOException ex)
         {
-            observer.onError(Status.INTERNAL.withDescription("synod: a snapshot needs room for temporary files in " +
+            observer.onError(Status.INTERNAL.withDescription("synod: a snapshot needs space for temporary files in " +
                 System.getProperty("java.io.tmpdir") + ": " + ex).asRuntimeException());
         }
         catch (final InterruptedException ex)
@@ -84,7 +84,7 @@ record SnapshotCall(
         }
         catch (final InterruptedException ex)
         {
-            throw new InterruptedIOException("the client has gone");
+            throw new InterruptedIOException("the client disconnected");
         }
     }
 

@@ -107,7 +107,7 @@ final class Steps
     private static RuntimeException unknown(final String field, final int number)
     {
         return Status.INVALID_ARGUMENT.withDescription("synod: a comparison has " + field + " " + number +
-            ", which is not known here").asRuntimeException();
+            ", which is not supported").asRuntimeException();
     }
 
     /** The value of a field that the generated messages lack; 0 if it is not there. */

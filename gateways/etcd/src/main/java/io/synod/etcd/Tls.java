@@ -39,8 +39,8 @@ public record Tls(Path certificate, Path key, Path authorities, boolean needsCli
     {
         if (needsClients && authorities == null)
         {
-            throw new ConfigException("clients need certificates, and nothing says who vouches for them: name a file " +
-                "of authorities, as in --trusted-ca-file ca.pem");
+            throw new ConfigException("client certificates are required, but no CA is configured: name a file " +
+                "of CA certificates, as in --trusted-ca-file ca.pem");
         }
         return new CurrentTls(new PemFiles(certificate, key, authorities), builder ->
             GrpcSslContexts.configure(builder, SslProvider.JDK).applicationProtocolConfig(PROTOCOLS));

@@ -34,7 +34,7 @@ public final class NoMachine
     {
         final String name = client.getSimpleName();
         return textOf(answer) == null ? null : "the members host several state machines, and " + name +
-            " must know the name of its own: write " + name + ".on(MachineLog.of(log, NAME)), with the NAME that was " +
+            " needs the name of its machine: write " + name + ".on(MachineLog.of(log, NAME)), with the NAME that was " +
             "given to StateMachines.add";
     }
 

@@ -59,7 +59,7 @@ final class JsonMessages
         {
             final boolean isJson = !(ex.getCause() instanceof IOException);
             throw Status.INVALID_ARGUMENT.withDescription(isJson ? String.valueOf(ex.getMessage()) :
-                PLACE.matcher(ex.getMessage()).replaceFirst("the request is no JSON$1")).asRuntimeException();
+                PLACE.matcher(ex.getMessage()).replaceFirst("the request is not valid JSON$1")).asRuntimeException();
         }
         return requests;
     }
@@ -137,7 +137,7 @@ final class JsonMessages
         if (field.getType() == FieldDescriptor.Type.BYTES && !isText && !value.isJsonNull())
         {
             // The parser would take a number for Base64.
-            throw new JsonParseException(field.getName() + " must be text in Base64, and not " + value);
+            throw new JsonParseException(field.getName() + " must be a Base64 string, not " + value);
         }
         return value;
     }

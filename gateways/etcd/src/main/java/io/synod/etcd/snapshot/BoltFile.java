@@ -92,7 +92,7 @@ final class BoltFile implements AutoCloseable
         }
         if (newest < 0)
         {
-            throw new IOException(path + " is no snapshot of an etcd: it has no page of bbolt at its beginning");
+            throw new IOException(path + " is not an etcd snapshot: it does not start with a bbolt page");
         }
     }
 

@@ -93,7 +93,7 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
             }
             if (!Arrays.equals(digest.digest(), in.readAllBytes()))
             {
-                throw new IOException(path + " is damaged: its hash is that of another file. Save the snapshot again");
+                throw new IOException(path + " is damaged: its checksum does not match. Save the snapshot again");
             }
         }
         catch (final NoSuchAlgorithmException ex)
