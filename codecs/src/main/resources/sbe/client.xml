@@ -140,6 +140,12 @@
         <data name="query" id="3" type="body" description="Opaque bytes"/>
     </sbe:message>
 
+    <sbe:message name="AssignSubscription" id="19"
+                 description="Gives a named subscription to another client; the leader answers with SavedPosition">
+        <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
+        <data name="nameAndOwner" id="2" type="body" description="The subscription, a blank, and the client; ASCII"/>
+    </sbe:message>
+
     <sbe:message name="MemberState" id="21"
                  description="Who leads, and the limits: the answer to Connect and KeepAlive, and sent when it changes">
         <field name="leaderBallot" id="1" type="Ballot" description="The member follows or leads it; may be none"/>

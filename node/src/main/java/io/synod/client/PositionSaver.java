@@ -52,7 +52,8 @@ public final class PositionSaver
             saved = reply.position();
         }
         // A journal that is full now may have room later.
-        return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.OLDER_MEMBER;
+        return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.OLDER_MEMBER ||
+            refusal == Proposal.NOT_OWNER;
     }
 
     /** Whether a position waits to be saved. None is saved in a cluster that has replaced the one it belongs to. */

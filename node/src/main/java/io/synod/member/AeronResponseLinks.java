@@ -17,6 +17,9 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.server.Feeds;
 import io.synod.server.ResponseLinks;
 import io.synod.server.RightsCheck;
+import io.synod.server.Sender;
+import io.synod.server.Senders;
+import io.synod.session.Claimant;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.ResponseLink;
 import io.synod.transport.aeron.Sleeper;
@@ -79,11 +82,14 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         private final SharedReplies answers;
         private final String channel;
         private final int commandsStreamId;
+        /** The credentials that opened the connection, as in {@link Sender#owner}. */
+        private final long owner;
         private ResponseLink commands;
         private CommandsEncoder commandsOutbox;
 
-        private Link(final SharedReplies answers, final String channel, final int commandsStreamId)
+        private Link(final SharedReplies answers, final String channel, final int commandsStreamId, final long owner)
         {
+            this.owner = owner;
             this.answers = answers;
             this.channel = channel;
             this.commandsStreamId = commandsStreamId;
@@ -91,6 +97,9 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     }
 
     private static final int ORDERS = 1 << 14;
+
+    /** Of the peer schema. */
+    private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
     /** A failed stream of answers is opened again at most once a second: each attempt may do a DNS lookup. */
     private static final long REOPEN_AFTER_NS = 1_000_000_000L;
@@ -101,6 +110,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     private final int memberId;
     private final Long2ObjectHashMap<Link> links = new Long2ObjectHashMap<>();
     private final Map<String, SharedReplies> repliesByKey = new HashMap<>();
+    private final Senders senders = new Senders();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<ResponseLink> leaving = new ArrayList<>();
     private final List<Order> late = new ArrayList<>();
@@ -121,18 +131,51 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         this.memberId = memberId;
     }
 
-    /** Lets clients with keys do no more than they may. */
+    /** Lets clients with credentials do no more than they may. */
     RequestInbox checked(
-        final RequestInbox inbox, final LongUnaryOperator owners, final RightsCheck.Authorizer authorizer)
+        final RequestInbox inbox, final LongUnaryOperator sessionOwners, final RightsCheck.Authorizer authorizer)
     {
-        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, ingress::sender, owners, authorizer,
+        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, this::sender,
+            new RightsCheck.Owners(this::ownerOf, sessionOwners), authorizer,
             line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
 
-    /** The owner of the session that is being opened right now. Members of releases without keys do not know owners. */
-    long sessionOwner()
+    private Sender sender()
     {
-        return ingress.isOpen() ? 0 : RightsCheck.ownerOf(ingress.sender());
+        return senders.of(ingress.sender());
+    }
+
+    private long ownerOf(final long connectionId)
+    {
+        final Link link = links.get(connectionId);
+        return link == null ? 0 : link.owner;
+    }
+
+    /** The sender of the current request as an owner; 0 without a key file. */
+    private long owner()
+    {
+        return config.keys().isEmpty() ? 0 : sender().owner();
+    }
+
+    /**
+     * The owner of the session that is being opened. While clients without credentials are served, there may be members
+     * of releases that reject a session with an owner.
+     */
+    long sessionOwner(final int clusterVersion)
+    {
+        return ingress.isOpen() && clusterVersion < SESSION_OWNERS_SINCE_VERSION ? 0 : owner();
+    }
+
+    /** While clients without credentials are served they own no names: they need them when they have credentials. */
+    Claimant claimant()
+    {
+        return ingress.isOpen() && ingress.sender().isMember() ? Claimant.ANONYMOUS : sender().claimant();
+    }
+
+    /** Whether the sender of the current request may see everything that is stored. */
+    boolean mayReadLog()
+    {
+        return ingress.sender().mayReadLog();
     }
 
     /** The name that the keys give to the sender of the current request; empty for members, and without keys. */
@@ -157,13 +200,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
             return null;
         }
         answers.connections++;
-        links.put(connectionId, new Link(answers, channel, commandsStreamId));
+        links.put(connectionId, new Link(answers, channel, commandsStreamId, owner()));
         return new ReplyEncoder(identity, memberId, connectionId, answers.stream);
     }
 
     private SharedReplies answersTo(final String channel, final int streamId)
     {
-        final String key = streamId + " " + channel;
+        final String key = owner() + " " + streamId + " " + channel;
         final SharedReplies known = repliesByKey.get(key);
         final long nowNs = clock.nanoTime();
         if (known != null && !(known.stream.isFailed() && nowNs - known.openedNs >= REOPEN_AFTER_NS))

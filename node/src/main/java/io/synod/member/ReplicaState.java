@@ -26,6 +26,7 @@ import io.synod.retention.LogKeeper;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
+import io.synod.session.Claimant;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
@@ -333,7 +334,13 @@ final class ReplicaState
         @Override
         public long sessionOwner()
         {
-            return links.sessionOwner();
+            return links.sessionOwner(clusterVersion());
+        }
+
+        @Override
+        public Claimant claimant()
+        {
+            return links.claimant();
         }
 
         @Override
@@ -346,6 +353,18 @@ final class ReplicaState
         public void onHeldBack(final String line)
         {
             links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+        }
+
+        @Override
+        public void onRefused(final String line)
+        {
+            links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+        }
+
+        @Override
+        public boolean mayReadLog()
+        {
+            return links.mayReadLog();
         }
 
         @Override

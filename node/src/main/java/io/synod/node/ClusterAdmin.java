@@ -4,15 +4,20 @@ package io.synod.node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.client.AdminRequests.Sender;
 import io.synod.client.PositionSaver;
 import io.synod.client.futures.LogFutures;
 import io.synod.diagnosis.MemberAnswer;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.Proposal;
+import io.synod.session.Claimant;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -185,55 +190,103 @@ public final class ClusterAdmin implements AutoCloseable
      *
      * @param timeout how long to wait.
      * @return the positions, ordered by name; empty if no leader responded in time.
-     * @throws InterruptedException if this thread is interrupted.
+     * @throws IllegalStateException if the leader runs a release that cannot list these names.
+     * @throws InterruptedException  if this thread is interrupted.
      */
     public synchronized Optional<List<NamedPosition>> subscriptions(final Duration timeout) throws InterruptedException
     {
         party.requireLog(Right.READ);
         final long timeoutNs = nanosOf(timeout);
         final long startNs = System.nanoTime();
-        final List<NamedPosition> all = new ArrayList<>();
+        final Map<String, NamedPosition> all = new TreeMap<>();
         SavedPosition next = positionBehind("", timeoutNs);
         while (next != null && !next.name().isEmpty())
         {
-            all.add(new NamedPosition(next.name(), next.nextSequence(),
+            final NamedPosition position = new NamedPosition(next.name(), next.nextSequence(),
                 Math.max(0, next.decidedSequence() + 1 - next.nextSequence()),
-                Duration.ofNanos(next.timeNs() - next.savedNs())));
+                Duration.ofNanos(next.timeNs() - next.savedNs()));
+            if (all.put(next.name(), position) != null)
+            {
+                throw new IllegalStateException("the leader runs a release before 0.1.0, which cannot list these " +
+                    "subscriptions: it returned '" + next.name() + "' twice. Upgrade the leader");
+            }
             next = positionBehind(next.name(), timeoutNs - (System.nanoTime() - startNs));
         }
-        return next == null ? Optional.empty() : Optional.of(all);
+        return next == null ? Optional.empty() : Optional.of(new ArrayList<>(all.values()));
     }
 
     private SavedPosition positionBehind(final String name, final long timeoutNs) throws InterruptedException
     {
-        return askForPosition((leader, nonce) -> leader.sendAskPosition(nonce, name), timeoutNs);
+        final Positioned reply = askForPosition((leader, nonce) -> leader.sendAskPosition(nonce, name), timeoutNs);
+        return reply == null ? null : reply.position();
     }
 
     /** Returns null if no leader has replied in time. */
-    private SavedPosition askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
+    private Positioned askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
     {
         // A journal that is full now may have room later. With a member that knows no positions, there are none.
-        final Positioned reply = calls.askLeader(request, Positioned.class,
-            positioned -> positioned.result() == 0 || positioned.result() == Proposal.OLDER_MEMBER, timeoutNs);
-        return reply == null ? null : reply.position();
+        return calls.askLeader(request, Positioned.class,
+            reply -> reply.result() == 0 || reply.result() == Proposal.OLDER_MEMBER ||
+                reply.result() == Proposal.NOT_OWNER || reply.result() == Proposal.NO_CHANGE, timeoutNs);
     }
 
     /**
      * Removes a named subscription, so that the log is no longer retained for it. If a subscription with this name is
-     * still open, it recreates the name when it next saves its position.
+     * still open, it recreates the name when it next saves its position. Needs the right {@code administer}, or
+     * {@code read} for a name that belongs to this client.
      *
      * @param name    the subscription's name.
      * @param timeout how long to wait.
      * @return false if no leader responded in time.
+     * @throws ConfigException      if the credentials do not allow it.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized boolean removeSubscription(final String name, final Duration timeout)
         throws InterruptedException
     {
         SubscriptionNames.check(name);
+        if (!party.mayReadLog())
+        {
+            party.require(Right.ADMINISTER);
+        }
+        final Positioned reply = askForPosition(
+            (leader, nonce) -> leader.sendSavePosition(nonce, name, PositionSaver.REMOVE), nanosOf(timeout));
+        if (reply != null && reply.result() == Proposal.NOT_OWNER)
+        {
+            throw new ConfigException("keys: '" + party + "' has no right to administer, and subscription '" + name +
+                "' does not belong to it: use the owner's or an administrator's credentials");
+        }
+        return reply != null;
+    }
+
+    /**
+     * Gives a named subscription to another client, and keeps its position. Use this when an application gets
+     * credentials with a new name. Needs the right {@code administer}, and a leader of release 0.1.0 or later.
+     *
+     * @param name    the subscription's name.
+     * @param client  the name in the new owner's credentials, or {@code (cluster)} for the cluster's key file.
+     * @param timeout how long to wait.
+     * @return false if no leader responded in time.
+     * @throws NoSuchElementException if there is no subscription with this name.
+     * @throws ConfigException        if the credentials do not allow it, or no client can have this name.
+     * @throws InterruptedException   if this thread is interrupted.
+     */
+    public synchronized boolean assignSubscription(final String name, final String client, final Duration timeout)
+        throws InterruptedException
+    {
+        SubscriptionNames.check(name);
+        if (!Claimant.CLUSTER.equals(client))
+        {
+            Party.checkName(client);
+        }
         party.require(Right.ADMINISTER);
-        return askForPosition(
-            (leader, nonce) -> leader.sendSavePosition(nonce, name, PositionSaver.REMOVE), nanosOf(timeout)) != null;
+        final Positioned reply =
+            askForPosition((leader, nonce) -> leader.sendAssignSubscription(nonce, name, client), nanosOf(timeout));
+        if (reply != null && reply.result() == Proposal.NO_CHANGE)
+        {
+            throw new NoSuchElementException("there is no subscription '" + name + "'");
+        }
+        return reply != null;
     }
 
     private static long nanosOf(final Duration time)

@@ -2,6 +2,7 @@
 package io.synod.server;
 
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 
@@ -10,6 +11,9 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.server.PendingProposal.Kind;
+import io.synod.session.Claimant;
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberOrder;
@@ -170,11 +174,30 @@ public final class ClientService implements RequestInbox
             final boolean isLate = replies.isClosed(sessionId) && replica.sessions().isOpen(connection.sessionId);
             if (sessionId > 0 && !isLate)
             {
-                connections.use(connection, sessionId);
+                use(connection, sessionId);
                 connection.isClosedDue |= replies.isClosed(sessionId);
-                services.onRepliesTaken(sessionId, ackedThrough);
+                if (!replies.isClosed(sessionId))
+                {
+                    services.onRepliesTaken(sessionId, ackedThrough);
+                }
             }
             connections.wake(connection);
+        }
+    }
+
+    /**
+     * A closed session has no owner any more, so any client can name it, while the state machine may not yet have
+     * answered its last commands. Those replies must not follow the session to another connection.
+     */
+    private void use(final Connection connection, final long sessionId)
+    {
+        if (sessionId != connection.sessionId)
+        {
+            connections.use(connection, sessionId);
+            if (!replies.isClosed(sessionId))
+            {
+                connections.sendRepliesTo(connection);
+            }
         }
     }
 
@@ -223,10 +246,27 @@ public final class ClientService implements RequestInbox
         final Connection connection = served(connectionId);
         if (connection != null)
         {
-            request(connection, new PendingProposal(Kind.POSITION, nonce, () -> positions.propose(name, nextSequence),
-                result -> result == Proposal.NOT_LEADER ? tellState(connection) :
-                    positions.tell(connection, nonce, name, result)), slot -> slot > 0);
+            final Claimant claimant = services.claimant();
+            requestPosition(connection, nonce, name, () -> positions.propose(name, nextSequence, claimant));
         }
+    }
+
+    @Override
+    public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
+    {
+        final Connection connection = served(connectionId);
+        if (connection != null)
+        {
+            requestPosition(connection, nonce, name, () -> positions.assign(name, owner));
+        }
+    }
+
+    private void requestPosition(
+        final Connection connection, final long nonce, final String name, final LongSupplier proposer)
+    {
+        request(connection, new PendingProposal(Kind.POSITION, nonce, proposer,
+            result -> result == Proposal.NOT_LEADER ? tellState(connection) :
+                positions.tell(connection, nonce, name, result)), slot -> slot > 0);
     }
 
     @Override
@@ -254,7 +294,7 @@ public final class ClientService implements RequestInbox
         {
             return true;
         }
-        connections.use(connection, sessionId);
+        use(connection, sessionId);
         connection.lead(replica.leaderBallot(), requestId);
         // What comes again was counted before.
         final boolean isPaced =
@@ -325,7 +365,7 @@ public final class ClientService implements RequestInbox
         final Connection connection = heard(connectionId);
         if (connection != null)
         {
-            connections.use(connection, sessionId);
+            use(connection, sessionId);
             connection.isCloseWanted = true;
             connections.wake(connection);
         }
@@ -339,8 +379,19 @@ public final class ClientService implements RequestInbox
         {
             final MemberStatus status = new MemberStatus();
             services.fill(status);
+            if (!services.mayReadLog())
+            {
+                status.alarms = status.alarms.stream().map(ClientService::withoutStoredData).toList();
+            }
             connection.tell(nonce, status);
         }
+    }
+
+    /** The text of an error may quote a command or the state. */
+    private static Alarm withoutStoredData(final Alarm alarm)
+    {
+        return alarm.kind() != AlarmKind.ERRORS ? alarm :
+            new Alarm(alarm.kind(), alarm.ageMs(), "the text is shown only to credentials that may read the log");
     }
 
     @Override
@@ -416,7 +467,7 @@ public final class ClientService implements RequestInbox
         final Connection connection = served(connectionId);
         if (connection != null)
         {
-            connections.use(connection, sessionId);
+            use(connection, sessionId);
             services.onRepliesAsked(connectionId, sessionId, requestId);
         }
     }

@@ -185,12 +185,14 @@ final class ConnectionTable
     /** The client uses this session from now on. */
     void use(final Connection connection, final long sessionId)
     {
-        if (sessionId != connection.sessionId)
-        {
-            bySession.remove(connection.sessionId, connection);
-            connection.use(sessionId);
-            bySession.put(sessionId, connection);
-        }
+        bySession.remove(connection.sessionId, connection);
+        connection.use(sessionId);
+    }
+
+    /** The state machine's replies for the connection's session go to this connection from now on. */
+    void sendRepliesTo(final Connection connection)
+    {
+        bySession.put(connection.sessionId, connection);
     }
 
     private void add(final Connection connection)

@@ -4,6 +4,7 @@ package io.synod.server;
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.Proposal;
+import io.synod.session.Claimant;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -28,7 +29,7 @@ public interface MemberServices
         return false;
     }
 
-    /** Whose the session is to be that a client asks for just now, as {@link RightsCheck#ownerOf}; 0 for anybody's. */
+    /** Whose the session is to be that a client asks for just now, as {@link Sender#owner}; 0 for anybody's. */
     default long sessionOwner()
     {
         return 0;
@@ -38,6 +39,24 @@ public interface MemberServices
     default String client()
     {
         return "";
+    }
+
+    /** The sender of the current request, as the owner of named subscriptions. */
+    default Claimant claimant()
+    {
+        return Claimant.ANONYMOUS;
+    }
+
+    /** Whether the sender of the current request may see everything that is stored. */
+    default boolean mayReadLog()
+    {
+        return true;
+    }
+
+    /** Takes a line for the audit log about a request that was rejected. */
+    default void onRefused(final String line)
+    {
+        // There is no audit log.
     }
 
     /** A client has to wait, because it appends more than {@link ClientLimits} allow. */

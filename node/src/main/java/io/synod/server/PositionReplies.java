@@ -6,6 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.Proposal;
 import io.synod.replica.Replica;
+import io.synod.session.Claimant;
 import io.synod.session.SavedPositions;
 import io.synod.transport.client.SavedPosition;
 
@@ -15,7 +16,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 record PositionReplies(Replica replica, MemberServices services)
 {
     /** Proposes a position. Returns the slot of the entry, or a code of {@link Proposal}. */
-    long propose(final String name, final long nextSequence)
+    long propose(final String name, final long nextSequence, final Claimant claimant)
     {
         // If such entries are in the log already, that member lacks them anyway, and refusing more would help nobody.
         if (services.hasOlderMember() && replica.positions().size() == 0)
@@ -23,7 +24,20 @@ record PositionReplies(Replica replica, MemberServices services)
             return Proposal.OLDER_MEMBER;
         }
         final DirectBuffer nameBytes = bytes(name);
-        return replica.savePosition(nameBytes, 0, nameBytes.capacity(), nextSequence);
+        final long result = replica.savePosition(nameBytes, 0, nameBytes.capacity(), nextSequence, claimant);
+        if (result == Proposal.NOT_OWNER)
+        {
+            final String owner = replica.positions().owner(replica.positions().find(nameBytes, 0, name.length()));
+            services.onRefused("refused to " + claimant.name() + ": subscription '" + name + "' " +
+                (owner.isEmpty() ? "has no owner, so only an administrator may remove it" : "belongs to " + owner));
+        }
+        return result;
+    }
+
+    /** Proposes another owner. Returns the slot of the entry, or a code of {@link Proposal}. */
+    long assign(final String name, final String owner)
+    {
+        return replica.assignSubscription(bytes(name), 0, name.length(), owner);
     }
 
     /** Tells where a subscription is now, or why its position was not saved. */

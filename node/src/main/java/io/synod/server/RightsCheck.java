@@ -8,14 +8,16 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 import io.synod.Caller;
+import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
-import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Passes on what a client with keys may ask for, and drops the rest: its own side tells it beforehand what it may do.
- * Connections need no check, because their ids are random and travel sealed.
+ * Passes on the requests that a client's credentials allow, and drops the rest: the client library reports a missing
+ * right before it sends anything. A connection and a session can be used only with the credentials that opened them.
+ * Ids of subscriptions, backups and queries are scoped to a connection. The leader checks who owns a named
+ * subscription, because that depends on undecided entries.
  */
 public final class RightsCheck implements RequestInbox
 {
@@ -30,95 +32,89 @@ public final class RightsCheck implements RequestInbox
             Caller caller, DirectBuffer request, int offset, int length, Consumer<String> refusals);
     }
 
+    /**
+     * Looks up owners, as in {@link Sender#owner}.
+     *
+     * @param ofConnection 0 if there is no such connection.
+     * @param ofSession    0 if the session is closed or has no owner; or {@link #UNDECIDED}.
+     */
+    public record Owners(LongUnaryOperator ofConnection, LongUnaryOperator ofSession)
+    {
+    }
+
     private final RequestInbox next;
-    private final Supplier<Party> sender;
-    private final LongUnaryOperator owners;
+    private final Supplier<Sender> senders;
+    private final Owners owners;
     private final Authorizer authorizer;
     private final Consumer<String> orders;
     private final Consumer<String> refusals;
-    private final Consumer<String> refusalsOfSender;
-    private final Callers callers = new Callers();
+    private final Consumer<String> reasons = this::refuse;
+    /** Of the request that is being checked. */
+    private Sender sender;
 
     /**
      * Checks for a member.
      *
-     * @param sender      who has sent the request that comes just now.
-     * @param owners      whose a session is, as {@link #ownerOf} says it; 0 if it is anybody's, or {@link #UNDECIDED}.
-     * @param authorizer  the state machine's check of commands and queries.
-     * @param orders      gets a line for each order of an administrator.
-     * @param refusals    gets a line for what was refused.
+     * @param senders    supplies the sender of the current request.
+     * @param authorizer the state machine's check of commands and queries.
+     * @param orders     gets a line for each order of an administrator.
+     * @param refusals   gets a line for each rejected request.
      */
     public RightsCheck(
         final RequestInbox next,
-        final Supplier<Party> sender,
-        final LongUnaryOperator owners,
+        final Supplier<Sender> senders,
+        final Owners owners,
         final Authorizer authorizer,
         final Consumer<String> orders,
         final Consumer<String> refusals)
     {
+        this.next = next;
+        this.senders = senders;
         this.owners = owners;
         this.authorizer = authorizer;
-        this.next = next;
-        this.sender = sender;
         this.orders = orders;
         this.refusals = refusals;
-        refusalsOfSender = why -> refusals.accept("refused to " + sender.get() + ": " + why);
+    }
+
+    private boolean refuse(final String why)
+    {
+        refusals.accept("refused to " + sender.party() + ": " + why);
+        return false;
+    }
+
+    /** Begins the check of a request: whether it came with the credentials that opened its connection. */
+    private boolean begin(final long connectionId)
+    {
+        sender = senders.get();
+        // Frames that were still queued when their sender's handshake expired have no rights, and open nothing.
+        return !sender.party().rights().isEmpty() &&
+            (sender.owns(owners.ofConnection.applyAsLong(connectionId)) || refuse("the connection is not its own"));
     }
 
     private boolean may(final Right right)
     {
-        final Party party = sender.get();
-        if (!party.may(right))
-        {
-            refusals.accept("refused to " + party + ": it has no right to " + right.word());
-        }
-        return party.may(right);
+        return sender.party().may(right) || refuse("it has no right to " + right.word());
     }
 
-    /** A number for the name of a party, the same on all members: 32 bits, and never 0. */
-    public static long ownerOf(final Party party)
+    /** Session ids can be guessed, and the replies to commands go to whichever connection used their session last. */
+    private boolean mayUse(final long sessionId)
     {
-        // FNV-1a: each command needs it, so it allocates nothing.
-        long hash = 0xcbf29ce484222325L;
-        for (int i = 0; i < party.name().length(); i++)
-        {
-            hash = (hash ^ party.name().charAt(i)) * 0x100000001b3L;
-        }
-        return hash >>> Integer.SIZE | 1;
+        final long owner = owners.ofSession.applyAsLong(sessionId);
+        return may(Right.APPEND) && owner != UNDECIDED &&
+            (sender.owns(owner) || refuse("session " + sessionId + " is not its own"));
     }
 
-    /**
-     * Whether the sender may use a session: the log says whose it is. Numbers of sessions can be guessed, and the
-     * answers to commands go to whoever has theirs.
-     */
-    private boolean owns(final long sessionId)
-    {
-        final long owner = owners.applyAsLong(sessionId);
-        final boolean isOwn = owner == 0 || owner == ownerOf(sender.get());
-        if (!isOwn && owner != UNDECIDED)
-        {
-            refusals.accept("refused to " + sender.get() + ": session " + sessionId + " is not its own");
-        }
-        return isOwn;
-    }
-
-    /** The log itself has the keys of all. */
     private boolean mayReadLog()
     {
-        final Party party = sender.get();
-        if (!party.prefix().isEmpty())
-        {
-            refusals.accept("refused to " + party + ": it may use keys with its prefix, and not read the log");
-        }
-        return party.prefix().isEmpty() && may(Right.READ);
+        return sender.party().prefix().isEmpty() ? may(Right.READ) :
+            refuse("it may use keys with its prefix, and not read the log");
     }
 
-    /** What to do of a request; null if nothing. */
-    private DirectBuffer allowed(final DirectBuffer request, final int offset, final int length)
+    /** The request to pass on in the place of this one; null if none. */
+    private DirectBuffer authorized(final DirectBuffer request, final int offset, final int length)
     {
-        final Party party = sender.get();
-        return party.isMember() ? request :
-            authorizer.authorize(callers.of(party), request, offset, length, refusalsOfSender);
+        return sender.party().isMember() ? request :
+            authorizer.authorize(sender.caller(), request, offset, length, reasons);
     }
 
     private boolean mayAdminister(final String what)
@@ -126,7 +122,7 @@ public final class RightsCheck implements RequestInbox
         final boolean may = may(Right.ADMINISTER);
         if (may)
         {
-            orders.accept(what + ", asked for by " + sender.get());
+            orders.accept(what + ", asked for by " + sender.party());
         }
         return may;
     }
@@ -139,27 +135,36 @@ public final class RightsCheck implements RequestInbox
         final String responseChannel,
         final int version)
     {
-        next.onConnect(connectionId, repliesStreamId, commandsStreamId, responseChannel, version);
+        if (begin(connectionId))
+        {
+            next.onConnect(connectionId, repliesStreamId, commandsStreamId, responseChannel, version);
+        }
     }
 
     @Override
     public void onDisconnect(final long connectionId)
     {
-        next.onDisconnect(connectionId);
+        if (begin(connectionId))
+        {
+            next.onDisconnect(connectionId);
+        }
     }
 
     @Override
     public void onKeepAlive(final long connectionId, final long sessionId, final long ackedThrough)
     {
-        // The connection is the sender's in any case.
-        final boolean isOwn = owns(sessionId);
-        next.onKeepAlive(connectionId, isOwn ? sessionId : 0, isOwn ? ackedThrough : 0);
+        if (begin(connectionId))
+        {
+            // The connection is kept alive in any case.
+            final boolean isOwn = sessionId != 0 && mayUse(sessionId);
+            next.onKeepAlive(connectionId, isOwn ? sessionId : 0, isOwn ? ackedThrough : 0);
+        }
     }
 
     @Override
     public void onOpenSession(final long connectionId, final long nonce)
     {
-        if (may(Right.APPEND))
+        if (begin(connectionId) && may(Right.APPEND))
         {
             next.onOpenSession(connectionId, nonce);
         }
@@ -174,7 +179,8 @@ public final class RightsCheck implements RequestInbox
         final int offset,
         final int length)
     {
-        final DirectBuffer allowed = may(Right.APPEND) && owns(sessionId) ? allowed(buffer, offset, length) : null;
+        final DirectBuffer allowed =
+            begin(connectionId) && mayUse(sessionId) ? authorized(buffer, offset, length) : null;
         final boolean isSame = allowed == buffer;
         return allowed == null || next.onAppend(connectionId, sessionId, requestId,
             allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
@@ -183,7 +189,7 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onCloseSession(final long connectionId, final long sessionId)
     {
-        if (may(Right.APPEND) && owns(sessionId))
+        if (begin(connectionId) && mayUse(sessionId))
         {
             next.onCloseSession(connectionId, sessionId);
         }
@@ -192,7 +198,7 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onAskAnswers(final long connectionId, final long sessionId, final long requestId)
     {
-        if (may(Right.APPEND) && owns(sessionId))
+        if (begin(connectionId) && mayUse(sessionId))
         {
             next.onAskAnswers(connectionId, sessionId, requestId);
         }
@@ -201,7 +207,7 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onSubscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
-        if (mayReadLog())
+        if (begin(connectionId) && mayReadLog())
         {
             next.onSubscribe(connectionId, subscriptionId, fromSequence);
         }
@@ -210,7 +216,10 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onUnsubscribe(final long connectionId, final long subscriptionId)
     {
-        next.onUnsubscribe(connectionId, subscriptionId);
+        if (begin(connectionId))
+        {
+            next.onUnsubscribe(connectionId, subscriptionId);
+        }
     }
 
     @Override
@@ -222,7 +231,7 @@ public final class RightsCheck implements RequestInbox
         final int offset,
         final int length)
     {
-        final DirectBuffer allowed = may(Right.READ) ? allowed(query, offset, length) : null;
+        final DirectBuffer allowed = begin(connectionId) && may(Right.READ) ? authorized(query, offset, length) : null;
         if (allowed != null)
         {
             final boolean isSame = allowed == query;
@@ -234,13 +243,16 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onAskStatus(final long connectionId, final long nonce)
     {
-        next.onAskStatus(connectionId, nonce);
+        if (begin(connectionId))
+        {
+            next.onAskStatus(connectionId, nonce);
+        }
     }
 
     @Override
     public void onAskPosition(final long connectionId, final long nonce, final String after)
     {
-        if (mayReadLog())
+        if (begin(connectionId) && mayReadLog())
         {
             next.onAskPosition(connectionId, nonce, after);
         }
@@ -250,16 +262,26 @@ public final class RightsCheck implements RequestInbox
     public void onSavePosition(
         final long connectionId, final long nonce, final String name, final long nextSequence)
     {
-        if (nextSequence == 0 ? mayAdminister("subscription '" + name + "' removed") : mayReadLog())
+        if (begin(connectionId) && (nextSequence == SubscriptionDescriptor.REMOVED && sender.caller().mayAdminister() ?
+            mayAdminister("subscription '" + name + "' removed") : mayReadLog()))
         {
             next.onSavePosition(connectionId, nonce, name, nextSequence);
         }
     }
 
     @Override
+    public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
+    {
+        if (begin(connectionId) && mayAdminister("subscription '" + name + "' assigned to '" + owner + "'"))
+        {
+            next.onAssignSubscription(connectionId, nonce, name, owner);
+        }
+    }
+
+    @Override
     public void onTakeSnapshot(final long connectionId, final long nonce)
     {
-        if (mayAdminister("snapshot"))
+        if (begin(connectionId) && mayAdminister("snapshot"))
         {
             next.onTakeSnapshot(connectionId, nonce);
         }
@@ -269,7 +291,8 @@ public final class RightsCheck implements RequestInbox
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
-        if (mayAdminister("backup"))
+        // A backup contains everything that is stored.
+        if (begin(connectionId) && may(Right.ADMINISTER) && mayReadLog() && mayAdminister("backup"))
         {
             next.onAskBackup(connectionId, backupId, leastSlot, bytesPerSecond);
         }
@@ -278,7 +301,7 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onChangeMember(final long connectionId, final long nonce, final MemberOrder order)
     {
-        if (mayAdminister("change of members: " + order))
+        if (begin(connectionId) && mayAdminister("change of members: " + order))
         {
             next.onChangeMember(connectionId, nonce, order);
         }

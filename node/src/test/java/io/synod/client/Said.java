@@ -181,6 +181,12 @@ final class Said implements MemberLinks
         }
 
         @Override
+        public boolean sendAssignSubscription(final long nonce, final String name, final String owner)
+        {
+            return say("assign " + name + " " + owner);
+        }
+
+        @Override
         public boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
         {
             return say("save " + name + " " + nextSequence);

@@ -97,6 +97,12 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
+    public boolean sendAssignSubscription(final long nonce, final String name, final String owner)
+    {
+        return true;
+    }
+
+    @Override
     public boolean sendSavePosition(final long nonce, final String name, final long nextSequence)
     {
         return true;

@@ -27,7 +27,7 @@ import io.synod.journal.RecordDescriptor;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.EntryKind;
-import io.synod.server.RightsCheck;
+import io.synod.server.Sender;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
@@ -96,8 +96,8 @@ final class KeysTest
             assertThrows(ConfigException.class, () -> billing.subscribe(1, null));
             assertEquals(2, node.append(new byte[1]).get());
         }
-        assertEquals(Set.of(RightsCheck.ownerOf(Party.client("billing", Party.Right.parse("append"))),
-            RightsCheck.ownerOf(Party.MEMBER)), ownersOfSessions());
+        assertEquals(Set.of(Sender.of(Party.client("billing", Party.Right.parse("append"))).owner(),
+            Sender.of(Party.MEMBER).owner()), ownersOfSessions());
     }
 
     private Set<Long> ownersOfSessions()

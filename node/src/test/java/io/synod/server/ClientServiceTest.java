@@ -100,6 +100,26 @@ final class ClientServiceTest
         return service.onResult(session, requestId, requestId, ANSWER, 0, length);
     }
 
+    /** A closed session has no owner, and the state machine may not yet have answered its last command. */
+    @Test
+    void theLastRepliesOfAClosedSessionGoToNoOtherConnection()
+    {
+        service.onConnect(CLIENT + 1, 3, 4, "elsewhere", 2);
+        final long session = openSession(1);
+        append(session, 1);
+        service.onCloseSession(CLIENT, session);
+        pass(SECOND_NS);
+
+        service.onKeepAlive(CLIENT + 1, session, 0);
+        service.onAskAnswers(CLIENT + 1, session, 1);
+        result(session, 1, 8);
+        pass(SECOND_NS);
+
+        assertEquals(List.of("closed", "state"),
+            toldOthers.words.stream().map(text -> text.split(" ")[0]).distinct().sorted().toList());
+        assertTrue(told.last("result").startsWith("result"));
+    }
+
     @Test
     void aClientThatConnectsBeforeTheFirstWorkIsNotForgotten()
     {

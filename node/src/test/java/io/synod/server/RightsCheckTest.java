@@ -20,6 +20,7 @@ import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
+import io.synod.transport.keys.Sessions;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -38,9 +39,11 @@ final class RightsCheckTest
             .forEach(name -> NEEDED.put(name, Right.APPEND));
         Stream.of("onSubscribe", "onAskMachine", "onAskPosition", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
-        Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember")
+        Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));
     }
+
+    private static final long BILLING_IN_RELEASE_3 = 0x40055703L;
 
     private final List<String> passed = new ArrayList<>();
     private final List<String> audit = new ArrayList<>();
@@ -48,6 +51,7 @@ final class RightsCheckTest
     private DirectBuffer instead;
     /** Of each session. */
     private long owner;
+    private long connectionOwner;
     private Object[] passedWith;
     private final RequestInbox checked = new RightsCheck(
         (RequestInbox)Proxy.newProxyInstance(
@@ -58,10 +62,14 @@ final class RightsCheckTest
                 passed.add(method.getName() + (isReplaced ? " of " + arguments[arguments.length - 1] : ""));
                 return method.getReturnType() == boolean.class ? true : null;
             }),
-        () -> party, session -> owner,
-        (prefix, request, offset, length, refusals) ->
+        () -> Sender.of(party), new RightsCheck.Owners(connection -> connectionOwner, session -> owner),
+        (caller, request, offset, length, refusals) ->
         {
-            refusals.accept("not below " + prefix);
+            if (caller.prefix().isEmpty())
+            {
+                return request;
+            }
+            refusals.accept("not below " + caller.prefix());
             return instead;
         },
         audit::add, audit::add);
@@ -90,7 +98,9 @@ final class RightsCheckTest
                 assertTrue(NEEDED.containsKey(method.getName()), "say which right " + method.getName() + " needs");
                 final Right needed = NEEDED.get(method.getName());
                 call(method);
-                assertEquals(needed == null || needed == right ? List.of(method.getName()) : List.of(), passed,
+                // A backup needs read as well.
+                final boolean isAllowed = needed == null || needed == right && !"onAskBackup".equals(method.getName());
+                assertEquals(isAllowed ? List.of(method.getName()) : List.of(), passed,
                     method.getName() + " with " + right);
             }
         }
@@ -133,7 +143,7 @@ final class RightsCheckTest
     @Test
     void nobodyUsesTheSessionOfAnother()
     {
-        owner = RightsCheck.ownerOf(Party.client("billing", EnumSet.of(Right.APPEND)));
+        owner = Sender.of(Party.client("billing", EnumSet.of(Right.APPEND))).owner();
         party = Party.client("crow", EnumSet.of(Right.APPEND));
         checked.onKeepAlive(2, 1, 5);
         assertArrayEquals(new Object[]{2L, 0L, 0L}, passedWith, "only the connection is kept");
@@ -144,9 +154,61 @@ final class RightsCheckTest
 
         assertEquals(List.of(), passed);
         assertEquals(List.of("refused to crow append: session 1 is not its own"), List.copyOf(Set.copyOf(audit)));
-        party = Party.client("billing", EnumSet.of(Right.APPEND, Right.READ));
+        party = Party.client("billing", EnumSet.of(Right.APPEND), "other/");
+        checked.onAskAnswers(3, 1, 1);
+        assertEquals(List.of(), passed, "other credentials with the same name");
+        party = Party.client("billing", EnumSet.of(Right.APPEND));
         checked.onAskAnswers(3, 1, 1);
         assertEquals(List.of("onAskAnswers"), passed);
+    }
+
+    /** Release 0.0.3 records 32 bits of a hash of the name. */
+    @Test
+    void aSessionThatAnEarlierReleaseOpenedBelongsToItsName()
+    {
+        party = Party.client("billing", EnumSet.of(Right.APPEND));
+        owner = BILLING_IN_RELEASE_3;
+        checked.onAskAnswers(1, 1, 1);
+        party = Party.client("crow", EnumSet.of(Right.APPEND));
+        checked.onAskAnswers(1, 1, 1);
+        assertEquals(List.of("onAskAnswers"), passed);
+    }
+
+    @Test
+    void namesWithTheSameHashDoNotShareSessions()
+    {
+        final Sender first = Sender.of(Party.client("team-ajippl", EnumSet.of(Right.APPEND)));
+        party = Party.client("team-lzvcvs", EnumSet.of(Right.APPEND));
+        assertEquals((int)first.owner(), (int)Sender.of(party).owner());
+        owner = first.owner();
+        checked.onAskAnswers(1, 1, 1);
+        assertEquals(List.of(), passed);
+    }
+
+    @Test
+    void aSessionWithoutAnOwnerStillNeedsTheRightToAppend()
+    {
+        party = Party.client("reader", EnumSet.of(Right.READ));
+        checked.onKeepAlive(2, 1, 5);
+        assertArrayEquals(new Object[]{2L, 0L, 0L}, passedWith);
+    }
+
+    @Test
+    void noRequestPassesOnTheConnectionOfAnotherOrWithoutAnyRight() throws Exception
+    {
+        connectionOwner = Sender.of(Party.client("billing", EnumSet.allOf(Right.class))).owner();
+        party = Party.client("crow", EnumSet.allOf(Right.class));
+        for (final Method method : RequestInbox.class.getMethods())
+        {
+            call(method);
+        }
+        connectionOwner = 0;
+        party = Sessions.NOBODY.party();
+        for (final Method method : RequestInbox.class.getMethods())
+        {
+            call(method);
+        }
+        assertEquals(List.of(), passed);
     }
 
     /** Whoever guesses the next number would have it before its owner. */
@@ -162,9 +224,9 @@ final class RightsCheckTest
     }
 
     @Test
-    void removingASubscriptionIsAdministration()
+    void removingASubscriptionIsAdministrationUnlessTheClientMayOwnIt()
     {
-        party = Party.client("reader", EnumSet.of(Right.READ));
+        party = Party.client("writer", EnumSet.of(Right.APPEND));
         checked.onSavePosition(1, 1, "billing", 0);
         assertEquals(List.of(), passed);
 

@@ -16,7 +16,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+---------------+-------+-------+- - - - - - - - - - - - -+
  * </pre>
  * All little-endian. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}; that of a
- * {@link EntryKind#SESSION_OPEN} is {@code owner(4) zero(4)}, or empty if the session is anybody's.
+ * {@link EntryKind#SESSION_OPEN} is {@code owner(8)}, or empty if the session is anybody's. Release 0.0.3 uses only
+ * the lower half of the owner.
  */
 public final class BatchDescriptor
 {
@@ -98,7 +99,7 @@ public final class BatchDescriptor
     /** Whose the session is that an entry opens; 0 if it is anybody's. */
     public static long owner(final Entry entry)
     {
-        return entry.length() == 0 ? 0 : entry.buffer().getInt(entry.offset(), LITTLE_ENDIAN) & 0xFFFF_FFFFL;
+        return entry.length() == 0 ? 0 : entry.buffer().getLong(entry.offset(), LITTLE_ENDIAN);
     }
 
     /**

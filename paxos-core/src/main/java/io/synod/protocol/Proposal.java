@@ -75,6 +75,9 @@ public final class Proposal
     /** A voter that stays has not heard of the last change: bring it back, or remove or replace that one first. */
     public static final long LEFT_BEHIND = -21;
 
+    /** The named subscription belongs to another client. */
+    public static final long NOT_OWNER = -22;
+
     private Proposal()
     {
     }

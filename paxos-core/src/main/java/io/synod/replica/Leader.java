@@ -15,7 +15,7 @@ import io.synod.role.Limits;
 import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 import io.synod.role.Proposer;
-import io.synod.session.SavedPositions;
+import io.synod.session.Claimant;
 
 /** A member while it leads one ballot: proposes, replicates, decides, hands over. */
 final class Leader extends ReplicaPart
@@ -25,6 +25,7 @@ final class Leader extends ReplicaPart
     final Pipeline pipeline;
     private final PeerStreams streams;
     private final MembershipRules rules;
+    private final PositionRules positions;
     private final HandOver handOver;
     private final Successor successor;
     /** The first slot behind the backup that the cluster was restored from. */
@@ -43,6 +44,7 @@ final class Leader extends ReplicaPart
         handOver = new HandOver(config.timing());
         streams = new PeerStreams(this);
         rules = new MembershipRules(config, group, step, links);
+        positions = new PositionRules(log.positions, pipeline, this::proposePosition);
         successor = new Successor(this);
     }
 
@@ -61,6 +63,7 @@ final class Leader extends ReplicaPart
         pipeline.start(ballot, fromSlot, fence, recoveredBytes);
         handOver.end();
         successor.start();
+        positions.start();
         lease.onElected(step.nowNs());
         isDecisionHeldBack = false;
         isFirstDue = true;
@@ -145,19 +148,24 @@ final class Leader extends ReplicaPart
         return propose(proposer.makeClose(pipeline.nextSlot(), sessionId, reason, step.timeNs()));
     }
 
-    long savePosition(final DirectBuffer name, final int offset, final int length, final long nextSequence)
+    long savePosition(
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
     {
-        final boolean isNew = nextSequence != SubscriptionDescriptor.REMOVED &&
-            log.positions.find(name, offset, length) == SavedPositions.NOT_FOUND;
-        if (isNew && log.positions.isFull())
-        {
-            return Proposal.SUBSCRIPTION_LIMIT;
-        }
         if (nextSequence > proposer.nextSequence())
         {
             // Somebody has read commands that are not in this chain: there is a later leader.
             return Proposal.NOT_LEADER;
         }
+        return positions.save(name, offset, length, nextSequence, claimant);
+    }
+
+    long assignSubscription(final DirectBuffer name, final int offset, final int length, final String owner)
+    {
+        return positions.assign(name, offset, length, owner);
+    }
+
+    private long proposePosition(final long nextSequence, final DirectBuffer name, final int offset, final int length)
+    {
         final long refusal = refusal(SubscriptionDescriptor.alignedLength(length));
         return refusal != 0 ? refusal : propose(proposer.makeSubscription(
             pipeline.nextSlot(), nextSequence, name, offset, length, step.timeNs()));

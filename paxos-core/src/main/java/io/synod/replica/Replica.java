@@ -14,6 +14,7 @@ import io.synod.quorum.Group;
 import io.synod.role.FillSource;
 import io.synod.role.ReadRounds;
 import io.synod.role.ReplicatedClock;
+import io.synod.session.Claimant;
 import io.synod.session.LogState;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
@@ -125,8 +126,8 @@ public final class Replica extends ReplicaPart
 
     /**
      * Opens a session and returns its id, or a code of {@link Proposal}. The session is open when
-     * {@link #decidedThrough()} reaches the id while this member still leads the same ballot. The owner is a number of
-     * 32 bits, which members of the first releases do not know, or 0 if the session is anybody's.
+     * {@link #decidedThrough()} reaches the id while this member still leads the same ballot. The owner is as in
+     * {@link SessionTable#ownerOf}; members of the first releases know only 0, for a session that is anybody's.
      */
     public long openSession(final long owner)
     {
@@ -151,9 +152,30 @@ public final class Replica extends ReplicaPart
      */
     public long savePosition(final DirectBuffer name, final int offset, final int length, final long nextSequence)
     {
+        return savePosition(name, offset, length, nextSequence, Claimant.ANONYMOUS);
+    }
+
+    /**
+     * As above, for a client that must own the name, and becomes its owner if it has none. That takes further entries:
+     * call this again after {@link Proposal#WINDOW_FULL}.
+     */
+    public long savePosition(
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
+    {
         leader.beginInput();
         return step.end(memberRole.isLeader() ?
-            leader.savePosition(name, offset, length, nextSequence) : Proposal.NOT_LEADER);
+            leader.savePosition(name, offset, length, nextSequence, claimant) : Proposal.NOT_LEADER);
+    }
+
+    /**
+     * Gives a named subscription to another owner, of 1 to {@code OwnerRecord.MAX_OWNER_LENGTH} characters. Returns the
+     * slot of the entry, or a code of {@link Proposal}: {@code NO_CHANGE} if there is no such name.
+     */
+    public long assignSubscription(final DirectBuffer name, final int offset, final int length, final String owner)
+    {
+        leader.beginInput();
+        return step.end(memberRole.isLeader() ?
+            leader.assignSubscription(name, offset, length, owner) : Proposal.NOT_LEADER);
     }
 
     /**

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.session;
 
-import java.nio.ByteBuffer;
-
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,7 +12,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Where each named subscription goes on: the sequence of the next command that it needs. A position only moves forward,
- * so whatever comes late or twice changes nothing; it is gone when its name is removed.
+ * so whatever comes late or twice changes nothing; it is gone when its name is removed. A name may have an owner: see
+ * {@link OwnerRecord}.
  */
 public final class SavedPositions
 {
@@ -24,23 +23,38 @@ public final class SavedPositions
     /** Returned by {@link #find} for a name that is not here. */
     public static final int NOT_FOUND = -1;
 
-    /** The position of one name. Only names that come and go allocate. */
+    private static final int MAX_COPIED_LENGTH =
+        Long.BYTES + SubscriptionDescriptor.alignedLength(SubscriptionDescriptor.MAX_NAME_LENGTH);
+
+    /** The position of one name. */
     private static final class Saved
     {
         private final UnsafeBuffer name;
         private long nextSequence;
         private long timeNs;
+        private String owner = "";
+        /** Null until it is needed, which it never is in a cluster without credentials. */
+        private byte[] key;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
         {
             name = new UnsafeBuffer(new byte[length]);
             name.putBytes(0, from, offset, length);
         }
+
+        private byte[] key()
+        {
+            if (key == null)
+            {
+                key = OwnerRecord.keyOf(name.byteArray());
+            }
+            return key;
+        }
     }
 
     private Saved[] all = {};
 
-    /** Takes the next decided entry of kind {@code SUBSCRIPTION}, which moves or removes a position. */
+    /** Takes the next decided entry of kind {@code SUBSCRIPTION}, which changes a position or an owner. */
     public void onEntry(final Entry entry)
     {
         take(entry.buffer(), entry.offset(), entry.timeNs());
@@ -51,6 +65,11 @@ public final class SavedPositions
         final long nextSequence = SubscriptionDescriptor.nextSequence(body, offset);
         final int nameOffset = offset + SubscriptionDescriptor.HEADER_LENGTH;
         final int nameLength = SubscriptionDescriptor.nameLength(body, offset);
+        if (nextSequence == SubscriptionDescriptor.REMOVED && OwnerRecord.is(body, nameOffset, nameLength))
+        {
+            takeOwner(body, nameOffset, nameLength);
+            return;
+        }
         int i = find(body, nameOffset, nameLength);
         if (nextSequence == SubscriptionDescriptor.REMOVED)
         {
@@ -72,6 +91,18 @@ public final class SavedPositions
         final Saved saved = all[i];
         saved.nextSequence = Math.max(saved.nextSequence, nextSequence);
         saved.timeNs = timeNs;
+    }
+
+    private void takeOwner(final DirectBuffer record, final int offset, final int length)
+    {
+        for (final Saved saved : all)
+        {
+            if (OwnerRecord.hasKey(record, offset, saved.key()))
+            {
+                saved.owner = OwnerRecord.owner(record, offset, length);
+                return;
+            }
+        }
     }
 
     public int size()
@@ -155,6 +186,18 @@ public final class SavedPositions
         return all[i].timeNs;
     }
 
+    /** The client that owns a name; empty if none does. */
+    public String owner(final int i)
+    {
+        return all[i].owner;
+    }
+
+    /** The {@link OwnerRecord} that gives the name at an index to an owner. */
+    public DirectBuffer ownerRecord(final int i, final String owner)
+    {
+        return OwnerRecord.of(all[i].key(), owner);
+    }
+
     /** The least position that is not below a sequence; {@code Long.MAX_VALUE} if there is none. */
     public long leastFrom(final long sequence)
     {
@@ -172,25 +215,29 @@ public final class SavedPositions
 
     /**
      * A copy for a snapshot and for {@link #load}: of each position its time (8 bytes) and then a
-     * {@link SubscriptionDescriptor}.
+     * {@link SubscriptionDescriptor}. If the name has an owner, its {@link OwnerRecord} follows in the same form.
      */
     public DirectBuffer copy()
     {
-        int length = 0;
-        for (final Saved saved : all)
-        {
-            length += Long.BYTES + SubscriptionDescriptor.alignedLength(saved.name.capacity());
-        }
-        final UnsafeBuffer copy = new UnsafeBuffer(ByteBuffer.allocateDirect(length));
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[2 * all.length * MAX_COPIED_LENGTH]);
         int at = 0;
         for (final Saved saved : all)
         {
-            copy.putLong(at, saved.timeNs, LITTLE_ENDIAN);
-            at += Long.BYTES;
-            SubscriptionDescriptor.put(copy, at, saved.nextSequence, saved.name, 0, saved.name.capacity());
-            at += SubscriptionDescriptor.alignedLength(saved.name.capacity());
+            at = put(copy, at, saved.timeNs, saved.nextSequence, saved.name);
+            if (!saved.owner.isEmpty())
+            {
+                at = put(copy, at, 0, SubscriptionDescriptor.REMOVED, OwnerRecord.of(saved.key(), saved.owner));
+            }
         }
-        return copy;
+        return new UnsafeBuffer(copy, 0, at);
+    }
+
+    private static int put(
+        final UnsafeBuffer copy, final int at, final long timeNs, final long nextSequence, final DirectBuffer name)
+    {
+        copy.putLong(at, timeNs, LITTLE_ENDIAN);
+        SubscriptionDescriptor.put(copy, at + Long.BYTES, nextSequence, name, 0, name.capacity());
+        return at + Long.BYTES + SubscriptionDescriptor.alignedLength(name.capacity());
     }
 
     /** Replaces all positions by those of a copy. */
@@ -214,6 +261,7 @@ public final class SavedPositions
         for (final Saved saved : all)
         {
             digest = 31 * (31 * (31 * digest + saved.name.hashCode()) + saved.nextSequence) + saved.timeNs;
+            digest += saved.owner.hashCode();
         }
         return digest;
     }

@@ -27,7 +27,7 @@ public final class SessionTable
     private final long[] ids;
     private final long[] lastRequestIds;
     private final long[] lastTimesNs;
-    /** As in {@link BatchDescriptor#owner}: 32 bits. */
+    /** As in {@link BatchDescriptor#owner}. */
     private final long[] owners;
     /** The ring of each open session; null at a free place. */
     private final long[][] sequences;
@@ -208,6 +208,11 @@ public final class SessionTable
         final int i = open(sessionId, timeNs, owner);
         lastRequestIds[i] = lastRequestId;
         return i;
+    }
+
+    void restoreOwner(final int i, final long owner)
+    {
+        owners[i] = owner;
     }
 
     long lastRequestIdAt(final int i)

@@ -15,7 +15,9 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *    8 bytes each, little-endian, for each session:
  *    id | last request id | its time | number of sequences | sequences of the last requests, oldest first
  * </pre>
- * The upper half of the number of sequences is the session's owner, as in {@link SessionTable#ownerOf}.
+ * The upper half of the number of sequences is the lower half of the session's {@link SessionTable#ownerOf owner}. If
+ * the owner's upper half is not 0, it comes before the oldest sequence and is counted as one, with the sign bit set.
+ * Earlier releases take a negative sequence for one that is no longer kept.
  */
 public final class SessionsCopy
 {
@@ -41,7 +43,7 @@ public final class SessionsCopy
         for (int place = 0; place < isPending.length; place++)
         {
             isPending[place] = table.sessionIdAt(place) != 0;
-            total += isPending[place] ? HEAD_LENGTH + (long)table.rememberedAt(place) * Long.BYTES : 0;
+            total += isPending[place] ? HEAD_LENGTH + (long)countAt(place) * Long.BYTES : 0;
         }
         buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.toIntExact(total)));
     }
@@ -81,11 +83,25 @@ public final class SessionsCopy
         put(table.sessionIdAt(place));
         put(lastRequestId);
         put(table.lastTimeNsAt(place));
-        put(count | table.ownerAt(place) << Integer.SIZE);
+        put(countAt(place) | table.ownerAt(place) << Integer.SIZE);
+        if (upperOwnerAt(place) != 0)
+        {
+            put(Long.MIN_VALUE | upperOwnerAt(place));
+        }
         for (long requestId = lastRequestId - count + 1; requestId <= lastRequestId; requestId++)
         {
             put(table.sequenceAt(place, requestId));
         }
+    }
+
+    private int countAt(final int place)
+    {
+        return table.rememberedAt(place) + (upperOwnerAt(place) == 0 ? 0 : 1);
+    }
+
+    private long upperOwnerAt(final int place)
+    {
+        return table.ownerAt(place) >>> Integer.SIZE;
     }
 
     private void put(final long value)
@@ -109,7 +125,15 @@ public final class SessionsCopy
             // A table that remembers fewer requests keeps the last ones.
             for (long requestId = lastRequestId - count + 1; requestId <= lastRequestId; requestId++)
             {
-                into.sequenceAt(place, requestId, from.getLong(at, LITTLE_ENDIAN));
+                final long sequence = from.getLong(at, LITTLE_ENDIAN);
+                if (sequence < 0)
+                {
+                    into.restoreOwner(place, sequence << Integer.SIZE | countAndOwner >>> Integer.SIZE);
+                }
+                else
+                {
+                    into.sequenceAt(place, requestId, sequence);
+                }
                 at += Long.BYTES;
             }
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
+import io.synod.session.Claimant;
 import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 
@@ -20,6 +22,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class SavePositionTest
 {
     private static final long SECOND_NS = 1_000_000_000L;
+    private static final UnsafeBuffer BILLING = new UnsafeBuffer("billing".getBytes(US_ASCII));
+    private static final Claimant ANN = new Claimant("ann", false);
+    private static final Claimant BOB = new Claimant("bob", false);
 
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))
@@ -69,6 +74,82 @@ final class SavePositionTest
         assertTrue(save(leader, "a", 11) > 0);
         assertEquals(11, leader.offer(session, 11, command, 0, 8));
         assertTrue(save(leader, "a", 12) > 0, "a command in the open batch counts");
+    }
+
+    private long saveAs(final Claimant claimant, final long nextSequence)
+    {
+        return leader.savePosition(BILLING, 0, BILLING.capacity(), nextSequence, claimant);
+    }
+
+    /** Repeats the request as a member does for its client, and lets the result be decided. */
+    private long finish(final LongSupplier request)
+    {
+        long result = Proposal.WINDOW_FULL;
+        for (int i = 0; i < 5 && result == Proposal.WINDOW_FULL; i++)
+        {
+            result = request.getAsLong();
+            cluster.run(SECOND_NS / 10);
+        }
+        return result;
+    }
+
+    private void assertEverywhere(final String owner, final long nextSequence)
+    {
+        for (int i = 0; i < 3; i++)
+        {
+            final SavedPositions positions = cluster.replica(i).positions();
+            assertEquals("1 " + owner + " " + nextSequence,
+                positions.size() + " " + positions.owner(0) + " " + positions.nextSequence(0));
+        }
+    }
+
+    @Test
+    void onlyTheOwnerAndAdministratorsMoveOrRemoveAName()
+    {
+        assertTrue(finish(() -> saveAs(ANN, 3)) > 0);
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, 9)));
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, 0)));
+        assertEverywhere("ann", 3);
+
+        assertTrue(finish(() -> saveAs(new Claimant("root", true), 5)) > 0);
+        assertEverywhere("ann", 5);
+        assertTrue(finish(() -> saveAs(ANN, 0)) > 0);
+        assertTrue(finish(() -> saveAs(BOB, 2)) > 0);
+        assertEverywhere("bob", 2);
+    }
+
+    @Test
+    void aClientThatLosesTheRaceForANameHasNotMovedIt()
+    {
+        assertEquals(Proposal.WINDOW_FULL, saveAs(BOB, 9));
+        cluster.run(SECOND_NS / 10);
+        assertEquals(Proposal.WINDOW_FULL, saveAs(ANN, 1));
+        assertEquals(Proposal.WINDOW_FULL, saveAs(BOB, 9), "the owner is not decided");
+
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, 9)));
+        assertEverywhere("ann", 1);
+    }
+
+    @Test
+    void aNameWithoutAnOwnerKeepsItsPositionAndGoesToItsNextUser()
+    {
+        save(leader, "billing", 4);
+        cluster.run(SECOND_NS);
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(BOB, 0)));
+
+        assertTrue(finish(() -> saveAs(ANN, 1)) > 0);
+        assertEverywhere("ann", 4);
+    }
+
+    @Test
+    void theFormerOwnerCannotUndoAnAssignmentThatIsInFlight()
+    {
+        finish(() -> saveAs(ANN, 3));
+        assertTrue(leader.assignSubscription(BILLING, 0, BILLING.capacity(), "bob") > 0);
+
+        assertEquals(Proposal.NOT_OWNER, finish(() -> saveAs(ANN, 9)));
+        assertEverywhere("bob", 3);
+        assertEquals(Proposal.NO_CHANGE, leader.assignSubscription(BILLING, 0, 4, "bob"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,30 @@ final class SavedPositionsTest
             listed.add(positions.name(i).getStringWithoutLengthAscii(0, positions.name(i).capacity()));
         }
         assertEquals(names, listed);
+    }
+
+    /** Earlier releases check the same of each descriptor, and no client can create a name with a blank. */
+    @Test
+    void anOwnerIsCopiedAsTheRemovalOfANameThatCannotExist()
+    {
+        final String longest = "n".repeat(SubscriptionDescriptor.MAX_NAME_LENGTH);
+        final String owner = "o".repeat(OwnerRecord.MAX_OWNER_LENGTH);
+        positions.onEntry(entry("free", 3, 1));
+        positions.onEntry(entry(longest, 7, 2));
+        final DirectBuffer record = positions.ownerRecord(1, owner);
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[SubscriptionDescriptor.alignedLength(record.capacity())]);
+        SubscriptionDescriptor.put(body, 0, SubscriptionDescriptor.REMOVED, record, 0, record.capacity());
+        final Entry entry = entry("any", 0, 3).body(body, 0, body.capacity());
+        assertTrue(BatchDescriptor.isWellFormed(entry));
+        assertEquals(' ', record.getByte(0));
+
+        positions.onEntry(entry);
+        final SavedPositions loaded = new SavedPositions();
+        loaded.load(positions.copy());
+
+        assertEquals(List.of("", owner), List.of(loaded.owner(0), loaded.owner(1)));
+        assertEquals(positions.digest(), loaded.digest());
+        assertEquals(7, positionOf(loaded, longest));
     }
 
     @Test

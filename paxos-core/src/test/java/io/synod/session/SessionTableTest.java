@@ -144,7 +144,7 @@ final class SessionTableTest
                 final SessionTable dense = new SessionTable(8, 2);
                 for (int i = 0; i < 8; i++)
                 {
-                    dense.onEntry(Entries.sessionOpen(first + i * 7L, BALLOT, i - 4));
+                    dense.onEntry(Entries.sessionOpen(first + i * 7L, BALLOT, Integer.toUnsignedLong(i - 4)));
                     dense.onCommand(first + i * 7L, 1, 1000 + i, 0);
                 }
                 dense.onEntry(Entries.sessionClose(99, BALLOT, 1, first + closed * 7L));

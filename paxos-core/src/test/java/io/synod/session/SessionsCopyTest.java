@@ -81,7 +81,7 @@ final class SessionsCopyTest
         {
             open.add(nextSlot);
             return random.nextBoolean() ? Entries.sessionOpen(nextSlot, BALLOT) :
-                Entries.sessionOpen(nextSlot, BALLOT, random.nextInt());
+                Entries.sessionOpen(nextSlot, BALLOT, random.nextLong() >>> (random.nextBoolean() ? 1 : Integer.SIZE));
         }
         final int i = random.nextInt(open.size());
         if (random.nextInt(4) == 0)

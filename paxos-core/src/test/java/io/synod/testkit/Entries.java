@@ -32,10 +32,10 @@ public final class Entries
     }
 
     /** Opens a session for an owner, as in {@link BatchDescriptor#owner}. */
-    public static Entry sessionOpen(final long slot, final long ballot, final int owner)
+    public static Entry sessionOpen(final long slot, final long ballot, final long owner)
     {
         final UnsafeBuffer body = new UnsafeBuffer(new byte[BatchDescriptor.OPEN_LENGTH]);
-        body.putInt(0, owner, ByteOrder.LITTLE_ENDIAN);
+        body.putLong(0, owner, ByteOrder.LITTLE_ENDIAN);
         return sealed(base(slot, ballot).kind(EntryKind.SESSION_OPEN).body(body, 0, body.capacity()));
     }
 

@@ -78,7 +78,7 @@ final class UsersMistakesTest
         assertRefusal("FILE is missing", "recover", directory.toString());
         assertRefusal("there is no directory " + directory, "recover", "--check", directory.toString());
         assertRefusal("--members is missing", "subscriptions");
-        assertRefusal("'remove' must be 'remove NAME', or nothing to list all", "subscriptions", "remove");
+        assertRefusal("'remove' must be 'remove NAME', 'assign NAME CLIENT', or nothing", "subscriptions", "remove");
         assertRefusal("'0=no.such.host.invalid:20110' has a host name that this machine cannot resolve",
             "status", "--members", "0=no.such.host.invalid:20110");
         assertRefusal("--rate fast must be a number a second", "append", "--members", MEMBERS, "--rate", "fast");

@@ -139,8 +139,20 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         return connection.work() + connection.pollReplies() + core.work();
     }
 
+    private void checkOwner()
+    {
+        if (position.refusal() == Proposal.NOT_OWNER)
+        {
+            // The next poll asks again.
+            position.save(name, nextSequence());
+            throw new IllegalStateException("named subscription '" + name + "' belongs to another client. Use " +
+                "another name, or have an administrator run 'synod subscriptions assign " + name + " CLIENT'");
+        }
+    }
+
     private void explainRefusal()
     {
+        checkOwner();
         if (position.refusal() == Proposal.OLDER_MEMBER)
         {
             // The next poll asks again.
@@ -248,6 +260,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
                 throw new InterruptedException("interrupted while the position of '" + name + "' was saved");
             }
             idle.idle(work(clock.nanoTime()));
+            checkOwner();
         }
         return true;
     }

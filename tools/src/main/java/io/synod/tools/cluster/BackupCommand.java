@@ -254,6 +254,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             complain("member " + memberId + " does not answer; 'synod doctor' says why");
         }
         KeyFile.partyOf(config.transport().keys()).require(Right.ADMINISTER);
+        KeyFile.partyOf(config.transport().keys()).require(Right.READ);
         try (BackupClient client = new BackupClient(ClientConnection.open(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost()), rate))
         {

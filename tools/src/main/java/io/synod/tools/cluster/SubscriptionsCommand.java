@@ -4,6 +4,7 @@ package io.synod.tools.cluster;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -16,36 +17,42 @@ import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.NamedPosition;
+import io.synod.transport.keys.KeyFile;
 
-/** Lists and removes named subscriptions. */
+/** Lists, removes and reassigns named subscriptions. */
 @Command(
     name = "subscriptions",
     description = {
-        "Lists the named subscriptions: where each goes on, and how far behind it is.",
-        "'remove NAME' removes one that nobody uses any more, so that no log is kept for it. If a program still " +
-            "reads under that name, the name comes back with its next position."
+        "Lists the named subscriptions, with the position and the lag of each.",
+        "'remove NAME' removes an unused subscription, so that the log is no longer retained for it. If an " +
+            "application still reads under that name, the name is created again when its position is next saved.",
+        "'assign NAME CLIENT' makes CLIENT the owner of a subscription and keeps its position. CLIENT is the name " +
+            "given to 'synod keys client', or '(cluster)' for the cluster's key file."
     },
     footer = {
         "",
         "Columns:",
-        "  name    of the subscription",
-        "  next    sequence of the next command that it needs",
-        "  behind  how many commands the log has from there on",
-        "  saved   how long ago its position was saved last; it is saved when it has moved",
+        "  name    name of the subscription",
+        "  next    sequence of the next command that it will read",
+        "  behind  number of commands that it has not read yet",
+        "  saved   time since its position was last saved",
+        "",
+        "Rights: listing needs read. Removing needs administer, or read for the owner. Assigning needs administer.",
         "",
         "Example:",
         "  synod subscriptions remove billing --members $M",
         "",
-        "Exit codes: 0 done; 1 there is no subscription of this name; 2 wrong usage; 3 no leader answers."
+        "Exit codes: 0 success; 1 no subscription has this name, or the leader's release cannot list them; 2 wrong " +
+            "usage or a missing right; 3 no leader responds."
     })
 public final class SubscriptionsCommand extends ToolCommand implements Callable<Integer>
 {
     private static final String ROW = "%-24s %14s %14s  %s";
 
     @Parameters(
-        arity = "0..2",
-        paramLabel = "remove NAME",
-        description = "Removes this one. Without it, all are listed.")
+        arity = "0..3",
+        paramLabel = "ACTION",
+        description = "'remove NAME' or 'assign NAME CLIENT'. Without an action, all subscriptions are listed.")
     private List<String> words = List.of();
 
     @Mixin
@@ -58,28 +65,57 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Seconds.class,
-        description = "Gives up when no leader answers for so long, as in 500ms. A number without a unit is seconds. " +
+        description = "How long to wait for the leader, for example 500ms. A number without a unit is seconds. " +
             "Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     @Override
     public Integer call() throws InterruptedException
     {
-        if (!words.isEmpty() && (words.size() != 2 || !"remove".equals(words.get(0))))
+        if (!words.isEmpty() && !isAction("remove", 1) && !isAction("assign", 2))
         {
-            throw mistake("'" + String.join(" ", words) + "' must be 'remove NAME', or nothing to list all");
+            throw mistake(
+                "'" + String.join(" ", words) + "' must be 'remove NAME', 'assign NAME CLIENT', or nothing for a list");
         }
         final ClientConfig config = cluster.toConfig();
+        final Duration timeout = Duration.ofNanos(timeoutNs);
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
-            final List<NamedPosition> all = admin.subscriptions(Duration.ofNanos(timeoutNs)).orElse(null);
+            if (isAction("assign", 2))
+            {
+                return assign(admin, words.get(1), words.get(2));
+            }
+            if (isAction("remove", 1) && !KeyFile.partyOf(config.transport().keys()).mayReadLog())
+            {
+                // These credentials may not ask whether the name exists.
+                return remove(admin, words.get(1));
+            }
+            final List<NamedPosition> all;
+            try
+            {
+                all = admin.subscriptions(timeout).orElse(null);
+            }
+            catch (final IllegalStateException cannotList)
+            {
+                return words.isEmpty() ? complain(cannotList.getMessage(), Exit.FINDING) : remove(admin, words.get(1));
+            }
             if (all == null)
             {
                 return complain(
-                    "no leader of " + config.members() + " answers; 'synod doctor' says why", Exit.UNREACHABLE);
+                    "no leader of " + config.members() + " answers; run 'synod doctor'", Exit.UNREACHABLE);
             }
-            return words.isEmpty() ? print(all) : remove(admin, all, words.get(1));
+            if (words.isEmpty())
+            {
+                return print(all);
+            }
+            return all.stream().anyMatch(position -> position.name().equals(words.get(1))) ?
+                remove(admin, words.get(1)) : unknown(words.get(1));
         }
+    }
+
+    private boolean isAction(final String action, final int arguments)
+    {
+        return words.size() == 1 + arguments && action.equals(words.get(0));
     }
 
     private int print(final List<NamedPosition> all)
@@ -104,18 +140,36 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         return Exit.OK;
     }
 
-    private int remove(final ClusterAdmin admin, final List<NamedPosition> all, final String name)
-        throws InterruptedException
+    private int remove(final ClusterAdmin admin, final String name) throws InterruptedException
     {
-        if (all.stream().noneMatch(position -> position.name().equals(name)))
-        {
-            return complain("there is no subscription '" + name + "': without 'remove' all are listed", Exit.FINDING);
-        }
         if (!admin.removeSubscription(name, Duration.ofNanos(timeoutNs)))
         {
-            return complain("no leader has confirmed it; run this again", Exit.UNREACHABLE);
+            return complain("no leader has confirmed the removal; run this again", Exit.UNREACHABLE);
         }
         out().println("removed " + name);
         return Exit.OK;
+    }
+
+    private int assign(final ClusterAdmin admin, final String name, final String client) throws InterruptedException
+    {
+        try
+        {
+            if (!admin.assignSubscription(name, client, Duration.ofNanos(timeoutNs)))
+            {
+                return complain("no leader has confirmed the change; check with 'synod status' that there is a " +
+                    "leader of release 0.1.0 or later, and run this again", Exit.UNREACHABLE);
+            }
+        }
+        catch (final NoSuchElementException ex)
+        {
+            return unknown(name);
+        }
+        out().println("assigned " + name + " to " + client);
+        return Exit.OK;
+    }
+
+    private int unknown(final String name)
+    {
+        return complain("there is no subscription '" + name + "'; 'synod subscriptions' lists them", Exit.FINDING);
     }
 }

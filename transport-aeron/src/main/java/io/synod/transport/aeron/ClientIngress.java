@@ -20,6 +20,7 @@ public final class ClientIngress implements AutoCloseable
     /** All links that are being opened are advanced in each cycle, but only one of the open links. */
     private final List<ResponseLink> opening = new ArrayList<>();
     private final List<ResponseLink> open = new ArrayList<>();
+    private final StreamClaims claims = new StreamClaims();
     private final Aeron aeron;
     private final HostNames names;
     private final TransportDriver driver;
@@ -129,7 +130,8 @@ public final class ClientIngress implements AutoCloseable
     /**
      * Begins to open a stream to a client, for the handler of its request. The channel and the stream id come from the
      * client and are not trusted: only the endpoint of the channel is used, and the stream must not be one that members
-     * listen to. Returns a link that is not connected yet, or null if they are refused. A channel is
+     * listen to or that is open for other credentials. Returns a link that is not connected yet, or null if they are
+     * refused. A channel is
      * {@code aeron:udp?endpoint=host:port} or {@code aeron:ipc}, as in {@link ClientChannels#responseChannel}.
      */
     public ResponseLink openResponse(final String channel, final int streamId, final int termLength)
@@ -139,11 +141,20 @@ public final class ClientIngress implements AutoCloseable
         {
             return null;
         }
+        final StreamClaims.Claim claim = claims.claim(sender(), streamId, target.port());
+        if (claim == null)
+        {
+            return null;
+        }
         final Session client = requests.sender(driver.sealed);
         // Those without keys have no session. A client inside a peer is answered in that peer's.
         final boolean isForSession = client != null && client.id() != 0 && !toPeer.test(target);
-        final ResponseLink link = new ResponseLink(this, aeron, names, target, streamId,
-            isForSession ? driver.sealed.replyIn(client, streamId, target.port()) : null);
+        final Runnable unseal = isForSession ? driver.sealed.replyIn(client, streamId, target.port()) : () -> {};
+        final ResponseLink link = new ResponseLink(this, aeron, names, target, streamId, () ->
+        {
+            unseal.run();
+            claim.release();
+        });
         opening.add(link);
         return link;
     }

@@ -30,7 +30,6 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     private final int termLength;
     private final int maxFrameLength;
     private final boolean isLocal;
-    /** May be null. */
     private final Runnable onClose;
 
     /** Written by the thread of the ingress until the link is open, and then by the thread that offers. */
@@ -120,9 +119,6 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     {
         ingress.forget(this);
         publications.close();
-        if (onClose != null)
-        {
-            onClose.run();
-        }
+        onClose.run();
     }
 }

@@ -12,6 +12,7 @@ import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
 import io.synod.codecs.client.AskPositionDecoder;
 import io.synod.codecs.client.AskStatusDecoder;
+import io.synod.codecs.client.AssignSubscriptionDecoder;
 import io.synod.codecs.client.BackupPartDecoder;
 import io.synod.codecs.client.ChangeMemberDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
@@ -62,7 +63,8 @@ final class ClientFormats
         .with(TakeSnapshotDecoder.TEMPLATE_ID, TakeSnapshotDecoder.BLOCK_LENGTH)
         .with(ChangeMemberDecoder.TEMPLATE_ID, ChangeMemberDecoder.BLOCK_LENGTH)
         .with(AskAnswersDecoder.TEMPLATE_ID, AskAnswersDecoder.BLOCK_LENGTH)
-        .withBody(AskMachineDecoder.TEMPLATE_ID, AskMachineDecoder.BLOCK_LENGTH);
+        .withBody(AskMachineDecoder.TEMPLATE_ID, AskMachineDecoder.BLOCK_LENGTH)
+        .withBody(AssignSubscriptionDecoder.TEMPLATE_ID, AssignSubscriptionDecoder.BLOCK_LENGTH);
 
     static final FrameFormat ANSWERS = format()
         .with(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.BLOCK_LENGTH)

@@ -13,7 +13,7 @@ import io.synod.transport.FrameError;
 final class ClientRules
 {
     /** The least code of {@link Proposal}. */
-    static final long MIN_CODE = Proposal.LEFT_BEHIND;
+    static final long MIN_CODE = Proposal.NOT_OWNER;
 
     private static final int FLUSHED = 1;
     private static final int WRITTEN = 2;

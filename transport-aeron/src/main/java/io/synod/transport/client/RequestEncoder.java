@@ -14,6 +14,7 @@ import io.synod.codecs.client.AskBackupEncoder;
 import io.synod.codecs.client.AskMachineEncoder;
 import io.synod.codecs.client.AskPositionEncoder;
 import io.synod.codecs.client.AskStatusEncoder;
+import io.synod.codecs.client.AssignSubscriptionEncoder;
 import io.synod.codecs.client.ChangeMemberEncoder;
 import io.synod.codecs.client.CloseSessionEncoder;
 import io.synod.codecs.client.ConnectEncoder;
@@ -53,6 +54,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AskBackupEncoder askBackup = new AskBackupEncoder();
     private final SavePositionEncoder savePosition = new SavePositionEncoder();
     private final AskPositionEncoder askPosition = new AskPositionEncoder();
+    private final AssignSubscriptionEncoder assign = new AssignSubscriptionEncoder();
 
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
@@ -232,6 +234,15 @@ public final class RequestEncoder implements RequestOutbox
         askPosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
         return sendName(AskPositionEncoder.TEMPLATE_ID, AskPositionEncoder.BLOCK_LENGTH, after);
+    }
+
+    @Override
+    public boolean sendAssignSubscription(final long nonce, final String name, final String owner)
+    {
+        assign.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce);
+        return sendName(
+            AssignSubscriptionEncoder.TEMPLATE_ID, AssignSubscriptionEncoder.BLOCK_LENGTH, name + " " + owner);
     }
 
     private boolean sendName(final int templateId, final int blockLength, final String name)

@@ -47,6 +47,8 @@ public interface RequestInbox
 
     void onSavePosition(long connectionId, long nonce, String name, long nextSequence);
 
+    void onAssignSubscription(long connectionId, long nonce, String name, String owner);
+
     void onAskAnswers(long connectionId, long sessionId, long requestId);
 
     void onAskMachine(

@@ -79,6 +79,9 @@ public interface RequestOutbox
      */
     boolean sendSavePosition(long nonce, String name, long nextSequence);
 
+    /** Asks to give a named subscription to the client with this name. */
+    boolean sendAssignSubscription(long nonce, String name, String owner);
+
     /** Asks for the position of the next name in ascending order. The first one comes after the empty name. */
     boolean sendAskPosition(long nonce, String after);
 

@@ -8,6 +8,7 @@ import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
 import io.synod.codecs.client.AskPositionDecoder;
 import io.synod.codecs.client.AskStatusDecoder;
+import io.synod.codecs.client.AssignSubscriptionDecoder;
 import io.synod.codecs.client.ChangeMemberDecoder;
 import io.synod.codecs.client.CloseSessionDecoder;
 import io.synod.codecs.client.ConnectDecoder;
@@ -19,6 +20,7 @@ import io.synod.codecs.client.SubscribeDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
 import io.synod.protocol.MembershipDescriptor;
+import io.synod.session.OwnerRecord;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
@@ -43,6 +45,7 @@ final class RequestReader
     private final AskBackupDecoder askBackup = new AskBackupDecoder();
     private final SavePositionDecoder savePosition = new SavePositionDecoder();
     private final AskPositionDecoder askPosition = new AskPositionDecoder();
+    private final AssignSubscriptionDecoder assign = new AssignSubscriptionDecoder();
     private final RequestInbox inbox;
 
     RequestReader(final RequestInbox inbox)
@@ -71,6 +74,7 @@ final class RequestReader
             case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(buffer, block, layout, connectionId);
             case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(buffer, offset, layout, connectionId);
             case AskPositionDecoder.TEMPLATE_ID -> onAskPosition(buffer, offset, layout, connectionId);
+            case AssignSubscriptionDecoder.TEMPLATE_ID -> onAssignSubscription(buffer, offset, layout, connectionId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
@@ -273,6 +277,28 @@ final class RequestReader
         }
         inbox.onSavePosition(connectionId, savePosition.nonce(),
             buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), nextSequence);
+        return FrameError.NONE;
+    }
+
+    private FrameError onAssignSubscription(
+        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    {
+        assign.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        final int from = offset + layout.bodyFrom();
+        int nameLength = 0;
+        while (nameLength < layout.bodyLength() && buffer.getByte(from + nameLength) != ' ')
+        {
+            nameLength++;
+        }
+        final int ownerFrom = from + nameLength + 1;
+        final int ownerLength = layout.bodyLength() - nameLength - 1;
+        if (!ClientRules.isName(buffer, from, nameLength) || ownerLength > OwnerRecord.MAX_OWNER_LENGTH ||
+            !ClientRules.isName(buffer, ownerFrom, ownerLength))
+        {
+            return FrameError.SUBSCRIPTION;
+        }
+        inbox.onAssignSubscription(connectionId, assign.nonce(), buffer.getStringWithoutLengthAscii(from, nameLength),
+            buffer.getStringWithoutLengthAscii(ownerFrom, ownerLength));
         return FrameError.NONE;
     }
 

@@ -44,11 +44,7 @@ public record Party(String name, Set<Right> rights, String prefix)
      */
     public static Party client(final String name, final Set<Right> rights, final String prefix)
     {
-        if (name.length() > MAX_NAME_LENGTH || !name.matches("[A-Za-z0-9][A-Za-z0-9._@-]*"))
-        {
-            throw new ConfigException("the name '" + name + "' must have 1 to " + MAX_NAME_LENGTH +
-                " letters, digits, '.', '_', '@' and '-', and begin with a letter or digit");
-        }
+        checkName(name);
         if (rights.isEmpty())
         {
             throw new ConfigException("'" + name + "' may do nothing, must have at least one right of " +
@@ -61,10 +57,24 @@ public record Party(String name, Set<Right> rights, String prefix)
         }
         if (!prefix.isEmpty() && rights.contains(Right.ADMINISTER))
         {
-            throw new ConfigException("the right to administer includes backups of all keys: leave it out, or the " +
+            throw new ConfigException("the right to administer applies to the whole cluster: leave it out, or the " +
                 "prefix '" + prefix + "'");
         }
         return new Party(name, rights, prefix);
+    }
+
+    /**
+     * Checks the name of a client.
+     *
+     * @throws ConfigException if no client can have it.
+     */
+    public static void checkName(final String name)
+    {
+        if (name.length() > MAX_NAME_LENGTH || !name.matches("[A-Za-z0-9][A-Za-z0-9._@-]*"))
+        {
+            throw new ConfigException("the name '" + name + "' must have 1 to " + MAX_NAME_LENGTH +
+                " letters, digits, '.', '_', '@' and '-', and begin with a letter or digit");
+        }
     }
 
     public boolean isMember()
@@ -75,6 +85,12 @@ public record Party(String name, Set<Right> rights, String prefix)
     public boolean may(final Right right)
     {
         return rights.contains(right);
+    }
+
+    /** Whether it may see everything that is stored. */
+    public boolean mayReadLog()
+    {
+        return may(Right.READ) && prefix.isEmpty();
     }
 
     /**
@@ -154,7 +170,7 @@ public record Party(String name, Set<Right> rights, String prefix)
         /** Read the log, and query the state. */
         READ,
 
-        /** Change members, take backups and snapshots, remove subscriptions. */
+        /** Change members, take snapshots, manage any named subscription; with {@link #READ}, take backups. */
         ADMINISTER;
 
         /**

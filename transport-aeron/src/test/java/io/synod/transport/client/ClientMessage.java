@@ -30,6 +30,7 @@ enum ClientMessage
     TAKE_SNAPSHOT,
     CHANGE_MEMBER,
     SAVE_POSITION,
+    ASSIGN_SUBSCRIPTION,
     ASK_POSITION,
     ASK_POSITION_FIRST,
     ASK_BACKUP,
@@ -94,6 +95,7 @@ enum ClientMessage
             case UNSUBSCRIBE -> to.requests().sendUnsubscribe(3);
             case ASK_STATUS -> to.requests().sendAskStatus(-NONCE);
             case SAVE_POSITION -> to.requests().sendSavePosition(NONCE, "billing", 1003);
+            case ASSIGN_SUBSCRIPTION -> to.requests().sendAssignSubscription(NONCE, "billing", "accounts");
             case ASK_POSITION -> to.requests().sendAskPosition(NONCE, "billing");
             case ASK_POSITION_FIRST -> to.requests().sendAskPosition(NONCE, "");
             case ASK_BACKUP -> to.requests().sendAskBackup(5, 18, 1 << 20);

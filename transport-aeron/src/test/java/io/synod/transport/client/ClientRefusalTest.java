@@ -202,6 +202,10 @@ class ClientRefusalTest
             request(FrameError.SUBSCRIPTION, "a name of 65", to -> to.sendSavePosition(1, "x".repeat(65), 1)),
             request(FrameError.SUBSCRIPTION, "a name with a blank", to -> to.sendSavePosition(1, "a b", 1)),
             request(FrameError.SEQUENCE, "saves below none", to -> to.sendSavePosition(1, "a", -1)),
+            request(FrameError.SUBSCRIPTION, "assigns no name", to -> to.sendAssignSubscription(1, "", "a")),
+            request(FrameError.SUBSCRIPTION, "assigns to nobody", to -> to.sendAssignSubscription(1, "a", "")),
+            request(FrameError.SUBSCRIPTION, "assigns to two", to -> to.sendAssignSubscription(1, "a", "b c")),
+            request(FrameError.SUBSCRIPTION, "an owner of 48", to -> to.sendAssignSubscription(1, "a", "x".repeat(48))),
             request(FrameError.SUBSCRIPTION, "asks behind no name", to -> to.sendAskPosition(1, "\n")),
             request(FrameError.SEQUENCE, "subscribes from none", to -> to.sendSubscribe(3, 0)),
             request(FrameError.SEQUENCE, "subscribes past the last", to -> to.sendSubscribe(3, ABOVE)));
@@ -260,7 +264,7 @@ class ClientRefusalTest
         return List.of(
             answer(FrameError.SESSION, "opened past the last", to -> to.sendSessionOpened(1, ABOVE)),
             answer(FrameError.CODE, "opened none", to -> to.sendSessionOpened(1, 0)),
-            answer(FrameError.CODE, "not opened, for no known reason", to -> to.sendSessionOpened(1, -22)),
+            answer(FrameError.CODE, "not opened, for no known reason", to -> to.sendSessionOpened(1, -23)),
             answer(FrameError.SESSION, "expects of none", to -> to.sendExpected(0, 1)),
             answer(FrameError.REQUEST_ID, "expects none", to -> to.sendExpected(SESSION, 0)),
             answer(FrameError.SESSION, "closed none", to -> to.sendSessionClosed(0, SessionEnd.CLOSED)),

@@ -165,6 +165,14 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
+    {
+        from(connectionId);
+        isName(name);
+        isName(owner);
+    }
+
+    @Override
     public void onSavePosition(final long connectionId, final long nonce, final String name, final long nextSequence)
     {
         from(connectionId);

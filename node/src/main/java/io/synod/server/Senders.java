@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.server;
+
+import java.util.IdentityHashMap;
+
+import io.synod.transport.keys.Party;
+
+/** Caches the {@link Sender} of each client, so that checking a command neither hashes nor allocates. */
+public final class Senders
+{
+    /** Each handshake makes a new {@link Party}, and nothing reports when one is no longer in use. */
+    private static final int MAX_CACHED = 1 << 14;
+
+    private final IdentityHashMap<Party, Sender> cached = new IdentityHashMap<>();
+
+    public Sender of(final Party party)
+    {
+        final Sender known = cached.get(party);
+        return known != null ? known : add(party);
+    }
+
+    private Sender add(final Party party)
+    {
+        if (cached.size() == MAX_CACHED)
+        {
+            cached.clear();
+        }
+        final Sender sender = Sender.of(party);
+        cached.put(party, sender);
+        return sender;
+    }
+}

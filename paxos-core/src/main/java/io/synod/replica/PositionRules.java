@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.replica;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.Proposal;
+import io.synod.protocol.Slot;
+import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.role.Pipeline;
+import io.synod.session.Claimant;
+import io.synod.session.SavedPositions;
+
+/**
+ * Decides which entries a leader proposes for named subscriptions, and for whom. Only the leader checks ownership:
+ * members apply every entry, so members of earlier releases, which ignore owners, keep the same positions. The check
+ * reads the decided table, and therefore waits while an undecided entry may change an owner.
+ */
+final class PositionRules
+{
+    /** Proposes one entry, and returns its slot or a code of {@link Proposal}. */
+    @FunctionalInterface
+    interface Entries
+    {
+        long propose(long nextSequence, DirectBuffer name, int offset, int length);
+    }
+
+    private static final long FIRST_SEQUENCE = 1;
+
+    private final SavedPositions positions;
+    private final Pipeline pipeline;
+    private final Entries entries;
+    /** The last slot of this ballot that creates or removes a name, or changes its owner. */
+    private long changeSlot;
+
+    PositionRules(final SavedPositions positions, final Pipeline pipeline, final Entries entries)
+    {
+        this.positions = positions;
+        this.pipeline = pipeline;
+        this.entries = entries;
+    }
+
+    void start()
+    {
+        changeSlot = Slot.NONE;
+    }
+
+    long save(
+        final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
+    {
+        if (!claimant.isAnonymous() && !areOwnersDecided())
+        {
+            return Proposal.WINDOW_FULL;
+        }
+        final int i = positions.find(name, offset, length);
+        if (nextSequence == SubscriptionDescriptor.REMOVED)
+        {
+            return i != SavedPositions.NOT_FOUND && !claimant.mayChange(positions.owner(i)) ? Proposal.NOT_OWNER :
+                change(entries.propose(nextSequence, name, offset, length));
+        }
+        if (i == SavedPositions.NOT_FOUND && positions.isFull())
+        {
+            return Proposal.SUBSCRIPTION_LIMIT;
+        }
+        if (claimant.isAnonymous())
+        {
+            return entries.propose(nextSequence, name, offset, length);
+        }
+        if (i == SavedPositions.NOT_FOUND || positions.owner(i).isEmpty())
+        {
+            // The name, its owner and then its position are three entries, and the request may end after any of them.
+            // A name without an owner stays where it is, so that the client that claims it misses no command.
+            final long slot = change(i == SavedPositions.NOT_FOUND ?
+                entries.propose(FIRST_SEQUENCE, name, offset, length) : proposeOwner(i, claimant.name()));
+            return slot > 0 ? Proposal.WINDOW_FULL : slot;
+        }
+        return claimant.mayChange(positions.owner(i)) ? move(i, nextSequence) : Proposal.NOT_OWNER;
+    }
+
+    private long move(final int i, final long nextSequence)
+    {
+        final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());
+        if (slot > 0)
+        {
+            // Repeated if there is room, for members that began with a snapshot of an earlier release.
+            proposeOwner(i, positions.owner(i));
+        }
+        return slot;
+    }
+
+    long assign(final DirectBuffer name, final int offset, final int length, final String owner)
+    {
+        if (!areOwnersDecided())
+        {
+            return Proposal.WINDOW_FULL;
+        }
+        final int i = positions.find(name, offset, length);
+        return i == SavedPositions.NOT_FOUND ? Proposal.NO_CHANGE : change(proposeOwner(i, owner));
+    }
+
+    private boolean areOwnersDecided()
+    {
+        return pipeline.hasDecidedOwn() && changeSlot <= pipeline.decidedThrough();
+    }
+
+    private long proposeOwner(final int i, final String owner)
+    {
+        final DirectBuffer record = positions.ownerRecord(i, owner);
+        return entries.propose(SubscriptionDescriptor.REMOVED, record, 0, record.capacity());
+    }
+
+    private long change(final long slot)
+    {
+        changeSlot = Math.max(changeSlot, slot);
+        return slot;
+    }
+}

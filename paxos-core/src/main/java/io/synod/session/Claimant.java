@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.session;
+
+/**
+ * The client that saves or removes the position of a named subscription.
+ *
+ * @param name            becomes the owner of a subscription that has none; empty for a client without credentials.
+ * @param isAdministrator whether it may also move and remove the subscriptions of others.
+ */
+public record Claimant(String name, boolean isAdministrator)
+{
+    /** A client of a cluster without credentials: it may change any subscription, and owns none. */
+    public static final Claimant ANONYMOUS = new Claimant("", true);
+
+    /** The name of those who use the cluster's key file. No client can have it. */
+    public static final String CLUSTER = "(cluster)";
+
+    public boolean isAnonymous()
+    {
+        return name.isEmpty();
+    }
+
+    /** Whether it may move or remove a subscription with this owner. */
+    public boolean mayChange(final String owner)
+    {
+        return isAdministrator || name.equals(owner);
+    }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.session;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.SubscriptionDescriptor;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+/**
+ * Records who owns a named subscription, in the log and in snapshots. It is stored as the name in a
+ * {@link SubscriptionDescriptor} that removes that name. No subscription has a name that begins with a blank, so
+ * members of earlier releases accept the record and remove nothing.
+ * <pre>
+ *    0       1                                           17
+ *   +-------+-------------------------------------------+- - - - - - - - - - - - - - - -+
+ *   | blank | key: 16 bytes of the SHA-256 of the name  | owner: 1 to 47 bytes of ASCII
+ *   +-------+-------------------------------------------+- - - - - - - - - - - - - - - -+
+ * </pre>
+ * The subscription's name is hashed because it does not fit beside the owner.
+ */
+public final class OwnerRecord
+{
+    private static final byte MARK = ' ';
+    private static final int KEY_OFFSET = 1;
+    private static final int KEY_LENGTH = 16;
+    private static final int OWNER_OFFSET = KEY_OFFSET + KEY_LENGTH;
+
+    /** The most characters of an owner. */
+    public static final int MAX_OWNER_LENGTH = SubscriptionDescriptor.MAX_NAME_LENGTH - OWNER_OFFSET;
+
+    private OwnerRecord()
+    {
+    }
+
+    /** Whether the name in a {@link SubscriptionDescriptor} is such a record. */
+    public static boolean is(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length > OWNER_OFFSET && buffer.getByte(offset) == MARK;
+    }
+
+    /** The owner in a record. */
+    public static String owner(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return buffer.getStringWithoutLengthAscii(offset + OWNER_OFFSET, length - OWNER_OFFSET);
+    }
+
+    /** Makes the record for a subscription with this {@link #keyOf key}. */
+    static DirectBuffer of(final byte[] key, final String owner)
+    {
+        final UnsafeBuffer record = new UnsafeBuffer(new byte[OWNER_OFFSET + owner.length()]);
+        record.putByte(0, MARK);
+        record.putBytes(KEY_OFFSET, key, 0, KEY_LENGTH);
+        record.putBytes(OWNER_OFFSET, owner.getBytes(US_ASCII));
+        return record;
+    }
+
+    static boolean hasKey(final DirectBuffer buffer, final int offset, final byte[] key)
+    {
+        int i = 0;
+        while (i < KEY_LENGTH && buffer.getByte(offset + KEY_OFFSET + i) == key[i])
+        {
+            i++;
+        }
+        return i == KEY_LENGTH;
+    }
+
+    static byte[] keyOf(final byte[] name)
+    {
+        try
+        {
+            return MessageDigest.getInstance("SHA-256").digest(name);
+        }
+        catch (final NoSuchAlgorithmException ex)
+        {
+            throw new IllegalStateException("every JVM has SHA-256", ex);
+        }
+    }
+}
