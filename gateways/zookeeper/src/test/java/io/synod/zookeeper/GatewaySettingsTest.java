@@ -57,7 +57,7 @@ class GatewaySettingsTest
 
     private static String ask(final String word)
     {
-        return ServerProcess.ask(server.port(), word);
+        return ServerProcess.askPatiently(server.port(), word);
     }
 
     private static String get(final String command, final String authorization) throws IOException

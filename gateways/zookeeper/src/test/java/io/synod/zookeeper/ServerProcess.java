@@ -69,9 +69,20 @@ final class ServerProcess extends JavaProcess
     /** As above, of any server. */
     static String ask(final int port, final String word)
     {
+        return ask(port, word, LIMIT_MS);
+    }
+
+    /** For a server that is known to run, however busy the machine is. */
+    static String askPatiently(final int port, final String word)
+    {
+        return ask(port, word, 15 * LIMIT_MS);
+    }
+
+    private static String ask(final int port, final String word, final int limitMs)
+    {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port))
         {
-            socket.setSoTimeout(LIMIT_MS);
+            socket.setSoTimeout(limitMs);
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }

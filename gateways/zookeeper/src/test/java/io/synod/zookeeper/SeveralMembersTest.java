@@ -146,7 +146,7 @@ class SeveralMembersTest
         for (int i = 0; ; i++, idle.idle())
         {
             final SynodServer next = candidates.get(i % candidates.size());
-            if (ServerProcess.ask(next.port(), "mntr").contains(text))
+            if (ServerProcess.askPatiently(next.port(), "mntr").contains(text))
             {
                 return next;
             }
@@ -169,9 +169,9 @@ class SeveralMembersTest
             awaitFigure(left, expected);
         }
         final int port = left.get(0).port();
-        assertEquals(Reports.NOT_SERVING + "\n", ServerProcess.ask(port, "srvr"));
-        assertEquals("null", ServerProcess.ask(port, "isro"));
-        assertEquals("imok", ServerProcess.ask(port, "ruok"));
+        assertEquals(Reports.NOT_SERVING + "\n", ServerProcess.askPatiently(port, "srvr"));
+        assertEquals("null", ServerProcess.askPatiently(port, "isro"));
+        assertEquals("imok", ServerProcess.askPatiently(port, "ruok"));
     }
 
     /** In the form that ZooKeeper's own classes read, and there for the first client at once or soon. */

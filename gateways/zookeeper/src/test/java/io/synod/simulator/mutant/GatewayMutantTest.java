@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("once")
 class GatewayMutantTest
 {
-    private static final int MAX_SEEDS = 300;
+    private static final int MAX_SEEDS = 1_000;
 
     private final MutantRunner runner = new MutantRunner(GatewaySeeds.class, TreeMachine.class, ZooKeeperGateway.class,
         Channel.class, ByteBuf.class, ReferenceCounted.class, SslHandler.class, DecoderException.class);
