@@ -24,6 +24,8 @@ tests:
       - {series: 'synod_command_seconds_bucket{job="slow", instance="a", le="0.5"}', values: '0x80'}
       - {series: 'synod_command_seconds_bucket{job="slow", instance="a", le="1.0"}', values: '0+10x80'}
       - {series: 'synod_command_seconds_bucket{job="slow", instance="a", le="+Inf"}', values: '0+10x80'}
+      - {series: 'synod_keys_fingerprint{job="keys", instance="a"}', values: '7x80'}
+      - {series: 'synod_keys_fingerprint{job="keys", instance="b"}', values: '7x10 8x70'}
       - {series: 'synod_missed_snapshots{job="snapshots", instance="a"}', values: '0x40 3x40'}
       - {series: 'synod_backup_timestamp_seconds{job="backups", instance="a"}', values: '-200000x80'}
     promql_expr_test:
@@ -37,6 +39,7 @@ tests:
           - {labels: '{alertname="SynodDiskFullSoon"}', value: 1}
           - {labels: '{alertname="SynodBehind"}', value: 1}
           - {labels: '{alertname="SynodLinkCut"}', value: 1}
+          - {labels: '{alertname="SynodKeyFilesDiffer"}', value: 1}
           - {labels: '{alertname="SynodManyElections"}', value: 1}
           - {labels: '{alertname="SynodSlowDisk"}', value: 1}
           - {labels: '{alertname="SynodSlowCommands"}', value: 1}

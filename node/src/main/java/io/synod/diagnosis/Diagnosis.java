@@ -79,11 +79,11 @@ public final class Diagnosis
             return otherCluster;
         }
         return new Symptom(
-            roster.present() + " of " + now.size() + " members are there, and none of them answers",
-            "they may refuse this client; or they have not met each other yet: before a cluster's first election all " +
-                "its members have to meet",
-            "compare --cluster-name, the ids in --members and the version with theirs, and see that they reach " +
-                "--response-host; else start all members: each says for whom it waits");
+            roster.present() + " of " + now.size() + " members are reachable, but none answers",
+            "either they reject this client, or they are still waiting for each other: a new cluster needs all its " +
+                "members for the first election",
+            "compare --cluster-name, the ids in --members and the release with theirs, and check that they can reach " +
+                "--response-host; otherwise start all members: each logs which members it is waiting for");
     }
 
     private void lookAtLeadership()
@@ -97,21 +97,21 @@ public final class Diagnosis
         else if (leaders > 1)
         {
             symptoms.add(new Symptom(
-                leaders + " members say that they lead",
-                "only the one with the greatest ballot gets anything decided; the others are cut off, and step down " +
+                leaders + " members claim to be the leader",
+                "only the one with the highest ballot can decide commands; the others are cut off, and step down " +
                     "when they notice",
-                "if it stays so, look at the links between them"));
+                "if this persists, check the network between them"));
         }
         final MemberAnswer then = StatusWords.leader(before);
         final MemberAnswer leader = StatusWords.leader(now);
         if (then != null && leader != null && then.status().leaderBallot != leader.status().leaderBallot)
         {
             symptoms.add(new Symptom(
-                "leadership went from member " + then.address().memberId() + " to member " +
-                    leader.address().memberId() + " between two looks",
+                "leadership moved from member " + then.address().memberId() + " to member " +
+                    leader.address().memberId() + " during this check",
                 "each change costs clients a few hundred milliseconds",
-                "if it happens often: processors or disks stall longer than timing.leaderTimeout; raise it, or find " +
-                    "the cause"));
+                "if this happens often, a CPU or disk stalls for longer than timing.leaderTimeout: find the cause, " +
+                    "or raise the timeout"));
         }
     }
 
@@ -120,26 +120,26 @@ public final class Diagnosis
         final int quorum = roster.quorum();
         final int answering = roster.answering();
         final int present = roster.present();
-        final String found = "no member leads";
+        final String found = "there is no leader";
         if (present < quorum)
         {
             return new Symptom(found,
-                present + " of " + roster.size() + " members are there, and it takes " + quorum +
-                    ": nothing can be appended; what is decided can still be read",
-                "start the others, with the directories that they had");
+                present + " of " + roster.size() + " members are reachable, but a majority is " + quorum +
+                    ": nothing can be appended, but decided commands can still be read",
+                "start the other members with their existing data directories");
         }
         if (answering < quorum)
         {
             return new Symptom(found,
-                "only " + answering + (answering == 1 ? " member takes" : " members take") + " part, and it takes " +
-                    quorum + "; before a cluster's first election all its members have to meet",
-                "start all members; each says for whom it waits");
+                "only " + answering + (answering == 1 ? " member is" : " members are") + " active, but a majority is " +
+                    quorum + "; a new cluster needs all its members for the first election",
+                "start all members; each logs which members it is waiting for");
         }
         final long campaigns = campaignsOf(now) - campaignsOf(before);
         return new Symptom(found,
-            campaigns > 0 ? "there were " + campaigns + " campaigns meanwhile, and none was won" :
-                "no member campaigns now: an election is about to begin, or no member hears a quorum",
-            "ask again; if it stays so, look at the links below, and at disks that stand still");
+            campaigns > 0 ? "there were " + campaigns + " elections during this check, and none was won" :
+                "no election is in progress: either one is about to start, or no member can reach a majority",
+            "run this again; if it persists, check the links listed below, and look for stalled disks");
     }
 
     private static long campaignsOf(final List<MemberAnswer> answers)
@@ -155,8 +155,8 @@ public final class Diagnosis
             return;
         }
         final String who = "member " + answer.address().memberId() + " at " + answer.address().endpoint();
-        final Symptom sure = probes.of(answer, who, "start it with the directory it had. If that is lost, start it " +
-            "with --join and an empty one, and type " + replace(answer));
+        final Symptom sure = probes.of(answer, who, "start it with its existing data directory. If that is lost, " +
+            "start it with --join and an empty directory, and run " + replace(answer));
         if (sure != null)
         {
             symptoms.add(sure);
@@ -180,16 +180,17 @@ public final class Diagnosis
         if (differences != null)
         {
             symptoms.add(new Symptom(
-                who + (answer.isThere() ? " is there, and says nothing" : " does not answer"),
+                who + (answer.isThere() ? " is reachable, but sends no status" : " does not answer"),
                 differences,
-                "give all the same --members: the address at which that member listens"));
+                "use the same --members everywhere, with the address on which that member listens"));
         }
         else if (roster.isHeard(answer))
         {
             symptoms.add(new Symptom(
-                who + (answer.isThere() ? " is there, and says nothing" : " does not answer"),
-                "other members hear it, so it runs; but UDP between here and there is cut, or it refuses this client",
-                "compare its id and address in --members with what it was started with, and see that it reaches " +
+                who + (answer.isThere() ? " is reachable, but sends no status" : " does not answer"),
+                "other members hear it, so it is running; either UDP from this machine is blocked, or it rejects " +
+                    "this client",
+                "compare its id and address in --members with its own options, and check that it can reach " +
                     "--response-host"));
         }
         else if (probes.standsStill(answer))
@@ -200,20 +201,20 @@ public final class Diagnosis
         {
             symptoms.add(new Symptom(
                 who + " does not answer",
-                "its machine is down, or UDP between here and there is cut, or its process stands still, as with a " +
-                    "disk that does not answer; the others go on as long as they are " + roster.quorum(),
-                "look there: 'synod status --dir DIR' says whether it runs, 'dmesg' what the disk does; start it " +
-                    "with the directory it had. If that is lost, start it with --join and an empty one, and type " +
+                "its machine is down, UDP to it is blocked, or its process is stalled, for example by its disk; the " +
+                    "cluster keeps working with at least " + roster.quorum() + " members",
+                "on its machine, 'synod status --dir DIR' shows whether it is running, and 'dmesg' shows disk " +
+                    "errors; if it has stopped, start it with its existing data directory. If that is lost, start it " +
+                    "with --join and an empty directory, and run " +
                     replace(answer)));
         }
         else
         {
             symptoms.add(new Symptom(
-                who + " is there, and says nothing",
-                "it waits for members that it has not met, or to be admitted; or it refuses this client, or its " +
-                    "process stands still",
-                "if it was started with --join, type " + replace(answer) + "; else its output says for whom it " +
-                    "waits, and 'synod status --dir DIR' there says more"));
+                who + " is reachable, but sends no status",
+                "it is waiting for other members or for admission, it rejects this client, or its process is stalled",
+                "if it was started with --join, run " + replace(answer) + "; otherwise check its log, and run 'synod " +
+                    "status --dir DIR' on its machine"));
         }
     }
 
@@ -242,8 +243,8 @@ public final class Diagnosis
         {
             symptoms.add(new Symptom(
                 "the members differ in durability: written on " + written + ", flushed on the others",
-                "an acknowledgement promises what the weakest of a quorum has done",
-                "start all with the same --durability"));
+                "an acknowledged command is only as durable as the weakest member of its majority",
+                "start all members with the same --durability"));
         }
     }
 }

@@ -11,7 +11,7 @@ import io.synod.transport.client.MemberStatus;
 record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom> symptoms)
 {
     private static final String SAME_MEMBERS =
-        "start all members with the same --members: the addresses at which they listen";
+        "start all members with the same --members: the addresses on which they listen";
 
     void look()
     {
@@ -52,8 +52,8 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
             final String found = "members " + id(one) + " and " + id(other) + " do not hear each other";
             symptoms.add(differences != null ? new Symptom(found, differences, SAME_MEMBERS) : new Symptom(
                 found,
-                "the link between them is cut in both directions; a leader among them cannot reach the other",
-                "look at the network and at firewalls between " + one.address().endpoint() + " and " +
+                "the link between them is down in both directions, so neither can lead the other",
+                "check the network and the firewalls between " + one.address().endpoint() + " and " +
                     other.address().endpoint()));
         }
     }
@@ -71,8 +71,8 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
         final String differences = lists.differencesAbout(id(from));
         return differences != null ? new Symptom(found, differences, SAME_MEMBERS) : new Symptom(
             found,
-            "what " + id(to) + " sends to " + id(from) + " is lost: neither can lead the other",
-            "look at firewalls and routes from the machine of " + id(to) + " to UDP " + from.address().endpoint());
+            "datagrams from " + id(to) + " to " + id(from) + " are lost: neither can lead the other",
+            "check the firewalls and routes from member " + id(to) + " to UDP " + from.address().endpoint());
     }
 
     private static int id(final MemberAnswer answer)

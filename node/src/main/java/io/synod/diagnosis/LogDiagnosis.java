@@ -31,8 +31,9 @@ final class LogDiagnosis
             symptoms.add(new Symptom(
                 "the disk of " + who + " will be full in " + StatusWords.duration(log.secondsUntilFull()),
                 StatusWords.bytes(log.freeBytes()) + " are free, and its log grows by " +
-                    StatusWords.bytes(log.growth()) + " a second; on a full disk it refuses entries",
-                "make room; so that the log is truncated, set retention.bytes, or give the state machine snapshots"));
+                    StatusWords.bytes(log.growth()) + " per second; when the disk is full, it rejects new entries",
+                "free disk space; to have the log truncated, set retention.bytes or implement snapshots in the state " +
+                    "machine"));
         }
         if (log.missedSnapshots() >= MISSED_SNAPSHOTS_LIMIT)
         {
@@ -47,11 +48,11 @@ final class LogDiagnosis
     {
         return switch (log.snapshotOutcome())
         {
-            case UNSUPPORTED -> "its state machine takes none: implement snapshot and restore, or leave out " +
-                "retention.bytes and retention.age";
-            case DISK_FULL -> "its disk has no room for one: make room where its --dir is";
-            case FAILED -> "the last one failed: 'synod status --dir DIR' there shows the error";
-            default -> "none was finished in time: make the snapshots of the state machine faster, or raise " +
+            case UNSUPPORTED -> "its state machine does not support snapshots: implement snapshot and restore, or " +
+                "unset retention.bytes and retention.age";
+            case DISK_FULL -> "its disk has no space for a snapshot: free space on the disk of its data directory";
+            case FAILED -> "the last snapshot failed: 'synod status --dir DIR' on its machine shows the error";
+            default -> "no snapshot finished in time: make the state machine's snapshots faster, or raise " +
                 "retention.snapshotInterval";
         };
     }

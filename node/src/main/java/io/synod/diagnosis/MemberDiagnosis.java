@@ -61,10 +61,10 @@ final class MemberDiagnosis
         if (before != null && now.refusedFrames > before.refusedFrames)
         {
             symptoms.add(new Symptom(
-                who + " refuses frames: " + (now.refusedFrames - before.refusedFrames) + " between two looks",
-                "they come from another version, from a cluster with another name, or from a " +
-                    "member whose directory is not the one that the others have met; or datagrams arrive damaged",
-                "compare version, --cluster-name and --members of all"));
+                who + " rejects frames: " + (now.refusedFrames - before.refusedFrames) + " during this check",
+                "they are damaged, or come from an incompatible release, another cluster, or a member whose data " +
+                    "directory was replaced",
+                "compare the release, --cluster-name and --members on all members"));
         }
     }
 
@@ -100,17 +100,17 @@ final class MemberDiagnosis
         if (hasStood)
         {
             symptoms.add(new Symptom(
-                "the disk of " + who + " stands still: " + StatusWords.bytes(now.tailPosition - now.durablePosition) +
-                    " are written and not forced",
-                "it accepts nothing until the disk goes on; a leader steps down after timing.diskStallLimit",
-                "look at the machine's disk: its errors, its load, what else uses it"));
+                "the disk of " + who + " is stalled: " + StatusWords.bytes(now.tailPosition - now.durablePosition) +
+                    " are written but not synced",
+                "it acknowledges nothing until the disk responds; a leader steps down after timing.diskStallLimit",
+                "check the disk for errors, and for load from other processes"));
         }
         if (now.isJournalFull)
         {
             symptoms.add(new Symptom(
-                who + " has no room in its journal",
-                "entries are refused, and clients wait, until the next file is made",
-                "free disk space where its --dir is; if there is some, the disk is too slow for what is appended"));
+                who + " has no free space in its journal",
+                "entries are rejected, and clients wait, until the next journal segment is created",
+                "free space on the disk of its data directory; if there is enough, the disk is too slow for the load"));
         }
     }
 
@@ -124,11 +124,12 @@ final class MemberDiagnosis
         final long moved = before == null ? 0 : now.decidedSequence - before.decidedSequence;
         symptoms.add(new Symptom(
             who + " is behind by " + StatusWords.number(lag) + " commands, and " +
-                (moved > 0 ? "has learnt " + StatusWords.number(moved) + " between two looks" : "does not move"),
-            "it is slower than the others, or has just started; clients that read from it get commands late; the " +
-                "others do not wait for it",
-            moved > 0 ? "ask again: it is catching up" :
-                "look at its links below or above, at its disk and its processor"));
+                (moved > 0 ? "has caught up by " + StatusWords.number(moved) + " during this check" : "is making no " +
+                "progress"),
+            "it is slower than the others, or has just started; its subscribers receive commands late, but the other " +
+                "members do not wait for it",
+            moved > 0 ? "run this again later: it is catching up" :
+                "check its network links, its disk and its CPU"));
     }
 
     private void lookAtDamage()
@@ -137,8 +138,8 @@ final class MemberDiagnosis
         {
             symptoms.add(new Symptom(
                 who + " has " + now.faultySlots + " damaged slots in its journal",
-                "it fetches them from others; until then it does not count for them in a quorum",
-                "'synod journal verify DIR/journal' names them; if they come again, the disk is failing"));
+                "it fetches them from other members; until then it cannot vote on these slots",
+                "'synod journal verify DIR/journal' lists them; if the damage recurs, the disk is failing"));
         }
     }
 
@@ -147,9 +148,11 @@ final class MemberDiagnosis
         if (now.hasHole && before != null && before.hasHole && now.decidedThrough == before.decidedThrough)
         {
             symptoms.add(new Symptom(
-                who + " lacks slots before those that it has, and gets none",
-                "it cannot apply what comes after slot " + now.decidedThrough + " until others send what is missing",
-                "one that has these slots must run and be reached: look at its links, then at the others"));
+                who + " has a gap in its log that is not being filled",
+                "it cannot apply anything after slot " + now.decidedThrough + " until another member sends the " +
+                    "missing slots",
+                "a member that has these slots must be running and reachable: check the links, then the other " +
+                    "members"));
         }
     }
 }

@@ -56,9 +56,9 @@ final class MemberLists
             whoHas.forEach((ids, who) -> found.add(ids + " (at " + who + ")"));
             symptoms.add(new Symptom(
                 found.toString(),
-                "those that are left out are refused, and wait for the others without end",
-                "start all with the same --members; where the cluster has never had a leader, a member that was " +
-                    "started with a wrong list needs an empty directory too"));
+                "a member that is missing from a list is rejected, and waits forever",
+                "start all members with the same --members; if the cluster has never had a leader, also empty the " +
+                    "data directory of each member that had a wrong list"));
         }
     }
 

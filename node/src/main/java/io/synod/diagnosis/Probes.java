@@ -74,10 +74,10 @@ public final class Probes
     {
         return new Symptom(
             who + " does not answer, but its machine does",
-            "its process stands still, most likely because its disk does not answer: a frozen or failing one, or a " +
-                "network disk whose server is away; or a firewall drops UDP",
-            "look there: 'dmesg', and 'ps -eLo pid,stat,comm | grep synod', where D stands for a thread that waits " +
-                "for the disk. When the disk answers, the member goes on by itself");
+            "its process is paused or stalled by its disk, a firewall drops UDP, or its key file shares no secret " +
+                "with this command's",
+            "on its machine, check its log, 'dmesg', and 'ps -eLo pid,stat,comm | grep synod', where D marks a " +
+                "thread that is waiting for the disk. The member resumes automatically when the disk responds");
     }
 
     /** Whether nothing comes from a member, though its machine is there and does not say that its port is free. */
@@ -102,9 +102,9 @@ public final class Probes
             .map(reply -> new Symptom(
                 "the members at these addresses belong to cluster '" + reply.clusterName() +
                     "', and this command asks for '" + clusterName + "'",
-                "members answer only those that name their cluster: how they are is not known here",
+                "members answer only clients that use their cluster name, so their state is unknown",
                 "add --cluster-name " + reply.clusterName() +
-                    ", if that is the cluster you mean; else name the right --members"))
+                    ", if that is the cluster you mean; otherwise correct --members"))
             .orElse(null);
     }
 
@@ -118,8 +118,8 @@ public final class Probes
         return switch (result.reach())
         {
             case REFUSED -> new Symptom(
-                who + " does not answer: no process listens there",
-                "it has ended, or was started with another address; the others go on as long as they are a majority",
+                who + " does not answer: no process is listening there",
+                "it has stopped, or listens on another address; the others continue while they are a majority",
                 start);
             case ANSWERED -> of(answer.address().memberId(), who, result.reply());
             default -> null;
@@ -132,14 +132,14 @@ public final class Probes
         {
             return new Symptom(
                 who + " belongs to cluster '" + reply.clusterName() + "', and not to '" + clusterName + "'",
-                "it and the members of '" + clusterName + "' refuse each other",
-                "if it is to be one of them, start it with --cluster-name " + clusterName + " and an empty --dir; " +
-                    "else name the right --members");
+                "it and the members of '" + clusterName + "' reject each other",
+                "if it should belong to this cluster, start it with --cluster-name " + clusterName + " and an empty " +
+                    "--dir; otherwise correct --members");
         }
         if (reply.memberId() != memberId)
         {
             return new Symptom(who + " is member " + reply.memberId(), "--members has a wrong id or address",
-                "name all in --members, as the members have it");
+                "use the same --members as the members do");
         }
         final Alarm alarm = reply.alarm();
         if (alarm != null)
@@ -149,16 +149,15 @@ public final class Probes
         if (reply.notMet() != MemberSet.EMPTY)
         {
             return new Symptom(
-                who + " waits for members " + MemberSet.toString(reply.notMet()),
-                "it takes part when it has met them, or is admitted",
-                "start them, with the same --members. If it was started with --join, type 'synod member replace " +
-                    memberId + " --members ...' if it takes the place of a lost one, else 'synod member add'");
+                who + " is waiting for members " + MemberSet.toString(reply.notMet()),
+                "it becomes active once it has reached them, or has been admitted",
+                "start them with the same --members. If it was started with --join, run 'synod member replace " +
+                    memberId + " --members ...' to replace a lost member, or 'synod member add'");
         }
         return new Symptom(
-            who + " runs, and gives no status",
-            "its datagrams arrive here, but no stream of it: it cannot open one to this command, or has too many " +
-                "clients",
-            "see that it reaches --response-host, and has room in /dev/shm: 'synod status --dir DIR' there shows " +
-                "errors");
+            who + " is running, but sends no status",
+            "it answers probes, but it cannot open a stream to this command, or it has too many clients",
+            "check that it can reach --response-host and has free space in /dev/shm; 'synod status --dir DIR' on its " +
+                "machine shows its errors");
     }
 }

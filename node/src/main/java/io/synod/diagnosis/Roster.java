@@ -113,9 +113,9 @@ final class Roster
         {
             symptoms.add(new Symptom(
                 named(notAsked, " was", " were") + " not asked: the cluster has members " + MemberSet.toString(members),
-                (heard & notAsked) == notAsked ? "the others hear them; how they are is not known here" :
-                    "the others do not hear " + MemberSet.toString(notAsked & ~heard) + ": dead, or cut off",
-                "name all in --members, as the members have it"));
+                (heard & notAsked) == notAsked ? "the others hear them, but their state is unknown" :
+                    "the others do not hear " + MemberSet.toString(notAsked & ~heard) + ": stopped or unreachable",
+                "use the same --members as the members do"));
         }
         final long strangers = asked & ~members;
         if (strangers != 0)
@@ -123,8 +123,8 @@ final class Roster
             symptoms.add(new Symptom(
                 named(strangers, " is", " are") + " in --members, and not in the cluster: the cluster has members " +
                     MemberSet.toString(members),
-                "no member that answers knows of it: --members here is not what they were started with",
-                "name all in --members, as the members have it"));
+                "no member that answers knows it, so this command's --members differs from theirs",
+                "use the same --members as the members do"));
         }
     }
 

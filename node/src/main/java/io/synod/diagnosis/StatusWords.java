@@ -40,13 +40,13 @@ public final class StatusWords
             answer.status() != null && !answer.address().isLoopback());
         if (isReached && keys.isEmpty())
         {
-            out.println("open: it has no keys, and whoever reaches a member can change everything; " +
-                "'synod keys --help' says how to make some");
+            out.println("open: the cluster has no key file, so anyone who can reach a member has full access; see " +
+                "'synod keys --help'");
         }
         else if (isReached && KeyFile.readIfNamed(keys).isOpen())
         {
-            out.println("open: " + keys + " has the line 'open'; while members have it too, whoever reaches one can " +
-                "change everything");
+            out.println("open: " + keys + " has the line 'open'; while the members' key files have it too, anyone " +
+                "who can reach a member has full access");
         }
     }
 
@@ -75,9 +75,9 @@ public final class StatusWords
     public static String perhaps(final String keys)
     {
         return keys.isEmpty() ?
-            "if the cluster has some, it answers only those who have them too: add --keys FILE" :
-            "perhaps those in " + keys + " were withdrawn, or are of a secret that the members do not have: compare " +
-                "'synod keys show' of this file and of theirs";
+            "a cluster with a key file answers only clients with credentials: add --keys FILE" :
+            "the credentials in " + keys + " may be withdrawn, or based on a secret that the members do not have: " +
+                "compare 'synod keys show' for this file and theirs";
     }
 
     public static String role(final MemberAnswer answer)
@@ -97,7 +97,7 @@ public final class StatusWords
 
     public static String release(final MemberStatus status)
     {
-        return status.release.isEmpty() ? "5d31bcc3 or older" : status.release;
+        return status.release.isEmpty() ? "0.0.2 or older" : status.release;
     }
 
     /** Also of a follower, which has nothing to refuse. */
@@ -159,7 +159,7 @@ public final class StatusWords
     {
         final LongSummaryStatistics ages = answers.stream().filter(answer -> answer.status() != null)
             .mapToLong(answer -> answer.status().backupAgeMs).filter(age -> age >= 0).summaryStatistics();
-        return ages.getCount() == 0 ? "none that these members know" : duration(ages.getMin() / 1000) + " ago";
+        return ages.getCount() == 0 ? "none recorded" : duration(ages.getMin() / 1000) + " ago";
     }
 
     /** How fast a disk fills up, and when it will be full. */
@@ -167,10 +167,10 @@ public final class StatusWords
     {
         if (growth == LogStatus.UNKNOWN)
         {
-            return "growth not known yet";
+            return "growth not yet known";
         }
         final long seconds = LogStatus.secondsUntilFull(freeBytes, growth);
-        return seconds == LogStatus.NEVER ? "does not fill up" :
+        return seconds == LogStatus.NEVER ? "not filling up" :
             "full in " + duration(seconds) + " at " + bytes(growth) + "/s";
     }
 
@@ -207,8 +207,8 @@ public final class StatusWords
             return "answers";
         }
         return answer.isThere() ?
-            "a node is there, and does not answer: it waits for members it has not met, or refuses this client " +
-                "(--cluster-name, ids in --members), or stands still" :
-            "unreachable: nothing comes back from this address";
+            "reachable, but sends no status: it is waiting for other members, rejects this client (--cluster-name, " +
+                "ids in --members), or is stalled" :
+            "unreachable: no response from this address";
     }
 }

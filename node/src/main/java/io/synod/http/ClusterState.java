@@ -116,7 +116,8 @@ final class ClusterState
         {
             member.put("files", StatusWords.bytes(log.journalBytes() + log.snapshotBytes()));
             member.put("disk", StatusWords.isDiskFull(status) ? "full" : log.freeBytes() == LogStatus.UNKNOWN ? "" :
-                StatusWords.bytes(log.freeBytes()) + " free, " + StatusWords.growth(log.freeBytes(), log.growth()));
+                StatusWords.bytes(log.freeBytes()) + " free" + (log.secondsUntilFull() == LogStatus.NEVER ? "" :
+                    ", full in " + StatusWords.duration(log.secondsUntilFull())));
             member.put("snapshot", log.snapshotSlot() == 0 ? "none" :
                 StatusWords.duration(log.snapshotAgeMs() / 1000) + " ago");
         }

@@ -25,7 +25,7 @@ final class MemberNumbers
     {
         final MemberMetrics metrics = process.member().metrics();
         final MetricsPage page = new MetricsPage()
-            .begin("gauge", "synod_info", "Always 1; its labels say what runs here.")
+            .begin("gauge", "synod_info", "Always 1. The labels identify the member and its release.")
             .add("member=\"" + memberId + "\",release=\"" + Release.NAME + '"', 1);
         for (final Metric metric : Metric.values())
         {
@@ -34,7 +34,7 @@ final class MemberNumbers
                 add(metric, metrics, page);
             }
         }
-        page.begin("counter", "synod_elections_total", "Elections that this member has won, by what came before.");
+        page.begin("counter", "synod_elections_total", "Elections that this member has won, by cause.");
         for (final Metric metric : Metric.values())
         {
             if (metric.name().startsWith(ELECTIONS))
@@ -44,15 +44,15 @@ final class MemberNumbers
             }
         }
         addAlarms(metrics, page);
-        page.gauge("synod_stalled_seconds", "How long the replica's thread has stood still.",
+        page.gauge("synod_stalled_seconds", "How long the replica thread has been stalled.",
             TimeUnit.NANOSECONDS.toMillis(process.stalledNs()) / 1000.0);
-        page.begin("histogram", "synod_disk_force_seconds", "Time that the disk takes to force the journal.")
+        page.begin("histogram", "synod_disk_force_seconds", "Duration of the journal's fsync calls.")
             .add("", metrics.forceTimes());
         page.begin("histogram", "synod_command_seconds",
-            "Time from the arrival of a command at this leader until it is decided and its client told.")
+            "Time from the arrival of a command at this leader until it is decided and acknowledged.")
             .add("", metrics.commandTimes());
         page.begin("histogram", "synod_peer_round_seconds",
-            "Time until a peer has accepted an entry of this leader: the way there and back, and its disk.");
+            "Time until a peer has accepted an entry of this leader: network round trip plus the peer's fsync.");
         final long peers = MemberSet.without(metrics.get(Metric.MEMBERS), memberId);
         for (int id = MemberSet.first(peers); id != MemberSet.NOBODY; id = MemberSet.next(peers, id))
         {
@@ -86,7 +86,7 @@ final class MemberNumbers
     /** What {@code synod doctor} says of this member, for alerts. */
     private static void addAlarms(final MemberMetrics metrics, final MetricsPage page)
     {
-        page.begin("gauge", "synod_alarm", "1 while this is wrong with the member: 'synod doctor' says more.");
+        page.begin("gauge", "synod_alarm", "1 while the member has this problem. Run 'synod doctor' for details.");
         for (final AlarmKind kind : AlarmKind.values())
         {
             page.add("kind=\"" + kind.name().toLowerCase(Locale.ROOT) + '"', metrics.alarms().isRaised(kind) ? 1 : 0);

@@ -77,7 +77,7 @@ public final class MemberPages implements AutoCloseable
             if (logLevel.includes(level))
             {
                 System.getLogger("io.synod").log(level, "member " + memberId +
-                    ": shows how the cluster is at http://" + socket.getHostString() + ':' + pages.port() + '/' +
+                    ": serves the status page at http://" + socket.getHostString() + ':' + pages.port() + '/' +
                     (isLocal ? "" : ", without a login"));
             }
             return pages;

@@ -73,13 +73,13 @@ public final class MetricsPage
     {
         final ProcessHandle.Info process = ProcessHandle.current().info();
         process.totalCpuDuration().ifPresent(time -> counter("process_cpu_seconds_total",
-            "Time on processors.", time.toMillis() / MILLIS));
+            "User and system CPU time of this process.", time.toMillis() / MILLIS));
         process.startInstant().ifPresent(time -> gauge("process_start_time_seconds",
-            "When this process was started, in seconds since 1970.", time.toEpochMilli() / MILLIS));
+            "Start time of this process, in seconds since the Unix epoch.", time.toEpochMilli() / MILLIS));
         try (Stream<String> lines = Files.exists(PROCESS_STATUS) ? Files.lines(PROCESS_STATUS) : Stream.empty())
         {
             lines.filter(line -> line.startsWith(RESIDENT)).findFirst().ifPresent(line -> gauge(
-                "process_resident_memory_bytes", "Memory of this process.",
+                "process_resident_memory_bytes", "Resident memory of this process.",
                 Long.parseLong(line.replaceAll("[^0-9]", "")) << 10));
         }
         catch (final IOException ex)

@@ -49,7 +49,12 @@ public final class PageServer implements AutoCloseable
         loopThread.start();
     }
 
-    /** Does nothing: every server limits slow clients, without system properties. */
+    /**
+     * Does nothing.
+     *
+     * @deprecated Every server limits slow clients, without system properties.
+     */
+    @Deprecated
     public static void limitSlowClients()
     {
         // Kept for released callers.

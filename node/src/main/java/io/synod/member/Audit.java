@@ -59,6 +59,6 @@ public final class Audit
     {
         final String line = orders.waiting.isEmpty() ? refusals.waiting.poll() : orders.waiting.poll();
         return line != null || dropped.get() == 0 ? line :
-            dropped.getAndSet(0) + " lines are left out: they came faster than they were logged";
+            dropped.getAndSet(0) + " lines were dropped: they arrived faster than they could be logged";
     }
 }

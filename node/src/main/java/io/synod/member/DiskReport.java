@@ -161,7 +161,7 @@ final class DiskReport
         {
             return "; " + hold.reason();
         }
-        return isTruncating ? "; what its log need not keep is removed when the next file finds no room" : "";
+        return isTruncating ? "; old log segments are deleted when there is no space for the next one" : "";
     }
 
     private void lookAtDirectory()

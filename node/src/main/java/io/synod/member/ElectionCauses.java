@@ -79,10 +79,11 @@ public final class ElectionCauses
         {
             case DISK_STALLED -> "its disk has made no progress for longer than timing.diskStallLimit";
             case NO_QUORUM -> MemberSet.contains(view.group().voters(), replica.memberId()) ?
-                "it has reached no majority for longer than timing.leaderTimeout" : "it has no vote any more";
+                "it could not reach a majority for longer than timing.leaderTimeout" : "it is no longer a voter";
             case HANDED_OVER -> "it has handed over" + (isOtherKnown ? " to " + other : "");
-            default -> isOtherKnown ? other + " has begun a higher ballot, " + Ballot.toString(view.promisedBallot()) :
-                "a member has promised another one a higher ballot";
+            default -> isOtherKnown ? other + " has started a higher ballot, " +
+                Ballot.toString(view.promisedBallot()) :
+                "a member has promised a higher ballot to another candidate";
         };
     }
 
@@ -104,7 +105,7 @@ public final class ElectionCauses
         return switch (replica.roleCause())
         {
             case HANDED_OVER -> "member " + Ballot.memberId(followed) + " has handed over to it";
-            case ORDERED -> "it was told to campaign";
+            case ORDERED -> "it was asked to start an election";
             default -> followed == Ballot.NONE ? wordsWithoutLeader(replica) : wordsOfLoss(followed, replica);
         };
     }
@@ -113,10 +114,10 @@ public final class ElectionCauses
     {
         if (replica.view().ledBallot() != Ballot.NONE)
         {
-            return "it led before, and had stepped down";
+            return "it was the previous leader, and had stepped down";
         }
         return replica.view().acceptedThrough() == 0 ? "the first election of this cluster" :
-            "it has met no leader since its start";
+            "it has seen no leader since startup";
     }
 
     private static String wordsOfLoss(final long ballot, final Replica replica)
@@ -124,17 +125,17 @@ public final class ElectionCauses
         final int leader = Ballot.memberId(ballot);
         if (leader == replica.memberId())
         {
-            return "this member led before";
+            return "this member was the previous leader";
         }
         final ReplicaView view = replica.view();
-        final String who = "member " + leader + ", which led before, ";
+        final String who = "member " + leader + ", the previous leader, ";
         if (view.isHeard(leader))
         {
-            return who + (view.leaderBallotOf(leader) == ballot ? "reaches no majority" :
-                "runs, and leads no longer: its log says why");
+            return who + (view.leaderBallotOf(leader) == ballot ? "cannot reach a majority" :
+                "is running but has stepped down: see its log");
         }
         final long silenceNs = view.silenceNs(leader);
-        return who + (silenceNs > KNOWN_NS ? "was not heard" :
+        return who + (silenceNs > KNOWN_NS ? "has not been heard" :
             "has been silent for " + TimeUnit.NANOSECONDS.toMillis(silenceNs) + " ms");
     }
 }

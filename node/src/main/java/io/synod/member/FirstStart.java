@@ -108,10 +108,11 @@ final class FirstStart implements Beginning
     {
         if (formation.isAlone() && !isFormed())
         {
-            throw new ConfigException("dataDirectory: it is empty, and members has no other member, but member " +
-                from + " of a running cluster speaks to member " + memberId + ". If its directory was lost, start " +
-                "it with --join and all --members, and type 'synod member replace " + memberId +
-                " --members ...'. If this is to be another cluster, give it another --cluster-name or address.");
+            throw new ConfigException("dataDirectory: it is empty, and members lists no other member, but member " +
+                from + " of a running cluster is contacting member " + memberId + ". If its directory was lost, " +
+                "start it with --join and all --members, and run 'synod member replace " + memberId +
+                " --members ...'. If this is meant to be a separate cluster, give it another --cluster-name or " +
+                "address.");
         }
     }
 
@@ -143,14 +144,14 @@ final class FirstStart implements Beginning
     private ConfigException unknown(final int from)
     {
         return new ConfigException("members: the cluster of member " + from + " has no member " + memberId +
-            ". To add it, start it with --join, and type 'synod member add " + memberId + " --members ...'.");
+            ". To add it, start it with --join, and run 'synod member add " + memberId + " --members ...'.");
     }
 
     private ConfigException lost(final int from)
     {
         return new ConfigException("dataDirectory: member " + from + " knows member " + memberId +
-            " by another data directory, which was lost or replaced. This one is empty and must not vote in " +
-            "its place: bring the old directory back, or start with --join and type 'synod member replace " +
+            " by another data directory, which was lost or replaced. This directory is empty, so the member must not " +
+            "vote: restore the old directory, or start with --join and run 'synod member replace " +
             memberId + " --members ...'.");
     }
 }

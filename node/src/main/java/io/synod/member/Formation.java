@@ -85,7 +85,7 @@ final class Formation implements Beginning
             {
                 throw new ConfigException("members: this cluster was formed " +
                     (formedWith[id] != 0 ? "with" : "without") + " member " + id +
-                    ", and the option says otherwise. Give it the members it was formed with.");
+                    ", but the option differs. Use the members that it was formed with.");
             }
         }
         if (formedWith[memberId] != ownDigest)
@@ -189,9 +189,10 @@ final class Formation implements Beginning
         if (itsOrigin != restored.origin())
         {
             final String found = itsOrigin == 0 ?
-                "this member was restored from a backup, and member " + from + " not" :
-                "member " + from + " was restored from a backup, and this one " +
-                    (restored.origin() == 0 ? "not" : "from another one, to another command, or by another release");
+                "this member was restored from a backup, but member " + from + " was not" :
+                "member " + from + " was restored from a backup, but this member was " +
+                    (restored.origin() == 0 ? "not" : "restored from another backup, to another command, or by " +
+                    "another release");
             throw new ConfigException("dataDirectory: " + found + ". Restore all members from the same file, with " +
                 "the same --through and the same release, into empty directories.");
         }
@@ -203,7 +204,7 @@ final class Formation implements Beginning
         if (restored.origin() != 0)
         {
             throw new ConfigException("dataDirectory: it was restored from a backup, and member " + from +
-                " belongs to a cluster that works already. Start this member with an empty directory.");
+                " belongs to a cluster that is already running. Start this member with an empty directory.");
         }
     }
 

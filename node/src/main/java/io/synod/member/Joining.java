@@ -47,7 +47,7 @@ final class Joining implements Beginning
         if (members != null && Group.digestsIn(members.description())[memberId] != ownDigest)
         {
             throw new ConfigException("dataDirectory: member " + memberId + " of this cluster has another data " +
-                "directory, or was removed. Start it with that one, or with an empty one and --join.");
+                "directory, or was removed. Start it with that directory, or with an empty directory and --join.");
         }
     }
 

@@ -162,7 +162,7 @@ public final class Member implements AutoCloseable
             if (!joining.isFormed() && isRestored)
             {
                 throw new ConfigException("dataDirectory: it was restored from a backup, and --join needs an empty " +
-                    "one. Restored members form a cluster of their own: start them without --join.");
+                    "one. Restored members form a new cluster: start them without --join.");
             }
             return joining;
         }
@@ -247,8 +247,9 @@ public final class Member implements AutoCloseable
         if (isMachineHosted || options.retention().isLimited())
         {
             throw new IllegalStateException("member " + config.memberId() + " truncates its log " +
-                (isMachineHosted ? "behind the snapshots of its state machine: releaseThrough is for logs without one" :
-                    "as retention.bytes and retention.age say: leave them out to use releaseThrough"));
+                (isMachineHosted ? "up to the snapshots of its state machine: releaseThrough is only for logs " +
+                "without a state machine" :
+                    "according to retention.bytes and retention.age: unset them to use releaseThrough"));
         }
         snapshots.released.accumulateAndGet(sequence, Math::max);
     }

@@ -60,7 +60,7 @@ record MembersFile(Path directory)
         final int last = lines.size() - 1;
         if (last < 1 || !HEAD.equals(lines.get(0)) || !isSealed(lines))
         {
-            throw new StorageFault(path.toString(), "is damaged, or of another version: replace the member.");
+            throw new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
         }
         final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
         for (final String line : lines.subList(1, last))

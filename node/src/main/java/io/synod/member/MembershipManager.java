@@ -170,7 +170,8 @@ final class MembershipManager implements Admissions, Greetings
             return;
         }
         writableNs = nowNs + REWRITE_NS;
-        reports.accept(new IOException("the file membership is written later: " + refused, refused));
+        reports.accept(new IOException("the file 'membership' cannot be written now, and will be retried: " +
+            refused, refused));
     }
 
     /** If no leader hears this member, perhaps the others look for it at an old address. */
@@ -208,14 +209,15 @@ final class MembershipManager implements Admissions, Greetings
         if (isAlone && nowNs - removedNs >= (isToldGone() ? TOLD_NS : LONELY_NS) && !view.checkDismissed())
         {
             throw new ConfigException(isToldGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
-                " was removed from the cluster, or replaced, and hears nobody any more. If the cluster works, its " +
-                "directory is of no use. If not, start it again: the others may need its vote to find out.");
+                " was removed from the cluster, or replaced, and no longer hears any member. If the cluster is " +
+                "working, this data directory is obsolete. If not, restart this member: the others may need its vote " +
+                "to complete the change.");
         }
         if (view.checkDismissed())
         {
             throw new ConfigException(Prospect.REMOVED, "members: member " + memberId + " was removed from the " +
-                "cluster, or replaced. Its directory is of no use any more. To come back as a new member, start " +
-                "with an empty one and --join.");
+                "cluster, or replaced. Its data directory is obsolete. To rejoin as a new member, start with an " +
+                "empty directory and --join.");
         }
     }
 

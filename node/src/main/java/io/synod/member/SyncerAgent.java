@@ -64,7 +64,7 @@ final class SyncerAgent implements Agent
         told = missing;
         if (missing != null)
         {
-            alarms.raise(missing, "the next file of the journal cannot be made: " + refusal);
+            alarms.raise(missing, "the next journal segment cannot be created: " + refusal);
         }
     }
 

@@ -101,7 +101,7 @@ final class LinkWatch
         else
         {
             metrics.alarms().raise(AlarmKind.LINK_ONE_WAY,
-                "what it sends to member " + lost + " is lost, and what comes from there arrives");
+                "datagrams to member " + lost + " are lost, but datagrams from there arrive");
         }
     }
 

@@ -12,9 +12,9 @@ final class MappingFault extends InternalError
     @Override
     public String getMessage()
     {
-        return "a mapped file could not be read or written: its disk is full or has failed, or somebody has cut the " +
-            "file. Make room, look at the disk, and start the member again; btrfs, ZFS and thin volumes need free " +
-            "blocks also for files that do not grow";
+        return "a mapped file could not be read or written: its disk is full or has failed, or the file was " +
+            "truncated. Free some space, check the disk, and restart the member; btrfs, ZFS and thin volumes need " +
+            "free blocks even for files that do not grow";
     }
 
     /** Whether an error of the JVM is about mapped memory. */

@@ -73,7 +73,7 @@ public final class MetricsFile implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            throw new UncheckedIOException(path + " cannot be made: " + ex.getMessage(), ex);
+            throw new UncheckedIOException(path + " cannot be created: " + ex.getMessage(), ex);
         }
     }
 
@@ -89,13 +89,13 @@ public final class MetricsFile implements AutoCloseable
         {
             if (channel.size() != LENGTH)
             {
-                throw new IOException(path + " is no file of a node's counters");
+                throw new IOException(path + " is not a node's metrics file");
             }
             final MetricsFile opened = new MetricsFile(
                 new UnsafeBuffer(channel.map(FileChannel.MapMode.READ_ONLY, 0, LENGTH)), null);
             if (opened.buffer.getLong(0, ByteOrder.LITTLE_ENDIAN) != MAGIC)
             {
-                throw new IOException(path + " is no file of a node's counters");
+                throw new IOException(path + " is not a node's metrics file");
             }
             return opened;
         }

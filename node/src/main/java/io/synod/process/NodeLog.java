@@ -46,13 +46,13 @@ final class NodeLog
     private final CallQueue calls;
     private final RefusalCount[] refusals =
     {
-        new RefusalCount(Metric.REFUSED_CLIENTS, "clients", "as many are connected as maxConnections, or the " +
-            "limit of open files, allows"),
-        new RefusalCount(Metric.REFUSED_FRAMES, "frames", "they come from another cluster or version, or from a " +
-            "member with another directory than the others have met, or are damaged. Compare clusterName, members " +
-            "and version"),
-        new RefusalCount(Metric.REFUSED_DATAGRAMS, "datagrams", "they are not sealed with a key of this cluster, or " +
-            "were changed or repeated on the way. Compare --keys of members and clients"),
+        new RefusalCount(Metric.REFUSED_CLIENTS, "clients", "maxConnections or the limit of open files has been " +
+            "reached"),
+        new RefusalCount(Metric.REFUSED_FRAMES, "frames", "they are damaged, or come from another cluster, an " +
+            "incompatible release, or a member whose data directory was replaced. Compare clusterName, members and " +
+            "the release"),
+        new RefusalCount(Metric.REFUSED_DATAGRAMS, "datagrams", "they are not encrypted with valid credentials of " +
+            "this cluster, or were altered or replayed. Compare the key files of members and clients"),
     };
     private long toldNotMet = MemberSet.EMPTY;
     private boolean isAdviceTold;
@@ -106,9 +106,10 @@ final class NodeLog
     /** Everybody who reaches the member can do everything. */
     void onOpen(final String endpoint, final boolean hasKeys)
     {
-        write(Level.WARNING, "is open to everybody who reaches " + endpoint + ": they can read the log, " +
-            "append, and remove members. " + (hasKeys ? "Take the line 'open' out of its keys when all have some" :
-            "--keys changes that, see SECURITY.md"));
+        write(Level.WARNING, "is open to anyone who can reach " + endpoint + ": they can read the log, append, and " +
+            "remove members. " + (hasKeys ? "Remove the line 'open' from the key file once all members and clients " +
+            "have credentials" :
+            "Use --keys to prevent this; see SECURITY.md"));
     }
 
     void onKeyFile(final String event)
@@ -134,7 +135,7 @@ final class NodeLog
     void onStopping()
     {
         write(Level.INFO, "stopping" +
-            (isOwn(metrics.get(Metric.LEADER_BALLOT)) ? ": hands over to another member first" : ""));
+            (isOwn(metrics.get(Metric.LEADER_BALLOT)) ? ": transferring leadership first" : ""));
     }
 
     /** Writes what has changed. */
@@ -146,8 +147,8 @@ final class NodeLog
             {
                 isSeated = true;
                 final long slots = duty.slotsAtStart();
-                write(Level.INFO, "has met all members, takes part; its journal holds " +
-                    (slots == 0 ? "nothing yet" : "the slots up to " + slots));
+                write(Level.INFO, "is active; its journal holds " +
+                    (slots == 0 ? "no entries yet" : "slots up to " + slots));
             }
             lookAtLeader(nowNs);
         }
@@ -187,7 +188,7 @@ final class NodeLog
             }
         }
         toldAlarms.removeAll(raised);
-        toldAlarms.forEach(over -> write(Level.INFO, "is over: " + over.found()));
+        toldAlarms.forEach(over -> write(Level.INFO, "alarm cleared: " + over.found()));
         toldAlarms = raised;
     }
 
@@ -211,7 +212,7 @@ final class NodeLog
         if (isLeading && metrics.get(Metric.ROLE) != Role.LEADER.ordinal())
         {
             isLeading = false;
-            writeChange("leads no longer, ballot " + Ballot.toString(toldBallot) + ": " +
+            writeChange("no longer leads, ballot " + Ballot.toString(toldBallot) + ": " +
                 metrics.elections().ofEnd());
         }
         final long ballot = metrics.get(Metric.LEADER_BALLOT);
@@ -233,8 +234,8 @@ final class NodeLog
             isAbsenceTold = true;
             final String what = toldBallot == Ballot.NONE ?
                 "no leader is known yet" : "lost its leader, no leader is known";
-            writeChange(what + ": a majority of the members must run and reach each other. 'synod doctor' says " +
-                "what is wrong");
+            writeChange(what + ": a majority of the members must be running and able to reach each other. Run 'synod " +
+                "doctor' for the cause");
         }
     }
 
@@ -243,11 +244,11 @@ final class NodeLog
         final boolean isFull = metrics.get(Metric.JOURNAL_FULL) != 0;
         if (isFull && !isJournalFull)
         {
-            write(Level.WARNING, "refuses commands: " + reasonToRefuse(metrics.alarms()));
+            write(Level.WARNING, "rejects commands: " + reasonToRefuse(metrics.alarms()));
         }
         else if (!isFull && isJournalFull)
         {
-            write(Level.INFO, "no longer refuses commands");
+            write(Level.INFO, "accepts commands again");
         }
         isJournalFull = isFull;
     }
@@ -256,8 +257,8 @@ final class NodeLog
     static String reasonToRefuse(final Alarms alarms)
     {
         return alarms.isRaised(AlarmKind.FEW_DESCRIPTORS) && !alarms.isRaised(AlarmKind.DISK_FULL) ?
-            "it has no file descriptor for the next file of its journal" :
-            "its disk is full. Make room, and it goes on by itself";
+            "it has no file descriptor for the next journal segment" :
+            "its disk is full. Free some space, and it resumes automatically";
     }
 
     private boolean isOwn(final long ballot)
@@ -270,11 +271,11 @@ final class NodeLog
     {
         if (fault == null)
         {
-            write(Level.INFO, "ended: stopped in order");
+            write(Level.INFO, "stopped cleanly");
         }
         else
         {
-            calls.add(() -> log(Level.ERROR, "ended by a fault", fault));
+            calls.add(() -> log(Level.ERROR, "stopped after a fault", fault));
         }
         calls.close();
     }
@@ -318,7 +319,7 @@ final class NodeLog
             final long count = metrics.get(metric);
             if (count != toldCount && (toldCount == 0 || nowNs - toldNs >= INTERVAL_NS))
             {
-                write(Level.WARNING, "refuses " + what + ", " + (count - toldCount) +
+                write(Level.WARNING, "rejects " + what + ", " + (count - toldCount) +
                     (toldCount == 0 ? " so far" : " in the last minute") +
                     (metric == Metric.REFUSED_DATAGRAMS ? ", the last one from " + refusedFrom.get() : "") +
                     ": " + why);

@@ -162,13 +162,13 @@ public final class NodeProcess implements AutoCloseable
         final int memberId = config.member().memberId();
         final ErrorHandler errors = new ForeignErrors(errorLog::record);
         log = new NodeLog(memberId, duty, reasonToWait(),
-            "they do not run, or UDP does not come through, or they and this one refuse each other; compare " +
-                "clusterName, the version and members, which is " + config.member().members() + " here",
+            "they are not running, UDP is blocked, or they and this member reject each other; compare clusterName, " +
+                "the key file, the release and members, which is " + config.member().members() + " here",
             member.metrics(), new NewErrors(errorLog.buffer()), driver::refusedFrom,
             new CallQueue("synod-log-" + memberId, errors));
         log.onStart("directory " + config.member().directory() + ": start " + member.life() + " of its journal; " +
             "commands are " + config.member().journal().durability().name().toLowerCase(Locale.ROOT) +
-            " before they are vouched for", System.nanoTime());
+            " before they are acknowledged", System.nanoTime());
         final ListenAddress own = config.member().listen();
         if ((driver.keys() == null || driver.keys().isOpen()) && !own.isLoopback())
         {
@@ -189,13 +189,13 @@ public final class NodeProcess implements AutoCloseable
         if (start.isJoining())
         {
             final int id = config.member().memberId();
-            return "asks to be admitted: 'synod member add " + id + "' does it, or 'synod member replace " + id +
-                "' in the place of a lost one";
+            return "it needs to be admitted: run 'synod member add " + id + "', or 'synod member replace " + id +
+                "' if it replaces a lost member";
         }
         final int founder = MemberSet.first(config.member().members().members());
-        return start.startsByMajority() ? "a majority must run at the first start, and member " + founder +
-            " has to be in it" : "all members must run at the first start" +
-            (start.autoReplace() ? ", or some seconds have to pass before it gets its old place" : "");
+        return start.startsByMajority() ? "the first startup needs a majority that includes member " + founder :
+            "the first startup needs all members" +
+            (start.autoReplace() ? "; a member that has lost its data rejoins after a few seconds" : "");
     }
 
     private void addRunner(final Agent agent, final IdleStrategy idleStrategy)
@@ -392,7 +392,7 @@ public final class NodeProcess implements AutoCloseable
         }
         if (!awaitLeft())
         {
-            errorLog.record(new IllegalStateException("the replica's thread did not leave in time"));
+            errorLog.record(new IllegalStateException("the replica thread did not hand over leadership in time"));
         }
     }
 
@@ -403,7 +403,7 @@ public final class NodeProcess implements AutoCloseable
         {
             if (thread.isAlive())
             {
-                throw new IllegalStateException(thread.getName() + " does not end: the files of member " +
+                throw new IllegalStateException(thread.getName() + " did not stop: the files of member " +
                     config.member().memberId() + " stay open");
             }
         }

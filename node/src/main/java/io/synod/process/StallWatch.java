@@ -59,12 +59,12 @@ final class StallWatch
         }
         if (nowNs - stepNs >= LIMIT_NS && isWaitingForDisk(cycle.threadPath()))
         {
-            raise("a write to the journal does not return");
+            raise("a write to the journal is not returning");
             probes.readForDriver();
         }
         else if (nowNs - stepNs < LIMIT_NS && nowNs - durableNs >= LIMIT_NS)
         {
-            raise("a force of the journal does not return");
+            raise("an fsync of the journal is not returning");
         }
         else if (isRaised)
         {

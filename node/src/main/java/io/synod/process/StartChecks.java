@@ -42,9 +42,9 @@ final class StartChecks
 
     static ConfigException notMade(final Path directory, final IOException problem)
     {
-        return new ConfigException("dataDirectory=" + directory + " cannot be made: " +
+        return new ConfigException("dataDirectory=" + directory + " cannot be created: " +
             (problem instanceof AccessDeniedException ? "user " + System.getProperty("user.name") +
-                " may not write where it would be; make it for this user, or name another one" : problem));
+                " may not write to its parent; create it for this user, or choose another directory" : problem));
     }
 
     /** Refuses a directory of another user. Later that would look like a failed disk. */
@@ -82,7 +82,7 @@ final class StartChecks
         }
         throw new ConfigException("dataDirectory=" + dataDirectory + " cannot be used: user " +
             System.getProperty("user.name") + " may not read and write " + path + owner(path) +
-            ": start the member as the user that it had, or give the directory with all that is in it to this one");
+            ": start the member as its previous user, or give this user the directory with 'chown -R'");
     }
 
     private static String owner(final Path path)
@@ -122,9 +122,9 @@ final class StartChecks
             final boolean isInUse = String.valueOf(ex.getMessage()).contains("already in use");
             throw new ConfigException(Prospect.LATER, isInUse ?
                 "address already in use: " + option + ": another process has UDP port " + own.port() +
-                    "; end it, or choose another port" + (own.isApart() ? "" : ", on all members") :
-                option + " cannot be listened at, " + ex.getMessage() + ": it must be an address of this machine" +
-                    (own.isApart() ? "" : "; in a container or behind NAT, listen=0.0.0.0 names another one"));
+                    "; stop it, or choose another port" + (own.isApart() ? "" : ", on all members") :
+                option + " cannot be bound, " + ex.getMessage() + ": it must be an address of this machine" +
+                    (own.isApart() ? "" : "; in a container or behind NAT, set listen=0.0.0.0"));
         }
     }
 }

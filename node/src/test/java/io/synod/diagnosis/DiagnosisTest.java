@@ -39,19 +39,20 @@ final class DiagnosisTest
     {
         final List<Answer> alone = List.of(answer(0, status(CANDIDATE)), dead(1), dead(2));
         final List<Symptom> symptoms = Diagnosis.of(alone, alone, Probes.NONE);
-        assertEquals("no member leads", symptoms.get(0).found());
-        assertTrue(symptoms.get(0).means().startsWith("1 of 3 members are there, and it takes 2"), symptoms.toString());
+        assertEquals("there is no leader", symptoms.get(0).found());
+        assertTrue(symptoms.get(0).means().startsWith("1 of 3 members are reachable, but a majority is 2"),
+            symptoms.toString());
 
         final List<Answer> forming =
             List.of(silent(0), silent(1), dead(2));
-        assertTrue(Diagnosis.of(forming, forming, Probes.NONE).get(0).means().contains("all its members have to meet"));
+        assertTrue(Diagnosis.of(forming, forming, Probes.NONE).get(0).means().contains("needs all its members"));
 
         final List<Answer> candidates = healthy();
         candidates.get(2).status().role = CANDIDATE;
         final List<Answer> later = healthy();
         later.get(2).status().role = CANDIDATE;
         later.get(2).status().campaigns = 4;
-        assertTrue(Diagnosis.of(candidates, later, Probes.NONE).get(0).means().startsWith("there were 4 campaigns"));
+        assertTrue(Diagnosis.of(candidates, later, Probes.NONE).get(0).means().startsWith("there were 4 elections"));
     }
 
     @Test
@@ -71,8 +72,9 @@ final class DiagnosisTest
             lastOne.get(0).status().peers.set(id, new MemberStatus.Peer(id, false, 0, Ballot.NONE, 0, 0));
         }
         final List<Symptom> symptoms = Diagnosis.of(lastOne, lastOne, Probes.NONE);
-        assertEquals("the others do not hear 1, 2: dead, or cut off", symptoms.get(0).means());
-        assertTrue(symptoms.get(1).means().startsWith("1 of 3 members are there, and it takes 2"), symptoms.toString());
+        assertEquals("the others do not hear 1, 2: stopped or unreachable", symptoms.get(0).means());
+        assertTrue(symptoms.get(1).means().startsWith("1 of 3 members are reachable, but a majority is 2"),
+            symptoms.toString());
     }
 
     @Test
@@ -89,8 +91,8 @@ final class DiagnosisTest
     {
         final List<Answer> silent = List.of(silent(0), silent(1), silent(2));
         final List<Symptom> symptoms = Diagnosis.of(silent, silent, Probes.NONE);
-        assertEquals(List.of("3 of 3 members are there, and none of them answers"), found(symptoms));
-        assertTrue(symptoms.get(0).means().startsWith("they may refuse this client"), symptoms.toString());
+        assertEquals(List.of("3 of 3 members are reachable, but none answers"), found(symptoms));
+        assertTrue(symptoms.get(0).means().startsWith("either they reject this client"), symptoms.toString());
         assertTrue(symptoms.get(0).remedy().startsWith("compare --cluster-name"), symptoms.toString());
     }
 
@@ -100,8 +102,8 @@ final class DiagnosisTest
         final List<Answer> answers = healthy();
         answers.set(0, silent(0));
         final List<Symptom> symptoms = Diagnosis.of(answers, answers, Probes.NONE);
-        assertEquals(List.of("member 0 at 127.0.0.1:20110 is there, and says nothing"), found(symptoms));
-        assertTrue(symptoms.get(0).means().startsWith("other members hear it, so it runs"), symptoms.toString());
+        assertEquals(List.of("member 0 at 127.0.0.1:20110 is reachable, but sends no status"), found(symptoms));
+        assertTrue(symptoms.get(0).means().startsWith("other members hear it, so it is running"), symptoms.toString());
     }
 
     @Test
@@ -168,7 +170,7 @@ final class DiagnosisTest
     {
         final List<Answer> answers = healthy();
         answers.get(1).status().durablePosition = 1000;
-        assertEquals(List.of("the disk of member 1 stands still: 3.0 KiB are written and not forced"),
+        assertEquals(List.of("the disk of member 1 is stalled: 3.0 KiB are written but not synced"),
             found(Diagnosis.of(answers, answers, Probes.NONE)));
     }
 
@@ -188,7 +190,7 @@ final class DiagnosisTest
         final List<Symptom> symptoms = Diagnosis.of(answers, answers, Probes.NONE);
         assertEquals(List.of("member 1 has a full disk, for 35 s now, and is behind by 50 commands: " +
             "only 4096 bytes are free; its whole log is kept"), found(symptoms));
-        assertTrue(symptoms.get(0).remedy().startsWith("make room"), symptoms.toString());
+        assertTrue(symptoms.get(0).remedy().startsWith("free space"), symptoms.toString());
     }
 
     @Test
@@ -202,13 +204,13 @@ final class DiagnosisTest
             hears(answer.status(), answer.address().memberId(), 0b101);
         }
         final String who = "member 1 at 127.0.0.1:20120 ";
-        assertEquals(who + "does not answer: no process listens there",
+        assertEquals(who + "does not answer: no process is listening there",
             silence(answers, new Probe.Result(Probe.Reach.REFUSED, null)));
         assertEquals(who + "does not answer, but its machine does", silence(answers, Probe.Result.SILENT));
-        assertEquals(who + "waits for members 0", silence(answers, replies("synod", 1, null)));
+        assertEquals(who + "is waiting for members 0", silence(answers, replies("synod", 1, null)));
         assertEquals(who + "belongs to cluster 'other', and not to 'synod'",
             silence(answers, replies("other", 0, null)));
-        assertEquals("member 1 waits for its disk, for 5 s now: a write does not return",
+        assertEquals("member 1 has a stalled disk, for 5 s now: a write does not return",
             silence(answers, replies("synod", 0, new Alarm(AlarmKind.DISK_STALLED, 5000, "a write does not return"))));
     }
 
@@ -222,8 +224,8 @@ final class DiagnosisTest
         assertEquals(List.of(all), found(Diagnosis.of(
             silent, silent, new Probes("synod", Map.of(0, other, 1, other), Set.of()))));
         assertEquals(
-            List.of("2 of 2 members are there, and none of them answers",
-                "member 0 at 127.0.0.1:20110 waits for members 1",
+            List.of("2 of 2 members are reachable, but none answers",
+                "member 0 at 127.0.0.1:20110 is waiting for members 1",
                 "member 1 at 127.0.0.1:20120 belongs to cluster 'other', and not to 'synod'"),
             found(Diagnosis.of(silent, silent, new Probes(
                 "synod", Map.of(0, new Probe.Result(Probe.Reach.ANSWERED, new Probe.Reply(0, "synod", 0b10, null)),
@@ -247,9 +249,9 @@ final class DiagnosisTest
         before.get(1).status().decidedSequence = 50;
         final List<Answer> now = healthy();
         now.get(1).status().decidedSequence = 70;
-        assertEquals(List.of("member 1 is behind by 30 commands, and has learnt 20 between two looks"),
+        assertEquals(List.of("member 1 is behind by 30 commands, and has caught up by 20 during this check"),
             found(Diagnosis.of(before, now, Probes.NONE)));
-        assertEquals(List.of("member 1 is behind by 50 commands, and does not move"),
+        assertEquals(List.of("member 1 is behind by 50 commands, and is making no progress"),
             found(Diagnosis.of(before, before, Probes.NONE)));
     }
 
@@ -262,9 +264,9 @@ final class DiagnosisTest
         status.hasHole = true;
         status.isJournalFull = true;
         assertEquals(List.of(
-            "member 0 has no room in its journal",
+            "member 0 has no free space in its journal",
             "member 0 has 2 damaged slots in its journal",
-            "member 0 lacks slots before those that it has, and gets none"), found(Diagnosis.of(answers, answers,
+            "member 0 has a gap in its log that is not being filled"), found(Diagnosis.of(answers, answers,
                 Probes.NONE)));
     }
 
@@ -278,8 +280,8 @@ final class DiagnosisTest
         now.get(0).status().durability = 2;
         now.get(0).status().refusedFrames = 5;
         assertEquals(List.of(
-            "leadership went from member 2 to member 1 between two looks",
-            "member 0 refuses frames: 5 between two looks",
+            "leadership moved from member 2 to member 1 during this check",
+            "member 0 rejects frames: 5 during this check",
             "the members differ in durability: written on 0, flushed on the others"),
             found(Diagnosis.of(healthy(), now, Probes.NONE)));
     }

@@ -42,8 +42,8 @@ final class LogDiagnosisTest
         final List<Symptom> symptoms = look(log(3 * 3600 * growth, growth, 0, SnapshotOutcome.WRITTEN));
         assertEquals(1, symptoms.size());
         assertEquals("the disk of member 0 will be full in 3 h", symptoms.get(0).found());
-        assertTrue(symptoms.get(0).means().startsWith("10.5 GiB are free, and its log grows by 1.0 MiB a second"));
-        assertTrue(symptoms.get(0).remedy().contains("set retention.bytes, or give the state machine snapshots"));
+        assertTrue(symptoms.get(0).means().startsWith("10.5 GiB are free, and its log grows by 1.0 MiB per second"));
+        assertTrue(symptoms.get(0).remedy().contains("set retention.bytes or implement snapshots"));
     }
 
     @Test
@@ -52,8 +52,8 @@ final class LogDiagnosisTest
         assertEquals(List.of(), look(log(MIB, 0, 2, SnapshotOutcome.FAILED)));
         final Symptom failed = look(log(MIB, 0, 3, SnapshotOutcome.FAILED)).get(0);
         assertEquals("member 0 takes no snapshots: 3 were due since the last one succeeded", failed.found());
-        assertTrue(failed.remedy().startsWith("the last one failed"), failed.remedy());
-        assertTrue(look(log(MIB, 0, 3, SnapshotOutcome.DISK_FULL)).get(0).remedy().startsWith("its disk has no room"));
+        assertTrue(failed.remedy().startsWith("the last snapshot failed"), failed.remedy());
+        assertTrue(look(log(MIB, 0, 3, SnapshotOutcome.DISK_FULL)).get(0).remedy().startsWith("its disk has no space"));
         assertTrue(look(log(MIB, 0, 3, SnapshotOutcome.UNSUPPORTED)).get(0).remedy().contains("implement snapshot"));
         assertTrue(look(log(MIB, 0, 3, SnapshotOutcome.UNDER_WAY)).get(0).remedy().contains("snapshotInterval"));
     }

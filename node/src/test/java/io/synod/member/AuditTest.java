@@ -40,7 +40,8 @@ final class AuditTest
 
         final List<String> lines = lines();
         assertEquals("backup", lines.get(0));
-        assertEquals("2 lines are left out: they came faster than they were logged", lines.get(lines.size() - 1));
+        assertEquals("2 lines were dropped: they arrived faster than they could be logged",
+            lines.get(lines.size() - 1));
         audit.refusals.write("refused " + Audit.MAX_LINES, 1);
         assertEquals(List.of("refused " + Audit.MAX_LINES), lines());
     }

@@ -14,7 +14,7 @@ final class DiskReportTest
     void saysWhyNothingOfTheLogIsRemovedOrWhenItWillBe()
     {
         assertEquals("; " + LogHold.OPTIONS.reason(), DiskReport.outlook(LogHold.OPTIONS, true));
-        assertEquals("; what its log need not keep is removed when the next file finds no room",
+        assertEquals("; old log segments are deleted when there is no space for the next one",
             DiskReport.outlook(LogHold.NOTHING, true));
         assertEquals("", DiskReport.outlook(LogHold.NOTHING, false), "nobody knows yet");
     }

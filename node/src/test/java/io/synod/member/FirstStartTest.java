@@ -109,7 +109,7 @@ final class FirstStartTest
         final FirstStart start = start(false);
         final String hello = assertThrows(ConfigException.class,
             () -> start.onHello(0, 10, false, 0, known(10, LOST, 12))).getMessage();
-        assertTrue(hello.contains("type 'synod member replace 1"), hello);
+        assertTrue(hello.contains("run 'synod member replace 1"), hello);
         final Quorum quorum = Quorum.majority(3);
         final String admission = assertThrows(ConfigException.class,
             () -> start.onAdmission(0, 5, 1, members(LOST).describe(2, quorum))).getMessage();
@@ -119,7 +119,7 @@ final class FirstStartTest
         others.remove(1);
         final String stranger = assertThrows(ConfigException.class,
             () -> start.onAdmission(0, 5, 1, others.describe(2, Quorum.majority(2)))).getMessage();
-        assertTrue(stranger.contains("type 'synod member add 1"), stranger);
+        assertTrue(stranger.contains("run 'synod member add 1"), stranger);
     }
 
     /** However many know it by its lost directory: it waits until one says that it was admitted. */

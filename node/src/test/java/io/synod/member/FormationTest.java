@@ -202,7 +202,7 @@ final class FormationTest
         final FirstStart start = new FirstStart(0, 100, members[0],
             new Joining(0, 0, 100, new MembershipFile(place), to -> false), false);
         final String refusal = assertThrows(ConfigException.class, () -> start.onNeighbour(2)).getMessage();
-        assertTrue(refusal.contains("member 2 of a running cluster speaks to member 0"), refusal);
+        assertTrue(refusal.contains("member 2 of a running cluster is contacting member 0"), refusal);
         run(20, new Random(1), 0);
         assertTrue(members[0].isFormed());
         start.onNeighbour(2);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.synod.node.MemberPagesTest.sampleOf;
 
-/** The log says why each leader was elected, and why the last one leads no longer. */
+/** The log says why each leader was elected, and why the last one no longer leads. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class ElectionCausesTest
 {
@@ -66,10 +66,10 @@ final class ElectionCausesTest
                 }
             }
             cluster.stop(first);
-            await("member " + first + ": stopping: hands over to another member first");
+            await("member " + first + ": stopping: transferring leadership first");
             await("member \\d: this member leads, ballot \\S+: member " + first + " has handed over to it");
-            await("member \\d: member \\d leads, ballot \\S+: member " + first + ", which led before, .*");
-            await("member " + first + ": leads no longer, ballot \\S+: it has handed over to member \\d");
+            await("member \\d: member \\d leads, ballot \\S+: member " + first + ", the previous leader, .*");
+            await("member " + first + ": no longer leads, ballot \\S+: it has handed over to member \\d");
             TestCluster.await("the election is counted by its cause", () -> IntStream.of(1, 2).anyMatch(
                 i -> sampleOf(cluster.node((first + i) % 3).metrics(), HANDED_OVER) == 1));
         }

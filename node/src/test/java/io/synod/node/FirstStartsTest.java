@@ -85,6 +85,6 @@ final class FirstStartsTest
         nodes.put(0, wiped);
         TestCluster.await("a refusal", () -> wiped.fault() != null);
         assertInstanceOf(ConfigException.class, wiped.fault());
-        assertTrue(wiped.fault().getMessage().contains("speaks to member 0"), wiped.fault().getMessage());
+        assertTrue(wiped.fault().getMessage().contains("is contacting member 0"), wiped.fault().getMessage());
     }
 }

@@ -117,7 +117,7 @@ final class ListenTest
     {
         final ConfigException refusal = assertThrows(
             ConfigException.class, () -> builder(0, "0=127.0.0.1:20110").listen("192.0.2.1").start());
-        assertTrue(refusal.getMessage().startsWith("listen=192.0.2.1:20110 cannot be listened at, "),
+        assertTrue(refusal.getMessage().startsWith("listen=192.0.2.1:20110 cannot be bound, "),
             refusal::getMessage);
         assertFalse(Files.exists(directory.resolve("member0")));
     }

@@ -136,7 +136,7 @@ final class NodeLogTest
         try (first)
         {
             lines.await("INFO member 0: started, directory " + directory.resolve("member0"));
-            lines.await("INFO member 0: waiting for members 1: all members must run");
+            lines.await("INFO member 0: waiting for members 1: the first startup needs all members");
             try (SynodNode second = SynodNode.launch(config(1, members, directory)))
             {
                 lines.await("INFO member 1: started");
@@ -195,11 +195,11 @@ final class NodeLogTest
                 }
                 return refused.obstacle() == Appender.CONNECTION_LIMIT;
             });
-            lines.await("WARNING member 0: refuses clients, 1 so far: ");
+            lines.await("WARNING member 0: rejects clients, 1 so far: ");
             TestCluster.await("foreign frames", () ->
             {
                 foreign.poll(TestCluster.NOBODY);
-                return lines.all.stream().anyMatch(line -> line.startsWith("WARNING member 0: refuses frames, "));
+                return lines.all.stream().anyMatch(line -> line.startsWith("WARNING member 0: rejects frames, "));
             });
             assertEquals(0, node.leaderMemberId());
         }
@@ -218,7 +218,7 @@ final class NodeLogTest
             assertEquals(Probe.Reach.SILENT,
                 Probe.ask(MemberAddresses.parse(members).address(0), Keys.create(), Probe.NOBODY, 200).reach());
             TestCluster.await("told", () -> lines.all.stream().anyMatch(line -> line.matches(
-                "WARNING member 0: refuses datagrams, \\d so far, the last one from 127.0.0.1:\\d+: .*")));
+                "WARNING member 0: rejects datagrams, \\d so far, the last one from 127.0.0.1:\\d+: .*")));
             assertNull(node.fault());
         }
     }
@@ -245,7 +245,7 @@ final class NodeLogTest
             }))
         {
             assertNotNull(cluster.node(0).append(new byte[1]));
-            lines.await("SEVERE member 0: ended by a fault");
+            lines.await("SEVERE member 0: stopped after a fault");
             assertInstanceOf(StateMachineFault.class, lines.thrown.get(0));
         }
         assertEquals(List.of(), lines.all);
@@ -269,7 +269,7 @@ final class NodeLogTest
                     appender.poll(TestCluster.NOBODY);
                     return appender.obstacle() == Appender.JOURNAL_FULL;
                 });
-                lines.await("WARNING member 0: refuses commands: its disk is full");
+                lines.await("WARNING member 0: rejects commands: its disk is full");
                 try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(members)))
                 {
                     assertTrue(alarmsOf(admin).contains(AlarmKind.DISK_FULL));
@@ -282,7 +282,7 @@ final class NodeLogTest
                     appender.poll(TestCluster.NOBODY);
                     return appender.inFlight() == 0;
                 });
-                lines.await("INFO member 0: no longer refuses commands");
+                lines.await("INFO member 0: accepts commands again");
             }
         }
         finally
@@ -303,7 +303,7 @@ final class NodeLogTest
             assertEquals(List.of(), alarmsOf(admin));
             final Path moved = directory.resolve("moved");
             Files.move(directory.resolve("member0"), moved);
-            lines.await("WARNING member 0: has lost its directory: ");
+            lines.await("WARNING member 0: has lost its data directory: ");
             assertEquals(List.of(AlarmKind.DIRECTORY_GONE), alarmsOf(admin));
             Files.move(moved, directory.resolve("member0"));
         }

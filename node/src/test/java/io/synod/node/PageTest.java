@@ -82,7 +82,7 @@ final class PageTest
             browser.takePicture(PICTURES.resolve("healthy-dark.png"), 1100, 900, "dark");
 
             cluster.stop(2);
-            browser.await(" does not answer: no process listens there", "\\tnot responding");
+            browser.await(" does not answer: no process is listening there", "\\tnot responding");
             takePicture("member-dead");
             browser.takePicture(PICTURES.resolve("member-dead-phone.png"), 360, 1800, "dark");
 
@@ -92,7 +92,7 @@ final class PageTest
 
             cluster.stop(1);
             cluster.stop(2);
-            browser.await(", no leader", " does not answer: no process listens there");
+            browser.await(", no leader", " does not answer: no process is listening there");
             takePicture("no-leader");
         }
     }

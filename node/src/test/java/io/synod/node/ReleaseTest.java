@@ -115,8 +115,8 @@ final class ReleaseTest
             assertThrows(IllegalArgumentException.class, () -> node.releaseThrough(0));
             final IllegalStateException refusal =
                 assertThrows(IllegalStateException.class, () -> node.releaseThrough(1));
-            assertEquals("member 0 truncates its log as retention.bytes and retention.age say: leave them out to use " +
-                "releaseThrough", refusal.getMessage());
+            assertEquals("member 0 truncates its log according to retention.bytes and retention.age: unset them to " +
+                "use releaseThrough", refusal.getMessage());
         }
         try (TestCluster cluster = new TestCluster(directory, 1, i -> (command, reply) -> {}))
         {

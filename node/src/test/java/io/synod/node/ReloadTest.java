@@ -149,7 +149,7 @@ final class ReloadTest
             {
                 assertEquals(List.of(), node.reload(options.option("logLevel", after).setup()));
             }
-            TestCluster.await("the end is logged", () -> !isEndLogged || has(lines, "ended: stopped in order"));
+            TestCluster.await("the end is logged", () -> !isEndLogged || has(lines, "stopped cleanly"));
             TestCluster.await("the start is logged", () -> !isStartLogged || has(lines, "started, "));
         }
         finally
@@ -158,7 +158,7 @@ final class ReloadTest
         }
         assertTrue(has(lines, "logLevel=" + after + " is now in effect, instead of " + before), lines::toString);
         assertEquals(isStartLogged, has(lines, "started, "), lines::toString);
-        assertEquals(isStartLogged, has(lines, "shows how the cluster is"), lines::toString);
+        assertEquals(isStartLogged, has(lines, "serves the status page"), lines::toString);
         assertEquals(isEndLogged, has(lines, "stopping"), lines::toString);
     }
 

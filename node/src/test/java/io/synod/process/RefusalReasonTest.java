@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class RefusalReasonTest
 {
-    private static final String FULL = "its disk is full. Make room, and it goes on by itself";
+    private static final String FULL = "its disk is full. Free some space, and it resumes automatically";
 
     @Test
     void tooFewDescriptorsAreNoFullDisk()
@@ -19,7 +19,7 @@ class RefusalReasonTest
         assertEquals(FULL, NodeLog.reasonToRefuse(alarms));
         alarms.raise(AlarmKind.FEW_DESCRIPTORS, "Too many open files");
         assertEquals(
-            "it has no file descriptor for the next file of its journal", NodeLog.reasonToRefuse(alarms));
+            "it has no file descriptor for the next journal segment", NodeLog.reasonToRefuse(alarms));
         alarms.raise(AlarmKind.DISK_FULL, "No space left on device");
         assertEquals(FULL, NodeLog.reasonToRefuse(alarms));
     }

@@ -25,8 +25,8 @@ final class StartChecksTest
     @Test
     void saysWhoMayNotMakeADirectory()
     {
-        assertEquals("dataDirectory=a/b cannot be made: user " + System.getProperty("user.name") + " may not write " +
-            "where it would be; make it for this user, or name another one",
+        assertEquals("dataDirectory=a/b cannot be created: user " + System.getProperty("user.name") + " may not " +
+            "write to its parent; create it for this user, or choose another directory",
             StartChecks.notMade(Path.of("a/b"), new AccessDeniedException("/x/a/b")).getMessage());
     }
 

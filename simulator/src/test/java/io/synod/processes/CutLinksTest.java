@@ -159,8 +159,8 @@ class CutLinksTest
         final int newLeader = cluster.awaitLeader();
         assertNotEquals(oldLeader, newLeader);
         awaitLine(newLeader,
-            "this member leads, .*: member " + oldLeader + ", which led before, has been silent for .*");
-        awaitLine(oldLeader, "leads no longer, .*: it has reached no majority for longer than timing.leaderTimeout");
+            "this member leads, .*: member " + oldLeader + ", the previous leader, has been silent for .*");
+        awaitLine(oldLeader, "no longer leads, .*: it could not reach a majority for longer than timing.leaderTimeout");
         assertFalse(answer.isDone(), "the client reaches only the old leader, which reaches nobody");
         cluster.heal();
         check(answer);

@@ -146,7 +146,7 @@ final class BackupCommandsTest
             assertHolds(restore("new", id), 0, "has all commands to ");
         }
         start("new", 3);
-        assertTrue(processes.log("new0").contains("; its journal holds the slots up to "), processes.log("new0"));
+        assertTrue(processes.log("new0").contains("; its journal holds slots up to "), processes.log("new0"));
         assertEquals(commands.subList(0, taken), tail());
         stop();
 

@@ -134,7 +134,7 @@ final class ClusterCommandsTest
         assertEquals(2, status.out().lines().filter(line -> line.contains(" follower ")).count(), status.out());
         assertEquals(1, status.out().lines().filter(line -> line.contains(" leader ")).count(), status.out());
         assertHolds(status.out(), " leads, ballot ");
-        assertHolds(status.out(), "last backup: none that these members know");
+        assertHolds(status.out(), "last backup: none recorded");
         assertEquals(3, status.out().lines().filter(line -> line.contains("  1 to 501 ")).count(), status.out());
         final Run json = Processes.synod("status", "--members", all(), "--timeout", "20000", "--json");
         assertHolds(json.out(), "\"firstSequence\":1,\"snapshotSlot\":0,");
@@ -147,7 +147,7 @@ final class ClusterCommandsTest
         assertHolds(remove.err(), "there is no subscription 'billing'");
         final Run own = Processes.synod("status", "--dir", dirOf(0));
         assertEquals(0, own.exitCode(), own.out());
-        assertHolds(own.out(), "process          " + members.get(0).pid() + ", runs");
+        assertHolds(own.out(), "process          " + members.get(0).pid() + ", running");
         assertTrue(own.out().matches("(?s).*\nfreeBytes +[0-9.]+ .iB\n.*"), own.out());
         // Of a machine with other work a member may be behind for a moment.
         Processes.await("not healthy", () ->
@@ -254,7 +254,7 @@ final class ClusterCommandsTest
         {
             final String log = processes.log(logOf(id));
             assertHolds(log, " leads, ballot ");
-            assertHolds(log, "has met all members, takes part; its journal holds nothing yet");
+            assertHolds(log, "is active; its journal holds no entries yet");
             final String line = "20\\S{8}T\\S{12}Z (INFO|WARNING|ERROR) +member " + id + ": .*";
             assertEquals(List.of(), log.lines().filter(any -> !any.matches(line)).toList());
         }
@@ -269,18 +269,18 @@ final class ClusterCommandsTest
         assertHolds(doctor.out(), "member 2 at " + addresses.get(2).substring(2) + " does not answer");
         final Run status = Processes.synod("status", "--members", all(), "--timeout", "500");
         assertEquals(1, status.exitCode(), status.out());
-        assertHolds(status.out(), "unreachable: nothing comes back from this address");
+        assertHolds(status.out(), "unreachable: no response from this address");
         assertEquals(1, Processes.synod("status", "--dir", dirOf(2)).exitCode());
 
         members.get(0).destroy();
         assertEquals(0, processes.awaitExit(members.get(0), logOf(0)), processes.log(logOf(0)));
-        assertHolds(processes.log(logOf(0)), "stopped in order");
+        assertHolds(processes.log(logOf(0)), "stopped cleanly");
         // A member whose directory was deleted cannot vouch for what it has written.
         Files.move(Path.of(dirOf(1)), Path.of(dirOf(1) + ".moved"));
         members.get(1).destroy();
         assertEquals(127, processes.awaitExit(members.get(1), logOf(1)), processes.log(logOf(1)));
         assertHolds(processes.log(logOf(1)), "synod node: the member did not stop cleanly: ");
-        assertFalse(processes.log(logOf(1)).contains("stopped in order"), processes.log(logOf(1)));
+        assertFalse(processes.log(logOf(1)).contains("stopped cleanly"), processes.log(logOf(1)));
         assertEquals(3, Processes.synod("status", "--members", all(), "--timeout", "200").exitCode());
         assertEquals(3, Processes.synod("doctor", "--members", all(), "--timeout", "200", "--pause", "1").exitCode());
         assertEquals(3, Processes.synod("tail", "--members", all(), "--timeout", "1").exitCode());

@@ -3,6 +3,7 @@ package io.synod.tools;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.tools.Processes.Run;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.PageToken;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,7 +59,10 @@ final class KeysCommandTest
         assertTrue(keys("restrict", "billing", "--may", "read", cluster).out().contains(", billing at most read"));
         assertTrue(keys("withdraw", "billing", cluster).out().contains("billing is withdrawn for good"));
         assertEquals(0, keys("retire", cluster).exitCode());
-        assertTrue(keys("show", cluster).out().strip().endsWith(", withdrawn billing"));
+        assertTrue(keys("show", cluster).out().matches(".*, withdrawn billing\nfingerprint [0-9a-f]{12}\n"));
+        final String token = keys("page-token", "--valid-for", "1h", cluster).out().strip();
+        assertTrue(PageToken.isValid(token, KeyFile.read(cluster), Instant.now()));
+        assertFalse(PageToken.isValid(token, KeyFile.read(cluster), Instant.now().plusSeconds(3601)));
         final String text = Files.readString(cluster);
         assertEquals(1, text.lines().filter(line -> line.startsWith("secret ")).count());
         assertTrue(text.startsWith("# who may speak\n") && text.endsWith("withdrawn billing\n"), text);

@@ -93,12 +93,12 @@ final class MemberCommandsTest
 
         final Process wiped = startNode(1, "wiped");
         assertEquals(2, processes.awaitExit(wiped, "wiped1"), processes.log("wiped1"));
-        assertTrue(processes.log("wiped1").contains("type 'synod member replace 1"), processes.log("wiped1"));
+        assertTrue(processes.log("wiped1").contains("run 'synod member replace 1"), processes.log("wiped1"));
 
         final Process second = startNode(1, "second", "--join");
-        Processes.await("it asks", () -> processes.log("second1").contains("asks to be admitted"));
+        Processes.await("it asks", () -> processes.log("second1").contains("needs to be admitted"));
         final Run doctor = Processes.synod("doctor", "--members", all(), "--timeout", "500", "--pause", "100");
-        assertSays(doctor, 1, "type 'synod member replace 1 --members ...'");
+        assertSays(doctor, 1, "run 'synod member replace 1 --members ...'");
         assertSays(member("replace", "1"), 0, "members 0, 1, 2 vote");
         assertSays(member("demote", "1"), 0, "members 0, 2 vote, so the cluster survives the failure of none");
         assertSays(Processes.synod("status", "--members", all(), "--timeout", "20000"), 0, " learner ");

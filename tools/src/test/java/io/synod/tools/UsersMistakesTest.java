@@ -86,7 +86,7 @@ final class UsersMistakesTest
         assertRefusal("--from=0 must be at least 1", "tail", "--members", MEMBERS, "--from", "0");
         assertRefusal("--from=last must be the sequence of a command, or first", "tail", "--members", MEMBERS,
             "--from", "last");
-        assertRefusal("is no directory of a node: there is no", "status", "--dir", directory.toString());
+        assertRefusal("is not a node's data directory: there is no", "status", "--dir", directory.toString());
         assertRefusal("--members=4 must be 3 or 5", "demo", "--members", "4");
         assertRefusal("--seconds=0 must be in [1, 86400]", "demo", "--seconds", "0");
     }

@@ -72,7 +72,7 @@ class NodeWithGatewayTest
             }
             assertHasTree();
             process.getOutputStream().close();
-            assertTrue(out.lines().anyMatch(last -> last.endsWith("stopped in order")), "it says that it has stopped");
+            assertTrue(out.lines().anyMatch(last -> last.endsWith("stopped cleanly")), "it says that it has stopped");
             assertEquals(0, process.waitFor(), "exit code");
         }
         finally

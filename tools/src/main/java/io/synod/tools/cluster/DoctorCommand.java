@@ -27,12 +27,12 @@ import io.synod.transport.keys.KeyFile;
 @Command(
     name = "doctor",
     description = {
-        "Says what is wrong with a cluster, what that means and what to do.",
-        "It looks twice, and finds: no leader, a member that is behind, a link that works in one direction, a disk " +
-            "that stands still or will be full within 12 hours, a journal that is damaged or full, snapshots that " +
-            "fail."
+        "Reports what is wrong with a cluster, what it means and what to do.",
+        "It polls the members twice, and detects a missing leader, lagging members, broken links, key files that " +
+            "differ, disks that are stalled or will be full within 12 hours, damaged or full journals, and failing " +
+            "snapshots."
     },
-    footer = {"", "Exit codes: 0 healthy; 1 something was found; 2 wrong usage; 3 no member is reachable."})
+    footer = {"", "Exit codes: 0 healthy; 1 a problem was found; 2 usage error; 3 no member is reachable."})
 public final class DoctorCommand extends ToolCommand implements Callable<Integer>
 {
     static final String MEANS = "   means  ";
@@ -45,14 +45,15 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Milliseconds.class,
-        description = "Waits so long for answers, as in 10s. A number without a unit is milliseconds. Default: 1s.")
+        description = "How long to wait for responses, such as 10s. A number without a unit is milliseconds. " +
+            "Default: 1s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(1);
 
     @Option(
         names = "--pause",
         paramLabel = "TIME",
         converter = TimeOption.Milliseconds.class,
-        description = "Waits so long between the two looks. A number without a unit is milliseconds. Default: 1s.")
+        description = "Time between the two polls. A number without a unit is milliseconds. Default: 1s.")
     private long pauseNs = TimeUnit.SECONDS.toNanos(1);
 
     @Override
@@ -88,8 +89,8 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             out.println("no member is reachable from here:");
             now.forEach(answer -> out.println("  member " + answer.address().memberId() + " at " +
                 answer.address().endpoint()));
-            out.println("Either none runs, or --members names wrong addresses, or UDP does not come through, or they " +
-                "have other keys than this command, or all stand still, as with disks that do not answer.");
+            out.println("Possible causes: no member is running, --members has wrong addresses, UDP is blocked, the " +
+                "members do not accept this command's credentials, or all of them are stalled by their disks.");
             return Exit.UNREACHABLE;
         }
         final List<Symptom> symptoms = Diagnosis.of(before, now, probes);
@@ -98,8 +99,8 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             final Answer leader = StatusWords.leader(now);
             out.println("healthy: all " + now.size() + " members answer and hear each other, member " +
                 leader.address().memberId() + " leads with ballot " +
-                StatusWords.ballot(leader.status().leaderBallot) + ", all know the log up to sequence " +
-                StatusWords.number(StatusWords.decidedSequence(before)) + " or further");
+                StatusWords.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
+                StatusWords.number(StatusWords.decidedSequence(before)));
             tellErrors(now, out);
             return Exit.OK;
         }
@@ -126,7 +127,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         {
             final List<Alarm> alarms = answer.status() == null ? List.of() : answer.status().alarms;
             alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.ERRORS).forEach(alarm -> out.println(
-                "member " + answer.address().memberId() + " has logged errors, the last new one " +
+                "member " + answer.address().memberId() + " has logged errors, most recently " +
                     StatusWords.duration(alarm.ageMs() / 1000) + " ago: " + alarm.cause()));
         }
     }

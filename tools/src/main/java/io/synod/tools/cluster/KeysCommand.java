@@ -75,11 +75,16 @@ public final class KeysCommand extends CommandGroup
         name = "show",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Shows whose keys a file has, the ids of its secrets, by which you can compare two files, and " +
-            "the clients that were withdrawn or restricted. The secrets themselves are not shown.")
+        description = "Shows whose credentials a file holds, the ids of its secrets, the withdrawn and restricted " +
+            "clients, and the fingerprint that members log and 'synod doctor' compares. Shows no secret.")
     int show(@Parameters(paramLabel = "FILE", description = "The keys of a cluster or client.") final Path file)
     {
-        out().println(file + ": " + KeyFile.read(file));
+        final Keys keys = KeyFile.read(file);
+        out().println(file + ": " + keys);
+        if (keys.party().isMember())
+        {
+            out().println("fingerprint " + Keys.fingerprintText(keys.fingerprint()));
+        }
         return Exit.OK;
     }
 

@@ -57,7 +57,7 @@ final class LogTable
 
     private static String disk(final LogStatus log)
     {
-        return log.freeBytes() == LogStatus.UNKNOWN ? "free room not known" :
+        return log.freeBytes() == LogStatus.UNKNOWN ? "free space unknown" :
             StatusWords.bytes(log.freeBytes()) + " free, " + StatusWords.growth(log.freeBytes(), log.growth());
     }
 }

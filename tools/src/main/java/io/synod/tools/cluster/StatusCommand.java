@@ -26,32 +26,32 @@ import io.synod.protocol.ConfigException;
     name = "status",
     description = {
         "Asks all members for their status.",
-        "With --dir it reads instead the report that a node on this machine has written, even if that node is " +
-            "dead."
+        "With --dir, reads the metrics and errors that a node on this machine has written, even if the node has " +
+            "stopped."
     },
     footer = {
         "",
         "Columns:",
-        "  ballot      of the leader that the member follows; a higher one is newer",
+        "  ballot      ballot of the member's leader; higher is newer",
         "  decided     last sequence that the member knows to be decided",
-        "  lag         how many sequences it is behind the most advanced member",
-        "  durability  what it does with a command before that is accepted",
-        "  sessions    of clients that append",
-        "  clients     that are connected, this one included",
-        "  journal     bytes written, and how many of them are not on the disk yet",
+        "  lag         commands by which it trails the most advanced member",
+        "  durability  flushed: fsync before acknowledging; written: no fsync",
+        "  sessions    open sessions of appending clients",
+        "  clients     connected clients, including this command",
+        "  journal     bytes written, and how many are not yet synced to disk",
         "  log         first and last sequence that the member still has",
-        "  files       bytes of the journal's files and of all snapshots",
-        "  disk        when it will be full at the rate of the last minutes",
+        "  files       size of the journal and of all snapshots",
+        "  disk        free space, and when it runs out at the current rate",
         "",
-        "Exit codes: 0 all members answered, or the node of --dir runs; 1 some did not answer, or it does not run; " +
-            "2 wrong usage; 3 no member answered."
+        "Exit codes: 0 all members answered, or the node of --dir is running; 1 some did not answer, or the node is " +
+            "not running; 2 usage error; 3 no member answered."
     })
 public final class StatusCommand extends ToolCommand implements Callable<Integer>
 {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "The directory of a node on this machine.")
+    @Option(names = "--dir", paramLabel = "DIR", description = "The data directory of a node on this machine.")
     private Path directory;
 
     @Option(names = "--json", description = "Prints a JSON object for each member.")
@@ -61,7 +61,8 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Milliseconds.class,
-        description = "Waits so long for answers, as in 10s. A number without a unit is milliseconds. Default: 1s.")
+        description = "How long to wait for responses, such as 10s. A number without a unit is milliseconds. " +
+            "Default: 1s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(1);
 
     @Override
@@ -124,7 +125,7 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
     {
         if (problem instanceof NoSuchFileException)
         {
-            return " is no directory of a node: there is no " + problem.getMessage();
+            return " is not a node's data directory: there is no " + problem.getMessage();
         }
         if (problem instanceof AccessDeniedException)
         {

@@ -74,7 +74,7 @@ final class StatusTable
     static void print(final PrintWriter out, final NodeReport report)
     {
         line(out, "member", report.memberId());
-        line(out, "process", report.pid() + (report.isRunning() ? ", runs" : ", does not run any more"));
+        line(out, "process", report.pid() + (report.isRunning() ? ", running" : ", not running"));
         line(out, "started", report.start());
         report.counters().forEach((name, value) -> line(out, name, switch (name)
         {
@@ -83,7 +83,7 @@ final class StatusTable
             case "snapshotTime", "backupTime" -> value == 0 ? "-" : Instant.ofEpochMilli(value);
             case "snapshotOutcome" -> StatusWords.outcome(value);
             case "journalBytes", "snapshotBytes", "lowWater" -> StatusWords.bytes(value);
-            case "freeBytes" -> value == LogStatus.UNKNOWN ? "not known" : StatusWords.bytes(value);
+            case "freeBytes" -> value == LogStatus.UNKNOWN ? "unknown" : StatusWords.bytes(value);
             case "diskGrowth" -> StatusWords.growth(report.counter("freeBytes"), value);
             case "logHold" -> StatusWords.hold(value);
             case "keysFingerprint" -> value == 0 ? "-" : Keys.fingerprintText(value);

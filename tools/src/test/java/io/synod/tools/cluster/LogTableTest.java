@@ -47,9 +47,9 @@ final class LogTableTest
             "member | log | newest snapshot | files | disk",
             "0 | 1,001 to 2,500 | to 2,000, 5 min old | 64.0 MiB, snapshots 1.0 MiB | " +
                 "10.0 GiB free, full in 2 h at 1.0 MiB/s",
-            "1 | empty | none | 0 B | free room not known",
-            "2 | 1,001 to 2,500 | to 2,000, 5 min old | 64.0 MiB, snapshots 1.0 MiB | " +
-                "1.0 MiB free, growth not known yet"), lines);
+            "1 | empty | none | 0 B | free space unknown",
+            "2 | 1,001 to 2,500 | to 2,000, 5 min old | 64.0 MiB, snapshots 1.0 MiB | 1.0 MiB free, growth not yet " +
+                "known"), lines);
     }
 
     private static Answer answer(final int memberId, final LogStatus log, final long decidedSequence)

@@ -42,7 +42,7 @@ final class OpenClusterTest
     {
         final Path keys = directory.resolve("cluster.keys");
         KeyFile.write(keys, Keys.create());
-        assertTrue(told("192.0.2.1", Reach.ANSWERED, "").startsWith("open: it has no keys"));
+        assertTrue(told("192.0.2.1", Reach.ANSWERED, "").startsWith("open: the cluster has no key file"));
         assertEquals("", told("192.0.2.1", Reach.ANSWERED, keys.toString()));
         Files.writeString(keys, "open\n", StandardOpenOption.APPEND);
         assertTrue(told("192.0.2.1", Reach.ANSWERED, keys.toString()).contains("has the line 'open'"));
@@ -53,7 +53,8 @@ final class OpenClusterTest
     void whoeverGetsNoAnswerIsToldThatItMayBeForItsKeys()
     {
         assertTrue(told("192.0.2.1", Reach.NOBODY, "").contains("add --keys FILE"));
-        assertTrue(told("192.0.2.1", Reach.NOBODY, "billing.keys").contains("billing.keys were withdrawn, or are of"));
+        assertTrue(told("192.0.2.1", Reach.NOBODY, "billing.keys").contains("billing.keys may be withdrawn, or based " +
+            "on"));
         assertEquals("", told("192.0.2.1", Reach.SILENT, ""));
     }
 }

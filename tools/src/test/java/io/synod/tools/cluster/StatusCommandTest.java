@@ -27,7 +27,7 @@ final class StatusCommandTest
     @Test
     void saysMoreThanTheNameOfAFile()
     {
-        assertEquals(" is no directory of a node: there is no d/node.dat",
+        assertEquals(" is not a node's data directory: there is no d/node.dat",
             StatusCommand.problemOf(new NoSuchFileException("d/node.dat")));
         assertEquals(": user " + System.getProperty("user.name") + " may not read d/node.dat: run this as the user " +
             "that the member runs as", StatusCommand.problemOf(new AccessDeniedException("d/node.dat")));

@@ -8,56 +8,57 @@ package io.synod.transport.client;
 public enum AlarmKind
 {
     /** An alarm of a later release. Only its cause is known. */
-    OTHER("reports a problem", "a later release of Synod has more to say about it", "run its 'synod doctor'"),
+    OTHER("reports a problem", "the member runs a newer release of Synod, which knows this problem", "run 'synod " +
+        "doctor' from that release"),
 
     /** The next journal segment cannot be created. */
     DISK_FULL(
         "has a full disk",
-        "it can store no further entries: as leader it refuses commands, as follower it falls behind",
-        "make room where its directory is, and it goes on by itself"),
+        "it cannot store new entries: as leader it rejects commands, and as follower it falls behind",
+        "free space on the disk of its data directory; it resumes automatically"),
 
     /** A write or fsync is not returning. */
     DISK_STALLED(
-        "waits for its disk",
-        "until the disk answers, this member takes no part; the others go on as long as they are a majority",
-        "look at its machine's disk, in 'dmesg' too: a frozen or failing one, a network disk whose server is away"),
+        "has a stalled disk",
+        "it cannot vote until the disk responds; the others continue while they are a majority",
+        "check its disk and 'dmesg' for a frozen file system, a failing disk or unreachable network storage"),
 
     /** The member's open files are no longer the ones in its directory. */
     DIRECTORY_GONE(
-        "has lost its directory",
-        "what it writes is gone when its process ends, and so is its vote",
-        "leave it running until another member has replaced it, or see whether a disk was mounted over the " +
-            "directory: 'synod member replace' says how a new one takes its place"),
+        "has lost its data directory",
+        "everything that it writes, including its votes, is lost when its process exits",
+        "check whether a disk was mounted over the directory; otherwise leave the member running until 'synod member " +
+            "replace' has replaced it"),
 
     /** The disk has little free space. */
     LOW_ROOM(
-        "has little room on its disk",
-        "when the disk is full, it can store no further entries",
-        "make room where its directory is"),
+        "is low on disk space",
+        "when the disk is full, it cannot store new entries",
+        "free space on the disk of its data directory"),
 
     /** The member's error log has new entries. The member keeps running. */
     ERRORS(
         "has logged errors",
-        "it goes on",
-        "'synod status --dir DIR' on its machine shows them all"),
+        "it keeps running",
+        "'synod status --dir DIR' on its machine lists them"),
 
     /** The state machine is rejecting commands that would make its state outgrow the heap. */
     STATE_FULL(
         "has no heap for more state",
-        "while it leads, commands that add to the state are refused; reads and deletes go on",
-        "delete what is not needed, and it goes on by itself, or start all members with a larger -Xmx"),
+        "while it is the leader, commands that grow the state are rejected; reads and deletes still work",
+        "delete data that is no longer needed, or restart all members with a larger -Xmx"),
 
     /** The process is close to its limit of open files and sockets. */
     FEW_DESCRIPTORS(
-        "has hardly any file descriptors left",
-        "it serves no more clients, so that its journal can go on; without one for its next file it refuses commands",
-        "start it with a higher limit: LimitNOFILE= in its systemd unit, 'ulimit -Hn' in a shell"),
+        "is running out of file descriptors",
+        "it rejects new clients to keep descriptors for its journal, and rejects commands when none is left",
+        "restart it with a higher limit: LimitNOFILE= in its systemd unit, 'ulimit -Hn' in a shell"),
 
     /** Datagrams from a peer arrive, but datagrams to it do not. */
     LINK_ONE_WAY(
-        "is not heard",
-        "its link works in one direction, and so counts as cut: neither of the two can lead the other",
-        "look at firewalls and routes from its machine to the other one, for UDP"),
+        "has a one-way link",
+        "a link that works in only one direction is unusable: neither member can lead the other",
+        "check the firewalls and routes for UDP from its machine to the other member"),
 
     /** The key file has changed and cannot be loaded. */
     KEY_FILE(
