@@ -18,10 +18,12 @@ import io.synod.replica.Replica;
 import io.synod.retention.HostedSnapshots;
 import io.synod.server.ClientService;
 import io.synod.server.Feeds;
+import io.synod.server.MemberServices;
 import io.synod.server.ResponseLinks;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.CommandsEncoder;
 import io.synod.transport.client.MachineReplies;
+import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
@@ -91,7 +93,7 @@ final class SimClientService implements ResponseLinks, Feeds
             new SimHost(application.newMachine(memberId), replica, entries, store, options, random, clock,
                 maxWholeReply);
         expiry = new ExpiryWatch(memberId, options.clients().sessionTimeoutNs());
-        service = new ClientService(replica, config, this, this, host == null ? status -> status.sessions = 0 : host);
+        service = new ClientService(replica, config, this, this, host == null ? new WithoutMachine() : host);
         service.formation(formation);
         if (host != null)
         {
@@ -101,6 +103,21 @@ final class SimClientService implements ResponseLinks, Feeds
         feeds = new FeedTable(
             entries, options.clients().maxPartLength(), options.timing().heartbeatIntervalNs());
         links.forEach(SimLink::onMemberStart);
+    }
+
+    private final class WithoutMachine implements MemberServices
+    {
+        @Override
+        public void fill(final MemberStatus status)
+        {
+            status.sessions = 0;
+        }
+
+        @Override
+        public long sessionOwner()
+        {
+            return SimOwners.hasCredentials(options) ? Long.MAX_VALUE - memberId : 0;
+        }
     }
 
     /** The member's journal, for subscriptions. */

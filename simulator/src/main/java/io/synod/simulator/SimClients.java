@@ -22,6 +22,7 @@ final class SimClients
     /** These, and clients of other kinds. */
     private final List<SimParticipant> all = new ArrayList<>();
     private final SimPositions positions;
+    private final SimOwners owners;
     private final SimReleases releases;
     private long connections;
 
@@ -34,6 +35,7 @@ final class SimClients
         this.order = order;
         checker = new ClientChecker(order);
         positions = new SimPositions(options, events, members);
+        owners = new SimOwners(options, events, members, order.positions().owners());
         releases = new SimReleases(options, events, members);
         for (int i = 0; i < options.clients().appenders(); i++)
         {
@@ -105,6 +107,7 @@ final class SimClients
     void finish()
     {
         positions.finish();
+        owners.finish();
         releases.finish();
         all.forEach(SimParticipant::finish);
     }

@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.session.OwnerRecord;
 import io.synod.session.SavedPositions;
 
 /** The positions of named subscriptions, by rules of its own: the same at the same slot on every member (I15). */
@@ -16,11 +17,18 @@ public final class PositionChecker
 {
     private final Map<String, Long> positions = new HashMap<>();
     private final Map<Long, Long> digests = new HashMap<>();
+    private final OwnerChecker owners = new OwnerChecker();
 
     void clear()
     {
         positions.clear();
         digests.clear();
+        owners.clear();
+    }
+
+    public OwnerChecker owners()
+    {
+        return owners;
     }
 
     /** The first member has decided an entry that moves or removes a position. */
@@ -29,6 +37,16 @@ public final class PositionChecker
         final long nextSequence = SubscriptionDescriptor.nextSequence(record.body(), 0);
         final String name = nameIn(
             record.body(), SubscriptionDescriptor.HEADER_LENGTH, SubscriptionDescriptor.nameLength(record.body(), 0));
+        if (name.startsWith(" "))
+        {
+            owners.onOwner(
+                record, OwnerRecord.owner(record.body(), SubscriptionDescriptor.HEADER_LENGTH, name.length()));
+            return;
+        }
+        if (OwnerChecker.NAME.equals(name))
+        {
+            owners.onPosition(record, nextSequence == SubscriptionDescriptor.REMOVED);
+        }
         Violation.check(nextSequence <= record.firstSequence(), "I15", "a position behind the end of the log",
             record.slot(), nextSequence, record.firstSequence());
         if (nextSequence == SubscriptionDescriptor.REMOVED)
@@ -60,8 +78,10 @@ public final class PositionChecker
                 slot, table.size(), positions.size());
             for (int i = 0; i < table.size(); i++)
             {
-                final long expected =
-                    positions.getOrDefault(nameIn(table.name(i), 0, table.name(i).capacity()), 0L);
+                final String name = nameIn(table.name(i), 0, table.name(i).capacity());
+                Violation.check(table.owner(i).equals(OwnerChecker.NAME.equals(name) ? owners.owner() : ""), "I15",
+                    "an owner that is not that of the order", memberId, slot);
+                final long expected = positions.getOrDefault(name, 0L);
                 Violation.check(table.nextSequence(i) == expected, "I15", "a position that is not that of the order",
                     memberId, slot, table.nextSequence(i), expected);
             }

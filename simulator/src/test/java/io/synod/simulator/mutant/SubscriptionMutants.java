@@ -6,6 +6,8 @@ import java.util.List;
 /** Mistakes in the positions of named subscriptions, and in what the log keeps for them. */
 final class SubscriptionMutants
 {
+    private static final String RULES = "replica/PositionRules.java";
+
     static final List<Mutant> ALL = List.of(
         Mutant.of("A position goes back", "I15", "session/SavedPositions.java",
             "Math.max(saved.nextSequence, nextSequence)",
@@ -30,7 +32,25 @@ final class SubscriptionMutants
             "if (kind != Kind.POSITION && (replica.role() != Role.LEADER || replica.leaderBallot() != ballot))"),
         Mutant.of("The answer to an earlier request counts for the next", "I15", "client/AdminRequests.java",
             "repliedNonce == nonce && ",
-            ""));
+            ""),
+        Mutant.of("Any client moves a name", "I15", RULES,
+            "claimant.mayChange(positions.owner(i)) ? move(i, nextSequence) : Proposal.NOT_OWNER",
+            "move(i, nextSequence)"),
+        Mutant.of("Any client removes a name", "I15", RULES,
+            "!claimant.mayChange(positions.owner(i))",
+            "positions.owner(i).isEmpty()"),
+        Mutant.of("Owners are checked while a change is undecided", "I15", RULES,
+            " && changeSlot <= pipeline.decidedThrough()",
+            ""),
+        Mutant.of("A new leader checks owners before it has decided what it recovered", "I15", RULES,
+            "pipeline.hasDecidedOwn() && ",
+            ""),
+        Mutant.of("Snapshots lack the owners of names", "I15", "session/SavedPositions.java",
+            "if (!saved.owner.isEmpty())",
+            "if (saved.owner == null)"),
+        Mutant.of("Snapshots lack half of a session's owner", "I13", "session/SessionsCopy.java",
+            "return table.ownerAt(place) >>> Integer.SIZE;",
+            "return 0;"));
 
     private SubscriptionMutants()
     {

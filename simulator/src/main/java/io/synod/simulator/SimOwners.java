@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.replica.Replica;
+import io.synod.session.Claimant;
+import io.synod.simulator.check.OwnerChecker;
+
+/** Clients with credentials compete for one named subscription, while an administrator reassigns it. */
+final class SimOwners extends SimPart
+{
+    private static final int SEEDS_PER_RUN_WITH_OWNERS = 8;
+    private static final int RIVALS = 3;
+    private static final int MAX_BURST = 3;
+
+    private final List<SimMember> members;
+    private final OwnerChecker checker;
+    private final UnsafeBuffer name = new UnsafeBuffer(OwnerChecker.NAME.getBytes(StandardCharsets.US_ASCII));
+    /** Each assignment is to a new client, and the newest clients are the ones that compete. */
+    private int newestClient = RIVALS;
+    private boolean isDone;
+
+    SimOwners(
+        final SimOptions options, final EventQueue events, final List<SimMember> members, final OwnerChecker checker)
+    {
+        super(options, events, new SimRandom(options.seed(), "owners"));
+        this.members = members;
+        this.checker = checker;
+        if (hasCredentials(options))
+        {
+            askLater();
+        }
+    }
+
+    /** Whether sessions and named subscriptions have owners in this run. */
+    static boolean hasCredentials(final SimOptions options)
+    {
+        return Math.floorMod(options.seed() + 1, SEEDS_PER_RUN_WITH_OWNERS) == 0;
+    }
+
+    private void askLater()
+    {
+        events.after(random.exponential(options.timing().heartbeatIntervalNs()), () ->
+        {
+            if (!isDone)
+            {
+                askLater();
+                for (int i = random.between(1, MAX_BURST); i > 0; i--)
+                {
+                    members.forEach(member -> member.input(() -> ask(member.replica())));
+                }
+            }
+        });
+    }
+
+    private void ask(final Replica replica)
+    {
+        if (random.chance(0.05))
+        {
+            newestClient++;
+            final String heir = "client" + newestClient;
+            checker.onAssigning(heir);
+            replica.assignSubscription(name, 0, name.capacity(), heir);
+            return;
+        }
+        final String client = "client" + (newestClient - random.between(0, RIVALS - 1));
+        final long next = random.chance(0.2) ? SubscriptionDescriptor.REMOVED : replica.decidedSequence() + 1;
+        final long slot = replica.savePosition(name, 0, name.capacity(), next, new Claimant(client, false));
+        if (slot > 0)
+        {
+            checker.onProposed(slot, replica.leaderBallot(), client);
+        }
+    }
+
+    void finish()
+    {
+        isDone = true;
+    }
+}
