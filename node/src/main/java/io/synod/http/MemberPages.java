@@ -24,7 +24,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 
 /**
- * The HTTP server of a member: a page for people, {@code /metrics}, {@code /livez} and {@code /readyz}. It listens
+ * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. It listens
  * before the member opens its journal, because reading a long one takes time, and until the member has ended.
  */
 public final class MemberPages implements AutoCloseable

@@ -110,8 +110,16 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
 
     private static List<ClusterView.Lag> subscriptions(final ClusterAdmin admin) throws InterruptedException
     {
-        return admin.subscriptions(TIMEOUT).map(all -> all.stream().map(position -> new ClusterView.Lag(
-            position.name(), position.nextSequence(), position.behind(), position.savedAgo())).toList()).orElse(null);
+        try
+        {
+            return admin.subscriptions(TIMEOUT).map(all -> all.stream().map(saved -> new ClusterView.Lag(
+                saved.name(), saved.nextSequence(), saved.behind(), saved.savedAgo())).toList()).orElse(null);
+        }
+        catch (final IllegalStateException ex)
+        {
+            // A leader older than 0.1.0 may be unable to list them. The rest of the page is still useful.
+            return null;
+        }
     }
 
     @Override

@@ -146,7 +146,7 @@ final class NodeLogTest
             }
             lines.await("INFO member 0: lost its leader, no leader is known: ");
         }
-        lines.await("INFO member 0: ended");
+        lines.await("INFO member 0: stopped cleanly");
         assertEquals(List.of(), lines.all);
     }
 

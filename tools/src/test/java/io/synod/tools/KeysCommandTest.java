@@ -60,9 +60,10 @@ final class KeysCommandTest
         assertTrue(keys("withdraw", "billing", cluster).out().contains("billing is withdrawn for good"));
         assertEquals(0, keys("retire", cluster).exitCode());
         assertTrue(keys("show", cluster).out().matches(".*, withdrawn billing\nfingerprint [0-9a-f]{12}\n"));
-        final String token = keys("page-token", "--valid-for", "1h", cluster).out().strip();
-        assertTrue(PageToken.isValid(token, KeyFile.read(cluster), Instant.now()));
-        assertFalse(PageToken.isValid(token, KeyFile.read(cluster), Instant.now().plusSeconds(3601)));
+        final String token = keys("page-token", cluster).out().strip();
+        assertTrue(PageToken.isValid(token, KeyFile.read(cluster), Instant.now().plusSeconds(11 * 3600)));
+        assertFalse(PageToken.isValid(token, KeyFile.read(cluster), Instant.now().plusSeconds(13 * 3600)));
+        assertRefusal("--hours 0 must be at least 1", keys("page-token", "--hours", "0", cluster));
         final String text = Files.readString(cluster);
         assertEquals(1, text.lines().filter(line -> line.startsWith("secret ")).count());
         assertTrue(text.startsWith("# who may speak\n") && text.endsWith("withdrawn billing\n"), text);

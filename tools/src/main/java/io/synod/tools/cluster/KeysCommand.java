@@ -2,12 +2,14 @@
 package io.synod.tools.cluster;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
@@ -158,17 +160,20 @@ public final class KeysCommand extends CommandGroup
             "It grants nothing else, and stops working when the credentials do.")
     int pageToken(
         @Option(
-            names = "--valid-for",
-            defaultValue = "12h",
-            paramLabel = "TIME",
-            converter = TimeOption.Seconds.class,
-            description = "How long the token is valid. Default: 12h.") final long validNs,
+            names = "--hours",
+            defaultValue = "12",
+            paramLabel = "N",
+            description = "How many hours the token is valid. Default: 12.") final int hours,
         @Parameters(
             paramLabel = "FILE",
             description = "The cluster's key file, or client credentials with the right to read and no prefix.")
         final Path file)
     {
-        out().println(PageToken.create(KeyFile.read(file), Instant.now().plusNanos(validNs)));
+        if (hours < 1)
+        {
+            throw new ConfigException("--hours " + hours + " must be at least 1");
+        }
+        out().println(PageToken.create(KeyFile.read(file), Instant.now().plus(Duration.ofHours(hours))));
         return Exit.OK;
     }
 

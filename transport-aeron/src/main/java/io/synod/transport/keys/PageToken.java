@@ -57,7 +57,7 @@ public final class PageToken
         final int secretId = ByteBuffer.wrap(bytes).getInt(MAC_LENGTH);
         final long expiry = ByteBuffer.wrap(bytes).getLong(MAC_LENGTH + Integer.BYTES);
         final Party party = Party.decode(Arrays.copyOfRange(bytes, FIXED_LENGTH, bytes.length));
-        return party != null && party.may(Party.Right.READ) && party.prefix().isEmpty() &&
+        return party != null && party.mayReadLog() &&
             now.getEpochSecond() < expiry && cluster.keyOf(secretId, party) != null &&
             MessageDigest.isEqual(bytes, encode(cluster, secretId, expiry, party));
     }
