@@ -70,14 +70,18 @@ enum EtcdError
     /** Why the store has refused a request; null if something else has happened. */
     static Refusal refusalOf(final Throwable ex)
     {
-        final Throwable cause = ex instanceof CompletionException ? ex.getCause() : ex;
-        return cause instanceof StoreException refused ? refused.refusal() : null;
+        return causeOf(ex) instanceof StoreException refused ? refused.refusal() : null;
+    }
+
+    private static Throwable causeOf(final Throwable ex)
+    {
+        return ex instanceof CompletionException && ex.getCause() != null ? causeOf(ex.getCause()) : ex;
     }
 
     /** What a client is told of an exception. */
     static Throwable of(final Throwable ex)
     {
-        final Throwable cause = ex instanceof CompletionException && ex.getCause() != null ? ex.getCause() : ex;
+        final Throwable cause = causeOf(ex);
         if (cause instanceof StatusRuntimeException || cause instanceof StatusException)
         {
             return cause;

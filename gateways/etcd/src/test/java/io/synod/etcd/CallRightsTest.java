@@ -107,7 +107,7 @@ class CallRightsTest
 
     private void expect(final Row row, final Object who, final String expected, final String response)
     {
-        if (!response.contains(expected))
+        if (!response.contains(expected) || response.contains("Exception"))
         {
             differences.add(row.method + " " + row.request + " by " + who + ": expected '" + expected + "' in " +
                 response.substring(0, Math.min(response.length(), 200)));
