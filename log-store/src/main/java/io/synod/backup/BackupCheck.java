@@ -88,7 +88,7 @@ final class BackupCheck
         {
             if (summary != null)
             {
-                throw new BackupDamage(file, offset, "the backup ends here, and more bytes follow. " + OTHERS);
+                throw new BackupDamage(file, offset, "there is extra data after the end of the backup. " + OTHERS);
             }
             taken += snapshotLeft > 0 ?
                 takeSnapshot(buffer, index + taken, length - taken) : takePart(buffer, index + taken, length - taken);
@@ -100,7 +100,7 @@ final class BackupCheck
     {
         if (summary == null)
         {
-            throw new BackupDamage(file, offset + filled, "the file was cut short. " + OTHERS);
+            throw new BackupDamage(file, offset + filled, "the file is truncated. " + OTHERS);
         }
         return summary;
     }
@@ -191,7 +191,7 @@ final class BackupCheck
         final BackupHead read = BackupFormat.decodeHead(file, part);
         if (!read.isSensible())
         {
-            throw new BackupDamage(file, 0, "no backup can hold " + read + ". " + OTHERS);
+            throw new BackupDamage(file, 0, "the header is invalid: " + read + ". " + OTHERS);
         }
         checksums = new BlockChecksum(BackupFormat.headChecksum(part));
         digest = BackupFormat.addToDigest(0, BackupFormat.headChecksum(part));
@@ -208,7 +208,7 @@ final class BackupCheck
         final int length = BackupFormat.bodyLength(part);
         if (!BackupFormat.isWhole(part, checksums, offset) || length < 0 || length > BackupFormat.MAX_BODY_LENGTH)
         {
-            throw new BackupDamage(file, offset, "the entry of slot " + slot + " does not fit its checksum. " + OTHERS);
+            throw new BackupDamage(file, offset, "the entry of slot " + slot + " has a checksum mismatch. " + OTHERS);
         }
         isBodyKnown = true;
         partLength = ENTRY_HEAD_LENGTH + length;
@@ -239,7 +239,7 @@ final class BackupCheck
         if (!BackupFormat.isEnd(part) || !BackupFormat.isWhole(part, checksums, offset) || end.length() != length ||
             end.entries() != entries || end.nextSequence() != sequences.next() || end.digest() != digest)
         {
-            throw new BackupDamage(file, offset, "there is no sound end here. " + OTHERS);
+            throw new BackupDamage(file, offset, "the trailer is missing or damaged. " + OTHERS);
         }
         offset = length;
         filled = 0;

@@ -49,7 +49,7 @@ final class BackupFile implements BackupOutput
         {
             channel.close();
             throw new IOException(
-                temporary + " is being written by another backup: wait for that, or name another file");
+                temporary + " is being written by another backup: wait for it to finish, or choose another file");
         }
         return new BackupFile(file, temporary, isReplacing, channel);
     }

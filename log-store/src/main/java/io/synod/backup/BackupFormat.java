@@ -87,17 +87,17 @@ final class BackupFormat
     {
         if (head.getLong(0, LITTLE_ENDIAN) != HEAD_MAGIC)
         {
-            throw new BackupDamage(file, 0, "does not begin like a backup: name a file that 'synod backup' wrote.");
+            throw new BackupDamage(file, 0, "is not a backup: specify a file written by 'synod backup'.");
         }
         final int format = head.getInt(8, LITTLE_ENDIAN);
         if (format > FORMAT)
         {
-            throw new BackupDamage(file, 8, "has format " + format + ", and this Synod reads up to " + FORMAT +
-                ": use the version that wrote it, or a newer one.");
+            throw new BackupDamage(file, 8, "has format " + format + ", but this release reads only up to " + FORMAT +
+                ": use the release that wrote it, or a newer one.");
         }
         if (new BlockChecksum(0).compute(0, head, HEAD_CHECKSUM_OFFSET) != headChecksum(head))
         {
-            throw new BackupDamage(file, 0, "the head does not fit its checksum. " + OTHERS);
+            throw new BackupDamage(file, 0, "the header has a checksum mismatch. " + OTHERS);
         }
         final long snapshotLength = head.getLong(48, LITTLE_ENDIAN);
         final SnapshotInfo snapshot = snapshotLength == 0 ? null : new SnapshotInfo(

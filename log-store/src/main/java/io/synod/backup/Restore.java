@@ -136,8 +136,9 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
                 .filter(name -> !LOST_AND_FOUND.equals(name)).sorted().toList();
             if (!names.isEmpty())
             {
-                throw new ConfigException("dataDirectory=" + directory + " must be empty, and has " + names.get(0) +
-                    ": a new member needs a directory of its own");
+                throw new ConfigException("dataDirectory=" + directory + " must be empty, but contains " +
+                    names.get(0) +
+                    ": a new member needs its own directory");
             }
         }
     }
@@ -148,7 +149,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
             (throughSequence < backup.lowestThrough() || throughSequence > backup.lastSequence()))
         {
             throw new ConfigException("through=" + throughSequence + " must be from " + backup.lowestThrough() +
-                " to " + backup.lastSequence() + ": these are the commands after which this backup can end");
+                " to " + backup.lastSequence() + ": this backup can be restored only up to a command in that range");
         }
     }
 
@@ -161,7 +162,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         catch (final ConfigException tooShort)
         {
             throw new ConfigException("segmentLength=" + config.segmentLength() + " is too short for this backup, " +
-                "whose longest entry has " + backup.longestBody() + " bytes: give the one of the old members");
+                "whose longest entry has " + backup.longestBody() + " bytes: use the old members' segmentLength");
         }
     }
 

@@ -83,8 +83,8 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
     {
         if (Files.exists(dataDirectory.resolve(UNFINISHED)))
         {
-            throw new ConfigException("dataDirectory=" + dataDirectory + " is not whole: 'synod restore' was ended " +
-                "before it was done. Delete what is in it, and restore again.");
+            throw new ConfigException("dataDirectory=" + dataDirectory + " is incomplete: 'synod restore' was " +
+                "interrupted. Delete the directory's contents and restore again.");
         }
     }
 

@@ -88,8 +88,8 @@ final class RestoredLog
         syncer.doWork(clock.nanoTime());
         if (syncer.isOutOfRoom())
         {
-            throw new IOException("the disk is full: make room for the whole backup, delete what was restored, and " +
-                "restore again");
+            throw new IOException("the disk is full: free enough space for the backup, delete the partial restore, " +
+                "and restore again");
         }
     }
 }

@@ -110,7 +110,7 @@ final class DiskFile implements Storage.NewFile
         remove();
         if (!isNoRoom)
         {
-            throw DiskStorage.fault(path.getFileName().toString(), "cannot be filled", refused);
+            throw DiskStorage.fault(path.getFileName().toString(), "cannot be preallocated", refused);
         }
         onNoRoom.accept(refused);
         return false;
@@ -159,7 +159,7 @@ final class DiskFile implements Storage.NewFile
         }
         catch (final IOException e)
         {
-            throw DiskStorage.fault(path.getFileName().toString(), "cannot be forced", e);
+            throw DiskStorage.fault(path.getFileName().toString(), "cannot be synced to disk (fsync)", e);
         }
         finally
         {

@@ -51,7 +51,7 @@ final class DiskMapping implements Storage.MappedFile
             if (channel.size() > Integer.MAX_VALUE)
             {
                 throw new StorageFault(
-                    nameOf(path), "is " + channel.size() + " bytes long: a file of a journal has at most " +
+                    nameOf(path), "is " + channel.size() + " bytes long: a journal file has at most " +
                         Integer.MAX_VALUE + ".");
             }
             return new DiskMapping(path, channel.map(mode, 0, channel.size()));
@@ -137,7 +137,7 @@ final class DiskMapping implements Storage.MappedFile
         }
         catch (final UncheckedIOException e)
         {
-            throw DiskStorage.fault(name, "could not be forced", e.getCause());
+            throw DiskStorage.fault(name, "cannot be synced to disk (fsync)", e.getCause());
         }
     }
 

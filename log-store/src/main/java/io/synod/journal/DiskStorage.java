@@ -48,7 +48,7 @@ public final class DiskStorage implements Storage
     private final Path realPath;
     private final FileChannel lockChannel;
     private final long bootId;
-    private String refusal = "no reason is known";
+    private String refusal = "reason unknown";
 
     private DiskStorage(
         final Path directory, final Path realPath, final FileChannel lockChannel)
@@ -173,7 +173,7 @@ public final class DiskStorage implements Storage
         {
             if (!isNoRoom(path, refused, limit - filled))
             {
-                throw fault(name, "cannot be filled", refused);
+                throw fault(name, "cannot be preallocated", refused);
             }
             onNoRoom(refused);
             return false;
@@ -219,7 +219,7 @@ public final class DiskStorage implements Storage
             final long usable = usableBytes(directory);
             if (usable < length)
             {
-                refusal = "only " + usable + " bytes are free, and it takes " + length;
+                refusal = "only " + usable + " bytes are free, but it needs " + length;
             }
             return usable >= length;
         }
@@ -258,7 +258,7 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException e)
         {
-            throw fault(directory.toString(), "cannot be forced", e);
+            throw fault(directory.toString(), "cannot be synced to disk (fsync)", e);
         }
     }
 
@@ -352,7 +352,7 @@ public final class DiskStorage implements Storage
     private static ConfigException inUse(final Path directory, final String holder)
     {
         return new ConfigException(ConfigException.Prospect.LATER, "journal directory " + directory +
-            " is in use by process " + holder + ": stop that process, or give this member a directory of its own");
+            " is in use by process " + holder + ": stop that process, or give this member a different directory");
     }
 
     private static String readHolder(final FileChannel channel) throws IOException

@@ -130,8 +130,8 @@ final class FirstSegment
     {
         if (!hasRoom)
         {
-            throw new StorageFault(name, "there is no room for a segment of " + segments.segmentLength() +
-                " bytes (" + storage.refusal() + "): make room on the disk, and start again.");
+            throw new StorageFault(name, "there is not enough disk space for a segment of " + segments.segmentLength() +
+                " bytes (" + storage.refusal() + "): free some space and restart.");
         }
     }
 }

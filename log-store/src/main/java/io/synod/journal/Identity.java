@@ -51,7 +51,7 @@ record Identity(
             if (buffer.capacity() != LENGTH)
             {
                 throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + LENGTH +
-                    ": it was cut. Replace the member.");
+                    ": it is truncated. Replace the member.");
             }
             SmallFile.check(NAME, buffer, MAGIC, FORMAT_VERSION, CHECKSUM_OFFSET);
             return new Identity(
@@ -89,8 +89,8 @@ record Identity(
         if (config.clusterId() != clusterId)
         {
             // The directory has only a hash of the name, which says nothing to people.
-            throw new ConfigException("clusterName: the directory was made for a cluster with another name: give " +
-                "this member its own directory, or the option its old value");
+            throw new ConfigException("clusterName: the directory belongs to a cluster with another name: use a " +
+                "different directory, or set the option to its original value");
         }
         refuseOther("memberId", config.memberId(), memberId);
         refuseOther("journal.group", config.group(), group);
@@ -100,8 +100,8 @@ record Identity(
     {
         if (wanted != found)
         {
-            throw new ConfigException(option + "=" + wanted + ", but the directory was made with " + found +
-                ": give this member its own directory, or the option its old value");
+            throw new ConfigException(option + "=" + wanted + ", but the directory was created with " + found +
+                ": use a different directory, or set the option to its original value");
         }
     }
 }

@@ -166,8 +166,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         if (mark.life() > 0 && !mark.isClean() && mark.level() != Durability.FLUSHED &&
             mark.bootId() != storage.bootId())
         {
-            throw new StorageFault(Mark.NAME, "the machine was restarted since this member ran, and its journal " +
-                "was not forced to the disk (durability WRITTEN): what it accepted is not known. Replace the member.");
+            throw new StorageFault(Mark.NAME, "the machine has rebooted since this member last ran, and its journal " +
+                "was not synced to disk (durability WRITTEN): accepted entries may be lost. Replace the member.");
         }
     }
 
@@ -209,7 +209,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         if (segments.count() == 0 && mark.life() > 0)
         {
             throw new StorageFault(SegmentDescriptor.nameOf(identity.startPosition()),
-                "is missing, and every other segment too: put them back, or replace the member.");
+                "is missing, and so are all other segments: put them back, or replace the member.");
         }
     }
 

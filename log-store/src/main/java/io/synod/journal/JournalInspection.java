@@ -67,7 +67,7 @@ public final class JournalInspection implements AutoCloseable
         }
         if (!Files.isReadable(directory) || !Files.isExecutable(directory))
         {
-            throw new ConfigException("directory " + directory + " may not be read by this user");
+            throw new ConfigException("directory " + directory + " is not readable by this user");
         }
         final Storage storage = new ReadOnlyDirectory(directory);
         final List<String> names = storage.list();
@@ -251,7 +251,7 @@ public final class JournalInspection implements AutoCloseable
         {
             final Segment segment = segments.at(torn);
             damages.add(new JournalDamage(segment.name, JournalDamage.Kind.TORN_TAIL, torn, segment.limit(),
-                "bytes after the last record that are not a complete record; the member has not vouched for them."));
+                "bytes after the last record that are not a complete record; the member has not acknowledged them."));
         }
     }
 

@@ -241,7 +241,7 @@ final class Mark implements AutoCloseable
         if (buffer.capacity() != 2 * COPY_LENGTH)
         {
             throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + 2 * COPY_LENGTH +
-                ": it was cut. Replace the member.");
+                ": it is truncated. Replace the member.");
         }
         // A newer version of Synod may have written only one copy yet, which makes the other one obsolete.
         SmallFile.refuseNewer(NAME, buffer, 0, MAGIC, FORMAT_VERSION);

@@ -47,7 +47,7 @@ public final class OpenDirectory
                 final Object key = keyOf(entry.getKey());
                 if (key != null && !key.equals(entry.getValue()))
                 {
-                    return directory + " is another one than this process has open: its file " +
+                    return directory + " is no longer the directory that this process opened: its file " +
                         entry.getKey().getFileName() + " was replaced";
                 }
             }

@@ -110,6 +110,6 @@ record ReadOnlyDirectory(Path directory) implements Storage
 
     private static UnsupportedOperationException readOnly()
     {
-        return new UnsupportedOperationException("this directory is open for reading only");
+        return new UnsupportedOperationException("this directory is open read-only");
     }
 }

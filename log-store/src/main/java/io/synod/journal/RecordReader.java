@@ -64,8 +64,8 @@ final class RecordReader
     private static StorageFault otherSlot(final long slot, final long position, final long found)
     {
         return new StorageFault(SegmentDescriptor.nameOf(position), position, "there is a record of slot " + found +
-            ", not of " + slot + ". The disk has lost a part of the slot index, which is made anew at each start: " +
-            "check the disk, and start the member again.");
+            ", not of " + slot + ". The disk has lost a part of the slot index, which is rebuilt at every startup: " +
+            "check the disk and restart the member.");
     }
 
     private static void fillBody(final Segment segment, final long position, final Entry into)

@@ -238,14 +238,14 @@ final class Recovery
             {
                 tailPosition = damage.position();
                 verdicts.add(verdict(JournalDamage.Kind.TORN_TAIL, damage.position(), lastGoodEnd,
-                    "the records from here on are incomplete, and the member has not vouched for them."));
+                    "the records from here on are incomplete, and the member has not acknowledged them."));
                 break;
             }
             if (damage.isHeader())
             {
                 verdicts.add(verdict(JournalDamage.Kind.MEMBER_LOST, damage.position(), damage.limit(),
-                    "no record can be read up to position " + damage.limit() + ", but valid ones follow. What " +
-                        "this member promised or accepted there is lost: replace the member."));
+                    "no record can be read up to position " + damage.limit() + ", but valid ones follow. The " +
+                        "promises and entries stored there are lost: replace the member."));
                 continue;
             }
             damagedBodies.add(damage.position());
@@ -256,7 +256,7 @@ final class Recovery
         {
             verdicts.add(verdict(JournalDamage.Kind.MEMBER_LOST, tailPosition, durablePosition,
                 "the records end here, but they were durable up to position " + durablePosition +
-                    ". What this member promised or accepted there is lost: replace the member."));
+                    ". The promises and entries stored there are lost: replace the member."));
         }
     }
 

@@ -64,7 +64,7 @@ final class Replayer
         records.slots.endReplay();
         if (!isBegun)
         {
-            throw new StorageFault(SegmentDescriptor.nameOf(firstPosition), "does not say how the journal began, but " +
+            throw new StorageFault(SegmentDescriptor.nameOf(firstPosition), "is not the start of the journal, and " +
                 "the files before it are missing: put them back, or replace the member.");
         }
     }

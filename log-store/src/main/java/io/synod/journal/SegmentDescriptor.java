@@ -72,7 +72,8 @@ final class SegmentDescriptor
         if (buffer.capacity() != length)
         {
             throw new StorageFault(name, "is " + buffer.capacity() + " bytes long instead of " + length +
-                ": it was cut, or is not a segment of this journal. Put the whole file back, or replace the member.");
+                ": it is truncated, or is not a segment of this journal. Restore the complete file, or replace the " +
+                "member.");
         }
         SmallFile.check(name, buffer, MAGIC, FORMAT_VERSION, CHECKSUM_OFFSET);
         final Incarnation found = new Incarnation(

@@ -54,8 +54,8 @@ final class SlotPage
         }
         if (cell == LOST)
         {
-            throw new StorageFault(SlotMemory.FILE_NAME, "the disk has lost a part of the slot index, which is made " +
-                "anew at each start: check the disk, and start the member again.");
+            throw new StorageFault(SlotMemory.FILE_NAME, "the disk has lost a part of the slot index, which is " +
+                "rebuilt at every startup: check the disk and restart the member.");
         }
         return ~cell;
     }

@@ -76,8 +76,8 @@ final class SmallFile
     {
         if (!hasRoom)
         {
-            throw new StorageFault(name, "there is no room for it (" + storage.refusal() +
-                "): make room on the disk, and start again.");
+            throw new StorageFault(name, "there is not enough disk space for it (" + storage.refusal() +
+                "): free some space and restart.");
         }
     }
 
@@ -91,12 +91,12 @@ final class SmallFile
         if (buffer.getLong(0, LITTLE_ENDIAN) != magic)
         {
             throw new StorageFault(
-                name, "does not begin like a file of a journal: it was overwritten, or is another file.");
+                name, "is not a journal file: it was overwritten or replaced.");
         }
         refuseNewer(name, buffer, 0, magic, newestFormat);
         if (!isWhole(buffer, magic, checksumOffset))
         {
-            throw new StorageFault(name, "is damaged: its checksum does not fit. Replace the member.");
+            throw new StorageFault(name, "is damaged: checksum mismatch. Replace the member.");
         }
     }
 
@@ -106,8 +106,8 @@ final class SmallFile
         final int format = buffer.getInt(offset + FORMAT_OFFSET, LITTLE_ENDIAN);
         if (buffer.getLong(offset, LITTLE_ENDIAN) == magic && format > newestFormat)
         {
-            throw new StorageFault(name, "has format version " + format + ", and this Synod reads up to " +
-                newestFormat + ": it was written by a newer version. Start that version.");
+            throw new StorageFault(name, "has format version " + format + ", but this release reads only up to " +
+                newestFormat + ": it was written by a newer release. Use that release.");
         }
     }
 

@@ -205,8 +205,8 @@ public final class Syncer
     {
         if (isFailed)
         {
-            throw new StorageFault(Mark.NAME, "a force has failed before: it is unknown what is on the disk, and no " +
-                "second force can tell. Start the member again.");
+            throw new StorageFault(Mark.NAME, "an earlier fsync failed, so the data on disk is unknown, and retrying " +
+                "would not be safe. Restart the member.");
         }
     }
 }

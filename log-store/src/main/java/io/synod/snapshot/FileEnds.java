@@ -20,14 +20,15 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
         final ByteBuffer block = SnapshotFormat.buffer(HEAD_LENGTH);
         if (length < SnapshotFormat.MIN_FILE_LENGTH)
         {
-            throw new SnapshotDamage(name, length, "the file was cut short: it has " + length + " bytes, and the " +
+            throw new SnapshotDamage(name, length, "the file is truncated: it has " + length + " bytes, and the " +
                 "shortest snapshot has " + SnapshotFormat.MIN_FILE_LENGTH + ". " + OTHERS);
         }
         readFully(name, file, 0, block);
         final SnapshotHead head = SnapshotFormat.decodeHead(name, block);
         if (!name.equals(SnapshotNames.complete(head.slot())))
         {
-            throw new SnapshotDamage(name, 0, "the name is that of another slot: it stands for slot " + head.slot() +
+            throw new SnapshotDamage(name, 0, "the file name does not match the contents, which are for slot " +
+                head.slot() +
                 ". Rename it to " + SnapshotNames.complete(head.slot()) + ", or delete it.");
         }
         final int headChecksum = SnapshotFormat.headChecksum(block);
@@ -56,7 +57,8 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
         if (into.hasRemaining())
         {
             throw new SnapshotDamage(
-                name, limit - into.remaining(), "the file ends here, and not at " + limit + " or later. " + OTHERS);
+                name, limit - into.remaining(), "the file is truncated: it should not end before byte " + limit + ". " +
+                    OTHERS);
         }
     }
 

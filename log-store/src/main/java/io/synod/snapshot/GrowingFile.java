@@ -160,11 +160,11 @@ final class GrowingFile
     {
         if (failure != null)
         {
-            throw new IOException("snapshot " + name + " was given up: " + failure.getMessage(), failure);
+            throw new IOException("snapshot " + name + " was abandoned: " + failure.getMessage(), failure);
         }
         if (!isOpen)
         {
-            throw new IOException("snapshot " + name + " is closed already");
+            throw new IOException("snapshot " + name + " is already closed");
         }
     }
 }

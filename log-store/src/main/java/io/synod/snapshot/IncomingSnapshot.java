@@ -65,7 +65,7 @@ public final class IncomingSnapshot implements AutoCloseable
         }
         if (length > offered.length() - offset)
         {
-            throw new SnapshotDamage(file.name, offset, length + " bytes came, and the snapshot ends at " +
+            throw new SnapshotDamage(file.name, offset, length + " bytes arrived, but the snapshot ends at " +
                 offered.length() + ". Ask another peer.");
         }
         int taken = 0;

@@ -92,7 +92,7 @@ final class PartCheck
         final SnapshotHead head = SnapshotFormat.decodeHead(file, part);
         if (!head.equals(expected.head()))
         {
-            throw damage("it stands for " + head + " and not for " + expected.head() + ".");
+            throw damage("it is the snapshot for " + head + " and not for " + expected.head() + ".");
         }
         headChecksum = SnapshotFormat.headChecksum(part);
         digest = SnapshotFormat.addToDigest(0, headChecksum);
@@ -103,7 +103,7 @@ final class PartCheck
     {
         if (!SnapshotFormat.isWhole(part, headChecksum, offset))
         {
-            throw damage("a piece does not fit its checksum.");
+            throw damage("a piece has a checksum mismatch.");
         }
         final int section = SnapshotFormat.section(part);
         final int bodyLength = SnapshotFormat.bodyLength(part);
@@ -129,7 +129,7 @@ final class PartCheck
         if (!SectionTable.decode(body.order(SnapshotFormat.BYTE_ORDER)).isSame(sections) ||
             offset + PIECE_HEADER_LENGTH + body.capacity() != expected.length() - END_LENGTH)
         {
-            throw damage("the table of sections does not fit the pieces before it.");
+            throw damage("the section table does not match the pieces before it.");
         }
         tableOffset = offset;
     }
@@ -140,7 +140,7 @@ final class PartCheck
         if (end.pieces() != pieces || end.digest() != digest || end.tableOffset() != tableOffset ||
             digest != expected.digest())
         {
-            throw damage("the end does not fit the " + pieces + " pieces before it.");
+            throw damage("the trailer does not match the " + pieces + " pieces before it.");
         }
         offset = expected.length();
     }

@@ -68,7 +68,7 @@ final class SnapshotCatalog
         }
         catch (final IOException e)
         {
-            throw new SnapshotDamage(name, 0, "cannot be opened: " + e + ". Choose one of the list.", e);
+            throw new SnapshotDamage(name, 0, "cannot be opened: " + e + ". Choose a listed snapshot.", e);
         }
     }
 

@@ -19,9 +19,9 @@ public final class SnapshotDiskFull extends IOException
         final String file, final long offset, final long neededBytes, final long freeBytes, final Throwable cause)
     {
         super("the disk is full: snapshot " + file + " needs " +
-            (neededBytes > 0 ? "at least " + neededBytes + " bytes more" : "more room") + " after byte " + offset +
+            (neededBytes > 0 ? "at least " + neededBytes + " bytes more" : "more space") + " after byte " + offset +
             (freeBytes == UNKNOWN ? "" : ", and " + freeBytes + " are free") +
-            ". What was written of it is deleted. Make room on the disk; the next snapshot will need it too.", cause);
+            ". The partial snapshot was deleted. Free some disk space: the next snapshot needs it too.", cause);
         this.neededBytes = neededBytes;
         this.freeBytes = freeBytes;
     }

@@ -91,18 +91,18 @@ final class SnapshotFormat
     {
         if (head.getLong(0) != HEAD_MAGIC)
         {
-            throw new SnapshotDamage(file, 0, "does not begin like a snapshot: it was overwritten, or is another " +
-                "file. Delete it if it is not wanted.");
+            throw new SnapshotDamage(file, 0, "is not a snapshot: it was overwritten or replaced. Delete it if you " +
+                "do not need it.");
         }
         final int format = head.getInt(8);
         if (format > FORMAT)
         {
-            throw new SnapshotDamage(file, 8, "has format " + format + ", and this Synod reads up to " + FORMAT +
-                ": it was written by a newer version. Start that version.");
+            throw new SnapshotDamage(file, 8, "has format " + format + ", but this release reads only up to " + FORMAT +
+                ": it was written by a newer release. Use that release.");
         }
         if (checksum(head) != headChecksum(head))
         {
-            throw new SnapshotDamage(file, 0, "the head does not fit its checksum. " + OTHERS);
+            throw new SnapshotDamage(file, 0, "the header has a checksum mismatch. " + OTHERS);
         }
         return new SnapshotHead(
             head.getLong(16), head.getLong(24), head.getLong(32), head.getLong(40), head.getInt(12));
@@ -116,20 +116,20 @@ final class SnapshotFormat
         final long offset = fileLength - END_LENGTH;
         if (end.getLong(0) != END_MAGIC || checksum(end) != end.getInt(CHECKSUM_OFFSET))
         {
-            throw new SnapshotDamage(file, offset, "there is no sound end: the file was cut short, or its end is " +
-                "damaged. " + OTHERS);
+            throw new SnapshotDamage(file, offset, "the trailer is missing or damaged: the file may be truncated. " +
+                OTHERS);
         }
         final long tableLength = offset - decoded.tableOffset;
         if (decoded.length != fileLength || decoded.headChecksum != headChecksum || decoded.tableOffset < HEAD_LENGTH ||
             tableLength < PIECE_HEADER_LENGTH || tableLength > MAX_PIECE_LENGTH)
         {
-            throw new SnapshotDamage(file, offset, "the end is that of another file: it belongs to one of " +
+            throw new SnapshotDamage(file, offset, "the trailer belongs to another file, of " +
                 decoded.length + " bytes, and this one has " + fileLength + ". " + OTHERS);
         }
         return decoded;
     }
 
-    static final String OTHERS = "Use an older snapshot, or one of a peer.";
+    static final String OTHERS = "Use an older snapshot, or a peer's snapshot.";
 
     /** Writes the header of a piece whose body begins behind it. */
     static int sealPiece(

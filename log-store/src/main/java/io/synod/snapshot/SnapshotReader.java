@@ -38,7 +38,8 @@ public final class SnapshotReader implements AutoCloseable
         final FileEnds ends = FileEnds.read(name, file);
         if (!ends.info().equals(info))
         {
-            throw new SnapshotDamage(name, 0, "is no longer the snapshot that was asked for. Choose one of the list.");
+            throw new SnapshotDamage(name, 0, "is no longer the snapshot that was asked for. Choose a listed " +
+                "snapshot.");
         }
         headChecksum = ends.end().headChecksum();
         final int bodyLength = readPiece(ends.end().tableOffset(), TABLE_SECTION, raw);

@@ -128,7 +128,7 @@ public final class SnapshotStore implements AutoCloseable
         if (isWriting)
         {
             throw new IllegalStateException(
-                "a snapshot is being written already: close its writer before the next one is created");
+                "a snapshot is already being written: close its writer first");
         }
         if (writersPiece == null)
         {
@@ -210,7 +210,7 @@ public final class SnapshotStore implements AutoCloseable
         checkWritable();
         if (count < 1)
         {
-            throw new IllegalArgumentException("at least 1 snapshot must stay, and not " + count);
+            throw new IllegalArgumentException("at least 1 snapshot must be kept, not " + count);
         }
         final List<SnapshotInfo> complete = catalog.sound();
         if (complete.size() < count)
@@ -327,7 +327,7 @@ public final class SnapshotStore implements AutoCloseable
         checkWritable();
         if (receiving != null)
         {
-            throw new IllegalStateException("snapshot " + receiving + " is being received already: close it first");
+            throw new IllegalStateException("snapshot " + receiving + " is already being received: close it first");
         }
         if (incomingPart == null)
         {
@@ -364,7 +364,8 @@ public final class SnapshotStore implements AutoCloseable
         }
         catch (final IOException e)
         {
-            fault = new StorageFault(name, StorageFault.NO_POSITION, "its name could not be forced: " + e, e);
+            fault = new StorageFault(name, StorageFault.NO_POSITION, "its directory cannot be synced to disk " +
+                "(fsync): " + e, e);
             throw fault;
         }
     }
@@ -373,7 +374,7 @@ public final class SnapshotStore implements AutoCloseable
     {
         if (isReadOnly)
         {
-            throw new IllegalStateException("these snapshots were opened to look at them: they cannot be changed");
+            throw new IllegalStateException("these snapshots are open read-only");
         }
         if (isClosed)
         {

@@ -184,7 +184,7 @@ public final class SnapshotWriter implements AutoCloseable
             file.checkUsable();
             if (current != this)
             {
-                throw new IOException("section " + id + " of snapshot " + file.name + " has ended already");
+                throw new IOException("section " + id + " of snapshot " + file.name + " is already closed");
             }
         }
 

@@ -171,7 +171,7 @@ final class BackupFileTest
 
             final BackupDamage found = assertThrows(BackupDamage.class, () -> check(sound, shorter));
 
-            assertTrue(found.getMessage().contains("cut short"), found.getMessage());
+            assertTrue(found.getMessage().contains("truncated"), found.getMessage());
         }
         final byte[] longer = Arrays.copyOf(sound, sound.length + 1);
         assertThrows(BackupDamage.class, () -> check(longer, longer.length));

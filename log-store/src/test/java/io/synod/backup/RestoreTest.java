@@ -171,7 +171,7 @@ final class RestoreTest
         final ConfigException start =
             assertThrows(ConfigException.class, () -> RestoreMark.refuseUnfinished(member(1)));
 
-        assertTrue(again.getMessage().contains("Delete what is in it"), again.getMessage());
+        assertTrue(again.getMessage().contains("Delete the directory's contents"), again.getMessage());
         assertEquals(again.getMessage(), start.getMessage());
         new RestoreMark(5, 3, 7).finish(member(1));
         RestoreMark.refuseUnfinished(member(1));

@@ -131,7 +131,7 @@ final class DiskStorageTest
         final String said = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         child.waitFor();
 
-        assertTrue(said.contains(SegmentDescriptor.NEW_NAME) && said.contains("cannot be filled"), said);
+        assertTrue(said.contains(SegmentDescriptor.NEW_NAME) && said.contains("cannot be preallocated"), said);
     }
 
     @Test

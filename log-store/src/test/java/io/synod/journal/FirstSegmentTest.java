@@ -118,8 +118,8 @@ final class FirstSegmentTest
 
         final StorageFault refused = assertThrows(StorageFault.class, () -> Journals.open(storage));
 
-        assertEquals(FIRST + ": there is no room for a segment of 16384 bytes (no space left on device): make room " +
-            "on the disk, and start again.", refused.getMessage());
+        assertEquals(FIRST + ": there is not enough disk space for a segment of 16384 bytes (no space left on " +
+            "device): free some space and restart.", refused.getMessage());
     }
 
     /** The machine crashes at each operation in turn, and the file has no blocks after its last record. */

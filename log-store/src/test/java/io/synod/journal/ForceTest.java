@@ -169,7 +169,7 @@ final class ForceTest
     private static void assertRefused(final Executable call)
     {
         final StorageFault fault = assertThrows(StorageFault.class, call);
-        assertTrue(fault.getMessage().contains("has failed before"), fault.getMessage());
+        assertTrue(fault.getMessage().contains("an earlier fsync failed"), fault.getMessage());
     }
 
     /** Appends a record during each operation of the syncer. */

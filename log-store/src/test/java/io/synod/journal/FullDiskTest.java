@@ -197,7 +197,8 @@ final class FullDiskTest
 
         final StorageFault refused = assertThrows(StorageFault.class, () -> Journals.open(storage));
 
-        assertTrue(refused.getMessage().contains("no room for it (no space left on device)"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("not enough disk space for it (no space left on " +
+            "device)"), refused.getMessage());
     }
 
     @Test

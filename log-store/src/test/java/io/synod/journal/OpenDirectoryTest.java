@@ -48,7 +48,7 @@ class OpenDirectoryTest
         assertEquals(journal + " has lost its file lock", open.problem());
 
         Files.createFile(journal.resolve("lock"));
-        assertEquals(journal + " is another one than this process has open: its file lock was replaced",
+        assertEquals(journal + " is no longer the directory that this process opened: its file lock was replaced",
             open.problem());
     }
 }

@@ -283,7 +283,7 @@ final class RecoveryTest
         openWith(1).close();
         storage.namesEnding(".segment").forEach(storage::delete);
 
-        assertMessage(assertThrows(StorageFault.class, this::reopen), FIRST, "every other segment", "put them back");
+        assertMessage(assertThrows(StorageFault.class, this::reopen), FIRST, "all other segments", "put them back");
     }
 
     @Test
@@ -348,7 +348,7 @@ final class RecoveryTest
         storage.flip(name, 8, 4);
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
-            name + ": has format version 5", "reads up to " + (Mark.NAME.equals(name) ? 3 : 1), "newer");
+            name + ": has format version 5", "reads only up to " + (Mark.NAME.equals(name) ? 3 : 1), "newer");
     }
 
     @Test
@@ -357,7 +357,8 @@ final class RecoveryTest
         openWith(1).close();
         storage.flip(Mark.NAME, 512 + 8, 4);
 
-        assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 5", "reads up to 3");
+        assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 5", "reads only up " +
+            "to 3");
     }
 
     @Test
@@ -368,7 +369,7 @@ final class RecoveryTest
         assertRefused(c -> new JournalConfig(8, 1, 0, c.segmentLength(), c.durability(), 0, 64),
             "clusterName: ", "a cluster with another name");
         assertRefused(c -> new JournalConfig(7, 2, 0, c.segmentLength(), c.durability(), 0, 64),
-            "memberId=2", "made with 1");
+            "memberId=2", "created with 1");
         assertRefused(c -> new JournalConfig(7, 1, 3, c.segmentLength(), c.durability(), 0, 64),
             "journal.group=3", "made with 0");
     }
@@ -393,7 +394,7 @@ final class RecoveryTest
         writtenWith(3);
         storage.losePower((name, block) -> true, changes -> changes);
 
-        assertMessage(assertThrows(StorageFault.class, this::reopen), Mark.NAME, "restarted", "WRITTEN", "Replace");
+        assertMessage(assertThrows(StorageFault.class, this::reopen), Mark.NAME, "rebooted", "WRITTEN", "Replace");
     }
 
     @Test

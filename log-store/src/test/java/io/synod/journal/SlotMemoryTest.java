@@ -116,7 +116,7 @@ final class SlotMemoryTest
 
         final StorageFault fault = assertThrows(StorageFault.class, () -> assertFound(1, SLOTS));
 
-        assertTrue(fault.getMessage().contains("start the member again"), fault.getMessage());
+        assertTrue(fault.getMessage().contains("restart the member"), fault.getMessage());
     }
 
     /** A disk may also show what was in the file before. */

@@ -64,7 +64,7 @@ final class SnapshotDamageTest
             final SnapshotStore store = SnapshotStore.open(disk, true);
 
             assertEquals(List.of(), store.list());
-            assertTrue(store.damaged().get(0).getMessage().contains("cut short"), store.damaged()::toString);
+            assertTrue(store.damaged().get(0).getMessage().contains("truncated"), store.damaged()::toString);
             assertThrows(SnapshotDamage.class, () -> store.open(info));
         }
     }
@@ -106,8 +106,8 @@ final class SnapshotDamageTest
         final List<SnapshotDamage> damaged = again.damaged();
         assertEquals(3, damaged.size());
         assertTrue(damaged.get(0).reason().contains("format 2"), damaged.get(0)::reason);
-        assertTrue(damaged.get(1).reason().contains("does not begin like a snapshot"), damaged.get(1)::reason);
-        assertTrue(damaged.get(2).reason().contains("stands for slot 7"), damaged.get(2)::reason);
+        assertTrue(damaged.get(1).reason().contains("is not a snapshot"), damaged.get(1)::reason);
+        assertTrue(damaged.get(2).reason().contains("are for slot 7"), damaged.get(2)::reason);
         assertTrue(disk.list().contains("notes.txt"));
     }
 

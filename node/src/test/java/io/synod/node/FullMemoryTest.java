@@ -172,7 +172,7 @@ final class FullMemoryTest
         try
         {
             return NodeReport.read(directory.resolve("member")).errors().stream()
-                .anyMatch(error -> error.text().contains("no room for another stream"));
+                .anyMatch(error -> error.text().contains("no space for another stream"));
         }
         catch (final IOException ex)
         {

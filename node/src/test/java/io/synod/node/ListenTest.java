@@ -93,7 +93,7 @@ final class ListenTest
     @CsvSource(delimiter = '|', value = {
         "10.0.0.1:0     | has port '0', must be a number in [1, 65535]",
         "fd00::2        | has host 'fd00:', an IPv6 address must be in brackets: [::1]:20110",
-        "224.0.0.1      | has host '224.0.0.1', a multicast address, must be that of one machine",
+        "224.0.0.1      | has host '224.0.0.1', a multicast address, must be a unicast address",
         ":20110         | has host '', must be a name or an address of letters, digits, '.', '-' and '_'",
         "10.0.0.300     | has host '10.0.0.300', must be four numbers up to 255 if it is an IPv4 address" })
     void aWrongAddressIsRefusedBeforeAnythingIsOpened(final String address, final String problem)
@@ -101,7 +101,7 @@ final class ListenTest
         final ConfigException refusal = assertThrows(
             ConfigException.class, () -> builder(0, "0=127.0.0.1:20110").listen(address).start());
         assertEquals("listen=" + address + ' ' + problem +
-            "; it is where this member listens, as in 0.0.0.0 or 10.0.0.1:20110", refusal.getMessage());
+            "; it is the address to bind to, for example 0.0.0.0 or 10.0.0.1:20110", refusal.getMessage());
         assertFalse(Files.exists(directory.resolve("member0")));
     }
 

@@ -236,7 +236,7 @@ final class NodeOptionsTest
         assertRefusal("timing.leaderTimeout", "100ms",
             "timing.heartbeatInterval=60000000ns must be <= timing.leaderTimeout/3=33333333ns");
         assertRefusal("memberId", "7", "memberId=7 must be one of members=" + MEMBERS);
-        assertRefusal("transport.driverDirectory", "data/driver", "must not be dataDirectory=data, nor lie in it");
+        assertRefusal("transport.driverDirectory", "data/driver", "must not be dataDirectory=data, be inside it");
         assertRefusal("members", "0=nowhere", "members: '0=nowhere' has no port");
         assertRefusal("limits.maxBatchLength", "3m", "transport.peerTermLength=16777216 limits a frame to 2096128 " +
             "bytes, but a frame must hold limits.maxBatchLength=3145728: make it at least 33554432");

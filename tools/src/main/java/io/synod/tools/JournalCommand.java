@@ -11,8 +11,8 @@ import io.synod.tools.cluster.CommandGroup;
     name = "journal",
     subcommands = {JournalInfoCommand.class, JournalDumpCommand.class, JournalVerifyCommand.class},
     description = {
-        "Reads the journal of a member, whether the member runs or not.",
-        "Changes nothing: it takes no lock, and makes no file."
+        "Inspects a member's journal. The member can be running or stopped.",
+        "Read-only: takes no lock and creates no file."
     })
 final class JournalCommand extends CommandGroup
 {

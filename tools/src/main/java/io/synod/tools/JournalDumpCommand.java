@@ -17,8 +17,8 @@ import io.synod.tools.cluster.ToolCommand;
 /** Prints the records of a journal. */
 @Command(
     name = "dump",
-    description = "Prints a line for each record, in the order of appending, and below each batch its commands.",
-    footer = {"", "Exit codes: 0 it could be read; 1 it is damaged; 2 wrong usage."})
+    description = "Prints one line per record, in the order written. Each batch is followed by its commands.",
+    footer = {"", "Exit codes: 0 the journal is readable; 1 it is damaged; 2 usage error."})
 final class JournalDumpCommand extends ToolCommand implements Callable<Integer>
 {
     @Mixin
@@ -27,10 +27,10 @@ final class JournalDumpCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--from",
         paramLabel = "SLOT",
-        description = "Prints only records of this slot and of later ones. Default: all.")
+        description = "Prints only records from this slot onwards. Default: all.")
     private long fromSlot;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Prints at most so many records. Default: all.")
+    @Option(names = "--limit", paramLabel = "N", description = "Prints at most N records. Default: all.")
     private long limit = Long.MAX_VALUE;
 
     @Option(names = "--json", description = "Prints a JSON object for each record.")

@@ -15,7 +15,7 @@ import io.synod.tools.cluster.ToolCommand;
 @Command(
     name = "info",
     description = "Prints the owner and a summary of a journal.",
-    footer = {"", "Exit codes: 0 it could be read; 1 it is damaged; 2 wrong usage."})
+    footer = {"", "Exit codes: 0 the journal is readable; 1 it is damaged; 2 usage error."})
 final class JournalInfoCommand extends ToolCommand implements Callable<Integer>
 {
     @Mixin
@@ -44,7 +44,7 @@ final class JournalInfoCommand extends ToolCommand implements Callable<Integer>
         line(out, "life", journal.life());
         line(out, "state", stateOf(journal));
         line(out, "boot id", String.format("%016x", journal.bootId()) +
-            (journal.isThisBoot() ? ", this start of this machine" : ", not this start of this machine"));
+            (journal.isThisBoot() ? ", the current boot of this machine" : ", not the current boot of this machine"));
         line(out, "durability", journal.durability());
         line(out, "durable mark", journal.markedPosition());
     }
@@ -57,11 +57,11 @@ final class JournalInfoCommand extends ToolCommand implements Callable<Integer>
         }
         if (journal.isClosed())
         {
-            return "closed in order";
+            return "closed cleanly";
         }
         return journal.process().isPresent() ?
             "in use by process " + journal.process().getAsLong() :
-            "not closed: the member was killed, or runs where this command cannot see it";
+            "not closed: the member was killed, or runs in another container or on another machine";
     }
 
     private static void printRecords(

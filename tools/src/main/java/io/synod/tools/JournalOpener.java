@@ -18,7 +18,7 @@ import io.synod.tools.cluster.Output;
 /** Opens the journal for all {@code journal} commands, and prints one line if that fails. */
 final class JournalOpener
 {
-    @Parameters(paramLabel = "DIR", description = "The directory of a member, or that of its journal.")
+    @Parameters(paramLabel = "DIR", description = "A member's data directory or its journal directory.")
     private Path directory;
 
     @Spec(Spec.Target.MIXEE)

@@ -28,13 +28,14 @@ final class JournalVerdict
         }
         if (journal.isMarkDamaged())
         {
-            out.println("note: one of the two copies of the mark cannot be read. The other one counts, and the next " +
-                "start writes this one anew.");
+            out.println("note: one of the two copies of the mark cannot be read. The other copy is valid, and the " +
+                "member rewrites this one at its next startup.");
         }
         if (!journal.isClosed() && journal.durability() == Durability.WRITTEN && !journal.isThisBoot())
         {
             out.println("note: the member ran with durability WRITTEN and was not closed. If its machine has " +
-                "started anew since, it refuses to go on and must be replaced; if it still runs there, all is well.");
+                "rebooted since, the member will not start and must be replaced. If the member is still running, no " +
+                "action is needed.");
         }
         return exitCode;
     }
@@ -46,10 +47,10 @@ final class JournalVerdict
         {
             case TORN_TAIL -> journal.process().isPresent() ?
                 "tail: " + where + ": a record that process " + journal.process().getAsLong() + " is writing." :
-                "torn tail: " + where + ": " + damage.meaning() + " The next start cuts it off.";
+                "torn tail: " + where + ": " + damage.meaning() + " The member truncates it at its next startup.";
 
             case ENTRY_LOST -> "faulty slot: " + where + " to " + damage.limit() + ": " + damage.meaning() +
-                " At its next start the member asks them for it. Nothing else is lost.";
+                " This happens at its next startup. Nothing else is lost.";
 
             case ENTRY_REPLACED -> "note: " + where + " to " + damage.limit() + ": " + damage.meaning();
 

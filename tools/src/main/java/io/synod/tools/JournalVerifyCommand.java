@@ -12,9 +12,9 @@ import io.synod.tools.cluster.ToolCommand;
 /** Checks every checksum of a journal. */
 @Command(
     name = "verify",
-    description = "Checks every checksum, and says what is damaged, where, and what that means.",
+    description = "Verifies every checksum, and reports the location and effect of any damage.",
     footer = {
-        "", "Exit codes: 0 sound, or with a torn end as a crash leaves it; 1 damaged; 2 wrong usage."
+        "", "Exit codes: 0 intact, or only a torn tail from a crash; 1 damaged; 2 usage error."
     })
 final class JournalVerifyCommand extends ToolCommand implements Callable<Integer>
 {

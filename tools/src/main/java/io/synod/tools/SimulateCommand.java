@@ -29,13 +29,14 @@ import io.synod.tools.cluster.ToolCommand;
 @Command(
     name = "simulate",
     description = {
-        "Tests Synod itself: runs whole clusters in virtual time, under faults.",
-        "Each seed is a cluster with faults of its own. Checks that nothing is lost, doubled or out of order."
+        "Tests Synod itself: simulates clusters in virtual time and injects faults.",
+        "Each seed produces a different cluster and set of faults. Checks that no command is lost, duplicated or " +
+            "reordered."
     },
     footer = {
         "",
-        "Exit codes: 0 nothing was found; 2 wrong usage; 128 a cluster did not come to rest (liveness); 129 " +
-            "something false was done (safety); 130 a run could not be repeated."
+        "Exit codes: 0 no bug was found; 2 usage error; 128 a cluster stopped making progress (liveness); 129 an " +
+            "invariant was violated (safety); 130 a run was not reproducible."
     })
 final class SimulateCommand extends ToolCommand implements Callable<Integer>
 {
@@ -49,35 +50,35 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--seed",
         paramLabel = "N",
-        description = "Runs this seed, or begins with it. Default: from the clock.")
+        description = "The seed to run, or the first of several. Default: derived from the clock.")
     private Long seed;
 
     @Option(
         names = "--seeds",
         paramLabel = "K",
-        description = "Runs so many seeds. Default: 1 with --seed, else no limit.")
+        description = "The number of seeds to run. Default: 1 with --seed, else no limit.")
     private Long seeds;
 
     @Option(
         names = "--seconds",
         paramLabel = "S",
-        description = "Ends after so many seconds. Default: 10 without --seed.")
+        description = "Stops after this many seconds. Default: 10 without --seed.")
     private Long seconds;
 
     @Option(
         names = "--threads",
         paramLabel = "T",
-        description = "Runs so many seeds at once. Default: one a processor.")
+        description = "The number of seeds to run in parallel. Default: one per CPU.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--trace", description = "Prints a line of JSON for each step of a single seed.")
+    @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
     private boolean isTraceWanted;
 
     @Option(
         names = "--keep",
         split = ",",
         paramLabel = "F",
-        description = "Runs a single seed with only these faults, by the numbers that a failure names.")
+        description = "Runs a single seed with only these faults. A failure report lists their numbers.")
     private List<Integer> kept;
 
     @Override
@@ -167,7 +168,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         {
             final List<Integer> enough = Shrinker.shrink(report, MAX_SHRINK_RUNS);
             final String numbers = enough.stream().map(String::valueOf).collect(Collectors.joining(","));
-            System.out.println("Faults that are enough:");
+            System.out.println("Smallest set of faults that reproduces it:");
             FaultPlan.draw(SimOptions.draw(report.seed()), enough::contains)
                 .forEach(fault -> System.out.println(describe(fault)));
             System.out.println("./synod simulate --seed " + report.seed());

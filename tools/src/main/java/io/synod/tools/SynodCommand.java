@@ -70,7 +70,7 @@ public final class SynodCommand extends CommandGroup
         if (!isNamed)
         {
             commandLine.getSubcommands().get("help").getCommandSpec().usageMessage()
-                .header("Explains a command: synod help append.");
+                .header("Shows help for a command, for example: synod help append.");
         }
         final Mistakes mistakes = new Mistakes();
         return commandLine

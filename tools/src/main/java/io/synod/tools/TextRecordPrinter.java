@@ -33,7 +33,7 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
         out.println(line.append(" length ").append(record.length()).append(" life ").append(record.life()));
         if (!record.hasItsBody())
         {
-            out.println("    the body is damaged: its checksum does not fit");
+            out.println("    the body is damaged: checksum mismatch");
         }
         else if (RecordDescriptor.hasBody(record.kind()) && CommandWalk.isWalkable(entry))
         {

@@ -136,14 +136,14 @@ final class BackupCommandsTest
         final List<String> commands = tail();
         stop();
 
-        assertHolds(Processes.synod("recover", "--check", dirOf("old", 1)), 0, "has all commands to 3,000.");
+        assertHolds(Processes.synod("recover", "--check", dirOf("old", 1)), 0, "has all commands up to 3,000.");
         assertHolds(Processes.synod("recover", dirOf("old", 2), directory.resolve("left").toString()), 0,
             "commands 1 to 3,000 of");
         assertHolds(Processes.synod("restore", "--check", directory.resolve("left").toString()), 0, "is sound");
         addresses = String.join(",", Processes.addresses(3));
         for (int id = 0; id < 3; id++)
         {
-            assertHolds(restore("new", id), 0, "has all commands to ");
+            assertHolds(restore("new", id), 0, "has all commands up to ");
         }
         start("new", 3);
         assertTrue(processes.log("new0").contains("; its journal holds slots up to "), processes.log("new0"));
@@ -171,12 +171,13 @@ final class BackupCommandsTest
         assertHolds(Processes.synod("backup", "--members", addresses, directory.toString()), 2, "is a directory");
         assertHolds(Processes.synod("backup", "--members", addresses, "--from", "3", file()), 2, "--from=3 must be");
         assertHolds(Processes.synod("backup", "--members", addresses, "--from", "1", file()), 0, "commands 1 to 3,000");
-        assertHolds(Processes.synod("backup", "--members", addresses, file()), 2, "exists: name another file, or");
+        assertHolds(Processes.synod("backup", "--members", addresses, file()), 2, "already exists: choose another " +
+            "file, or");
         assertHolds(Processes.synod("backup", "--members", addresses, "--replace", file()), 0, "commands 1 to 3,000");
         assertNewestAreKept();
 
         assertHolds(restore("new", 3), 2, "memberId=3 must be one of");
-        assertHolds(restore("old", 0), 2, "must be empty, and has ");
+        assertHolds(restore("old", 0), 2, "must be empty, but contains ");
         assertHolds(restore("new", 0, "--through", "3001"), 2, "must be from 1 to 3000");
         assertHolds(restore("new", 0, "--set", "segmentLength=4k", "--set", "limits.maxBatchLength=1k",
             "--set", "limits.maxCommandLength=512"), 2, "is too short for this backup");
@@ -210,7 +211,7 @@ final class BackupCommandsTest
         assertHolds(Processes.synod("backup", "--members", addresses, "--replace", "--timeout", "2", file()), 0,
             "commands 1 to 3,000");
         assertHolds(Processes.synod("backup", "--members", addresses, "--replace", "--timeout", "1", file()), 0,
-            "no member leads: the last commands that were acknowledged may be missing");
+            "there is no leader: recently acknowledged commands may be missing");
     }
 
     private static long lengthOf(final String name)
@@ -238,7 +239,7 @@ final class BackupCommandsTest
                 "--members", addresses, "--set", "segmentLength=4m");
             assertTrue(restored.exitCode() != 0 && !restored.err().contains("\tat "), restored.err());
             assertHolds(Processes.synod("node", "--id", "0", "--dir", mount.toString(), "--members",
-                String.join(",", Processes.addresses(1))), 2, "is not whole: 'synod restore' was ended");
+                String.join(",", Processes.addresses(1))), 2, "is incomplete: 'synod restore' was interrupted");
         }
         finally
         {
@@ -252,14 +253,14 @@ final class BackupCommandsTest
         final Process whole = processes.pipe("whole", "backup", "--members", addresses, "-");
         Files.copy(whole.getInputStream(), out);
         assertEquals(0, processes.awaitExit(whole, "whole"), processes.log("whole"));
-        assertTrue(processes.log("whole").contains("the standard output: commands 1 to 3,000"), processes.log("whole"));
+        assertTrue(processes.log("whole").contains("standard output: commands 1 to 3,000"), processes.log("whole"));
         assertHolds(Processes.synod("restore", "--check", out.toString()), 0, "is sound: commands 1 to 3,000");
 
         final Process unread = processes.pipe("unread", "backup", "--members", addresses, "-");
         assertEquals('S', unread.getInputStream().read());
         unread.getInputStream().close();
         assertEquals(1, processes.awaitExit(unread, "unread"));
-        assertTrue(processes.log("unread").contains("the standard output is not written: "), processes.log("unread"));
+        assertTrue(processes.log("unread").contains("standard output was not written: "), processes.log("unread"));
 
         final Process full = processes.startOnFullDisk("full", "backup", "--members", addresses, "-");
         assertEquals(1, processes.awaitExit(full, "full"));
@@ -273,7 +274,7 @@ final class BackupCommandsTest
         Files.write(out, new byte[]{(byte)first});
         Files.write(out, interrupted.getInputStream().readAllBytes(), StandardOpenOption.APPEND);
         assertEquals(SIGTERM, processes.awaitExit(interrupted, "interrupted"));
-        assertHolds(Processes.synod("restore", "--check", out.toString()), 1, "the file was cut short");
+        assertHolds(Processes.synod("restore", "--check", out.toString()), 1, "the file is truncated");
     }
 
     private void assertNewestAreKept() throws IOException

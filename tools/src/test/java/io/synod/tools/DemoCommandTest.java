@@ -54,7 +54,7 @@ final class DemoCommandTest
             assertHolds(said, "3,000 offered, 3,000 acknowledged, 0 unknown");
             assertHolds(said, "OK: all 3 members hold the same 3,000 commands in the same order, and all 3,000 " +
                 "acknowledged ones are in it exactly once");
-            assertTrue(!said.contains("did not end in order"), said);
+            assertTrue(!said.contains("did not shut down cleanly"), said);
             assertThreeJournals(data);
         }
     }
@@ -63,7 +63,7 @@ final class DemoCommandTest
     void oneLineIsFollowedByOneOfItsOwn() throws IOException, InterruptedException
     {
         final String said = demoOf(List.of("hi"));
-        assertHolds(said, "no line is there: one command of its own is appended");
+        assertHolds(said, "no input line is waiting: appending one generated command");
         assertHolds(said, " fail-over in ");
         assertHolds(said, "OK: all 3 members hold the same 2 commands");
     }
@@ -75,7 +75,7 @@ final class DemoCommandTest
         final String said = demoOf(IntStream.rangeClosed(1, MANY_LINES).mapToObj(Integer::toString).toList());
         assertHolds(said, "appending the lines that are piped in, as they come, for 20 s");
         assertHolds(said, " fail-over in ");
-        assertTrue(!said.contains("no line is there") && !said.contains("further lines"), said);
+        assertTrue(!said.contains("no input line is waiting") && !said.contains("further lines"), said);
         assertHolds(said, "OK: all 3 members hold the same 20,000 commands");
     }
 
@@ -100,7 +100,7 @@ final class DemoCommandTest
                 Processes.synod("journal", "info", data.resolve(member).resolve("journal").toString());
             assertEquals(0, info.exitCode(), info.err());
             assertHolds(info.out(), "sequences        1 to 3000");
-            assertHolds(info.out(), "closed in order");
+            assertHolds(info.out(), "closed cleanly");
         }
     }
 

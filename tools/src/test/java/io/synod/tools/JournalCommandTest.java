@@ -51,8 +51,8 @@ final class JournalCommandTest
         assertHolds(run.out(), "cluster          7");
         assertHolds(run.out(), "member           1");
         assertHolds(run.out(), "life             1");
-        assertHolds(run.out(), "state            closed in order");
-        assertHolds(run.out(), ", this start of this machine");
+        assertHolds(run.out(), "state            closed cleanly");
+        assertHolds(run.out(), ", the current boot of this machine");
         assertHolds(run.out(), "durability       FLUSHED");
         assertHolds(run.out(), "promised ballot  3.1");
         assertHolds(run.out(), "slots            1 to 100");
@@ -160,7 +160,7 @@ final class JournalCommandTest
 
         assertEquals(0, run.exitCode());
         assertHolds(run.out(), "torn tail: 0000000000000000.segment at position " + (end + 8) + ": ");
-        assertHolds(run.out(), "the member has not vouched for them. The next start cuts it off.");
+        assertHolds(run.out(), "the member has not acknowledged them. The member truncates it at its next startup.");
         assertHolds(run.out(), "sound: 5 records in 2 segments, up to position " + end);
     }
 
@@ -218,8 +218,8 @@ final class JournalCommandTest
             {
                 final Run run = fixture.journal(command);
                 assertEquals(1, run.exitCode());
-                assertEquals("synod journal: damaged: " + name + ": is damaged: its checksum does not fit. " +
-                    "Replace the member.", run.err().strip());
+                assertEquals("synod journal: damaged: " + name + ": is damaged: checksum mismatch. Replace the " +
+                    "member.", run.err().strip());
             }
         }
     }

@@ -89,7 +89,7 @@ final class MemberCommandsTest
         members[1].destroyForcibly();
         processes.awaitExit(members[1], "first1");
         final Run refused = member("replace", "1");
-        assertSays(refused, 1, "nobody asks to be admitted as member 1: start it with --join and an empty --dir");
+        assertSays(refused, 1, "no process is asking to join as member 1: start it with --join and an empty --dir");
 
         final Process wiped = startNode(1, "wiped");
         assertEquals(2, processes.awaitExit(wiped, "wiped1"), processes.log("wiped1"));

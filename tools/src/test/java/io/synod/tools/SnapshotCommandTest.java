@@ -125,7 +125,7 @@ final class SnapshotCommandTest
     {
         final Run wrong = snapshot("verify");
         assertEquals(2, wrong.exitCode());
-        assertHolds(wrong.err(), "is no directory of a member: it has neither 'journal' nor 'snapshots'");
+        assertHolds(wrong.err(), "is not a member's data directory: it contains neither 'journal' nor 'snapshots'");
         final Run none = Processes.synod("snapshot", "list", directory.resolve("snapshots").toString());
         assertEquals(2, none.exitCode());
         Files.createDirectory(directory.resolve("journal"));
@@ -133,10 +133,10 @@ final class SnapshotCommandTest
 
         final Run stranger = Processes.synod("snapshot", "take", "--members", members, "--id", "3", "--timeout", "100");
         assertEquals(2, stranger.exitCode());
-        assertHolds(stranger.err(), "--id=3 is no member");
+        assertHolds(stranger.err(), "--id=3 is not a member");
         final Run nobody = Processes.synod("snapshot", "take", "--members", members, "--timeout", "100");
         assertEquals(3, nobody.exitCode());
-        assertHolds(nobody.out(), "member 0: no answer");
+        assertHolds(nobody.out(), "member 0: no response");
         assertEquals(2, Processes.synod("snapshot", "take", "--members", members, "--timeout", "0").exitCode());
     }
 }

@@ -68,20 +68,21 @@ final class UsersMistakesTest
     void clientsSayWhatTheyLack()
     {
         assertRefusal("--members is missing", "append");
-        assertRefusal("Commands come from the standard input or --file", "append", "hello", "--members", MEMBERS);
+        assertRefusal("Commands are read from standard input or --file", "append", "hello", "--members", MEMBERS);
         assertRefusal("--members is missing", "tail");
         assertRefusal("--members is missing", "status");
         assertRefusal("--members is missing", "doctor");
         assertRefusal("--members is missing", "backup", directory.resolve("file").toString());
         assertRefusal("FILE", "backup", "--members", MEMBERS);
-        assertRefusal("there is no file none: name one that 'synod backup' wrote", "restore", "none");
+        assertRefusal("there is no file none: specify a file written by 'synod backup'", "restore", "none");
         assertRefusal("FILE is missing", "recover", directory.toString());
         assertRefusal("there is no directory " + directory, "recover", "--check", directory.toString());
         assertRefusal("--members is missing", "subscriptions");
         assertRefusal("'remove' must be 'remove NAME', 'assign NAME CLIENT', or nothing", "subscriptions", "remove");
         assertRefusal("'0=no.such.host.invalid:20110' has a host name that this machine cannot resolve",
             "status", "--members", "0=no.such.host.invalid:20110");
-        assertRefusal("--rate fast must be a number a second", "append", "--members", MEMBERS, "--rate", "fast");
+        assertRefusal("--rate fast must be a positive rate per " +
+            "second", "append", "--members", MEMBERS, "--rate", "fast");
         assertRefusal("--file ", "append", "--members", MEMBERS, "--file", directory.resolve("none").toString());
         assertRefusal("--from=0 must be at least 1", "tail", "--members", MEMBERS, "--from", "0");
         assertRefusal("--from=last must be the sequence of a command, or first", "tail", "--members", MEMBERS,
@@ -145,7 +146,7 @@ final class UsersMistakesTest
         assertRefusal("time=5 seconds must be a duration", "status", "--timeout", "5 seconds");
         assertRefusal("time=0 must be above 0", "doctor", "--pause", "0");
         assertRefusal("is too large", "append", "--timeout", "9999999999");
-        assertRefusal("rate=1k must be from 64k to 1024g a second",
+        assertRefusal("rate=1k must be from 64k to 1024g per second",
             "backup", "--members", MEMBERS, "--rate", "1k", "f");
         assertRefusal("'synod status --help' lists the options", "status", "--bogus");
         assertRefusal(ServiceLoader.load(MemberGateway.class).findFirst().isPresent() ? "must be an address" :

@@ -21,10 +21,10 @@ import io.synod.protocol.ConfigException;
 @Command(
     name = "append",
     description = {
-        "Appends each line of the standard input, or of a file, as one command.",
-        "Prints the sequence of each command, in the order of the lines; 'unknown' or 'refused' for one that has " +
-            "none. A summary goes to the standard error. Lines end with LF or CRLF, which is not part of the " +
-            "command, nor is a byte order mark at the beginning."
+        "Appends each line of standard input or of a file as one command.",
+        "Prints each command's sequence number in input order, or 'unknown' or 'refused' if it has none. Prints a " +
+            "summary to standard error. Line endings (LF or CRLF) and a leading byte order mark are not part of a " +
+            "command."
     },
     footer = {
         "",
@@ -32,33 +32,33 @@ import io.synod.protocol.ConfigException;
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  echo hello | synod append --members $M",
         "",
-        "Exit codes: 0 every line was appended; 1 some were refused, or it is not known whether they were appended; " +
-            "2 wrong usage; 3 no leader was found, and nothing was appended."
+        "Exit codes: 0 every line was appended; 1 some lines were rejected or have an unknown outcome; 2 usage " +
+            "error; 3 no leader was found, and nothing was appended."
     })
 public final class AppendCommand extends ToolCommand implements Callable<Integer>
 {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Reads this file. Default: the standard input.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Reads this file. Default: standard input.")
     private Path file;
 
     @Option(
         names = "--rate",
         paramLabel = "N/s",
-        description = "Appends so many lines a second, and measures latencies from when each was due. Default: as " +
-            "many as the cluster takes.")
+        description = "Lines per second. Latency is measured from each line's scheduled time. Default: as fast as " +
+            "the cluster accepts them.")
     private String rate;
 
-    @Option(names = "--quiet", description = "Prints the summary only, no sequences.")
+    @Option(names = "--quiet", description = "Prints only the summary, without sequence numbers.")
     private boolean isQuiet;
 
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Seconds.class,
-        description = "Gives up when nothing was acknowledged for so long, as in 500ms. A number without a unit is " +
-            "seconds. Default: 30s.")
+        description = "Gives up after this long without an acknowledgement, for example 500ms. A number without a " +
+            "unit is seconds. Default: 30s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
     @Override

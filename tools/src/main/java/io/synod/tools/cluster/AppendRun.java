@@ -200,8 +200,8 @@ final class AppendRun implements AckHandler
     {
         unknown++;
         movedNs = nowNs;
-        tell("synod append: line " + waiting.remove().lineNumber() + " is unknown: its session has ended " +
-            "before it was acknowledged; it is in the log once, or not at all");
+        tell("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired before the " +
+            "line was acknowledged; it is in the log at most once");
         print("unknown");
         printRefused();
     }
@@ -241,7 +241,7 @@ final class AppendRun implements AckHandler
         if (obstacle != 0 && obstacle != obstacleTold && nowNs - movedNs >= NEWS_NS)
         {
             obstacleTold = obstacle;
-            tell("synod append: trying on: " + Appender.describe(obstacle));
+            tell("synod append: still retrying: " + Appender.describe(obstacle));
         }
     }
 
@@ -267,7 +267,7 @@ final class AppendRun implements AckHandler
     {
         if (lineNumber == 0 && isComplete())
         {
-            tell("0 appended" + (lines.problem() == null ? ": there was no line" : ""));
+            tell("0 appended" + (lines.problem() == null ? ": the input was empty" : ""));
             return;
         }
         if (!wasConnected && !isStopped.getAsBoolean())
@@ -282,7 +282,8 @@ final class AppendRun implements AckHandler
         if (!isComplete())
         {
             tell("synod append: " + (isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was " +
-                "acknowledged for " + TimeOption.text(timeoutNs) + ", 'synod doctor' says why") + "; line " +
+                "acknowledged for " + TimeOption.text(timeoutNs) + ", run 'synod doctor' to find the cause") +
+                "; line " +
                 (next == null ? lineNumber + 1 : lineNumber) + " and those after it were not appended");
         }
     }

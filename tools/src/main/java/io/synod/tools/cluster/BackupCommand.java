@@ -40,11 +40,11 @@ import io.synod.transport.keys.Party.Right;
 @Command(
     name = "backup",
     description = {
-        "Copies the log into a file, with a snapshot, while the cluster runs.",
-        "The file has every command that was acknowledged before you started this. Each byte is checked. The file " +
-            "gets its name when it is whole and on the disk; until then it is FILE.new.",
-        "With - as FILE, the backup goes to the standard output, and messages to the standard error. Without exit " +
-            "code 0 what came out is not whole, and 'synod restore' refuses it."
+        "Backs up a running cluster's log and latest snapshot to a file.",
+        "The backup contains every command that was acknowledged before it started, and is verified as it is " +
+            "written. The file is named FILE.new until it is complete and synced to disk.",
+        "If FILE is -, the backup goes to standard output and messages go to standard error. Unless the exit code is " +
+            "0, the output is incomplete and 'synod restore' rejects it."
     },
     footer = {
         "",
@@ -53,10 +53,10 @@ import io.synod.transport.keys.Party.Right;
         "  synod backup --members $M monday.synod",
         "  synod backup --members $M --keep 14 /var/backups/synod",
         "  synod backup --members $M - | gzip > monday.synod.gz",
-        "'synod restore' makes new members of it.",
+        "Use 'synod restore' to create a new cluster from a backup.",
         "",
-        "Exit codes: 0 the file is written; 1 it is not: no member could give it, or the disk is full; 2 wrong " +
-            "usage; 3 no member answers."
+        "Exit codes: 0 the backup was written; 1 no member could supply it, or the disk is full; 2 usage error; 3 no " +
+            "member responds."
     })
 public final class BackupCommand extends ToolCommand implements Callable<Integer>
 {
@@ -91,7 +91,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             {
                 throw new TypeConversionException(ex.getMessage());
             }
-            throw new TypeConversionException("rate=" + text + " must be from 64k to 1024g a second");
+            throw new TypeConversionException("rate=" + text + " must be from 64k to 1024g per second");
         }
     }
 
@@ -100,39 +100,39 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
 
     @Parameters(
         paramLabel = "FILE",
-        description = "The file to write. It must not exist, unless you add --replace. -: the standard output.")
+        description = "The file to write. It must not exist, unless you add --replace. Use - for standard output.")
     private Path file;
 
-    @Option(names = "--replace", description = "Replaces FILE, once the new one is whole.")
+    @Option(names = "--replace", description = "Replaces an existing FILE once the new one is complete.")
     private boolean isReplacing;
 
     @Option(
         names = "--keep",
         paramLabel = "N",
-        description = "FILE is a directory: the backup gets a name with the time. When it is whole, all but the N " +
-            "newest of this cluster name are deleted.")
+        description = "Treats FILE as a directory and writes a timestamped backup into it. Afterwards, deletes all " +
+            "but the N newest backups with this cluster name.")
     private Integer kept;
 
     @Option(
         names = "--from",
         paramLabel = "ID",
-        description = "Copies the log of this member. Default: of a follower, or of the next one if that fails.")
+        description = "The member to back up. Default: a follower, then the next member if that fails.")
     private Integer memberId;
 
     @Option(
         names = "--rate",
         paramLabel = "SIZE",
         converter = RateOption.class,
-        description = "Copies at most so much a second, as in 500k or 1g, so that clients notice nothing. A number " +
-            "without a unit is MiB. Default: 32m.")
+        description = "Limits the bytes copied per second, to protect client latency, for example 500k or 1g. A " +
+            "number without a unit is MiB. Default: 32m.")
     private long rate = 32L << 20;
 
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Seconds.class,
-        description = "Waits so long for a member that leads, as in 500ms. Then it copies what another one has, if " +
-            "any answers. A number without a unit is seconds. Default: 10s.")
+        description = "How long to wait for a leader, for example 500ms. After that, any member that responds is " +
+            "backed up. A number without a unit is seconds. Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     @Override
@@ -153,7 +153,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             }
             if (answers.isEmpty())
             {
-                complain("no member of " + config.members() + " answers; 'synod doctor' says why");
+                complain("no member of " + config.members() + " responds; run 'synod doctor' to find the cause");
                 return Exit.UNREACHABLE;
             }
             if (memberId != null && !present.members().contains(memberId))
@@ -168,11 +168,11 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
         catch (final FileAlreadyExistsException existing)
         {
-            throw new ConfigException(target + " exists: name another file, or add --replace");
+            throw new ConfigException(target + " already exists: choose another file, or add --replace");
         }
         catch (final IOException notWritten)
         {
-            return complain(nameOf(target) + " is not written: " + BackupWords.reasonOf(notWritten));
+            return complain(nameOf(target) + " was not written: " + BackupWords.reasonOf(notWritten));
         }
         return folder == null ? Exit.OK : removeOld(folder, target);
     }
@@ -181,7 +181,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     {
         if (kept != null && kept < 1)
         {
-            throw new ConfigException("--keep=" + kept + " must be 1 at least");
+            throw new ConfigException("--keep=" + kept + " must be at least 1");
         }
         if (kept != null && !Files.isDirectory(file))
         {
@@ -193,7 +193,8 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
         if (isPiped() && StandardOutput.isTerminal())
         {
-            throw new ConfigException("the standard output is a terminal: add '> FILE', or a pipe to another program");
+            throw new ConfigException("standard output is a terminal: redirect it with '> FILE', or pipe it to " +
+                "another program");
         }
     }
 
@@ -204,7 +205,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
 
     private String nameOf(final Path target)
     {
-        return isPiped() ? "the standard output" : target.toString();
+        return isPiped() ? "standard output" : target.toString();
     }
 
     private BackupWriter open(final BackupFolder folder, final Path target) throws IOException
@@ -241,7 +242,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         final ClusterAdmin.Answer leader = StatusWords.leader(answers);
         if (leader == null)
         {
-            complain("no member leads: the last commands that were acknowledged may be missing");
+            complain("there is no leader: recently acknowledged commands may be missing");
         }
         // A new leader has accepted what an earlier one has acknowledged, but may not know yet that it is decided.
         final long leastSlot = Math.max(leader == null ? 0 : leader.status().acceptedThrough,
@@ -251,7 +252,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             .map(answer -> answer.address().memberId()).filter(id -> memberId == null || memberId.equals(id)).toList();
         if (order.isEmpty())
         {
-            complain("member " + memberId + " does not answer; 'synod doctor' says why");
+            complain("member " + memberId + " does not respond; run 'synod doctor' to find the cause");
         }
         KeyFile.partyOf(config.transport().keys()).require(Right.ADMINISTER);
         KeyFile.partyOf(config.transport().keys()).require(Right.READ);
@@ -269,7 +270,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
                 complain("member " + from + " " + refusal);
             }
         }
-        complain(writer + " is not written");
+        complain(writer + " was not written");
         return false;
     }
 
@@ -290,7 +291,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
         catch (final IOException notRemoved)
         {
-            return complain("older backups are not removed: " + BackupWords.reasonOf(notRemoved));
+            return complain("older backups were not deleted: " + BackupWords.reasonOf(notRemoved));
         }
     }
 }

@@ -25,7 +25,7 @@ final class BackupWords
             return "a log without commands" + taken;
         }
         final String range = backup.firstSequence() > backup.lastSequence() ?
-            "a snapshot that stands for all commands to " + StatusWords.number(backup.lastSequence()) :
+            "a snapshot that covers all commands up to " + StatusWords.number(backup.lastSequence()) :
             "commands " + StatusWords.number(backup.firstSequence()) + " to " +
                 StatusWords.number(backup.lastSequence());
         return range + taken + ". It can be restored through any command from " +
@@ -37,7 +37,7 @@ final class BackupWords
     {
         if (problem instanceof AccessDeniedException)
         {
-            return "user " + System.getProperty("user.name") + " may not use " + problem.getMessage();
+            return "user " + System.getProperty("user.name") + " has no permission for " + problem.getMessage();
         }
         return problem instanceof NoSuchFileException ? "there is no " + problem.getMessage() : problem.getMessage();
     }

@@ -57,7 +57,7 @@ public final class LineFeed
         }
         catch (final Throwable ex)
         {
-            problem = new IOException("it cannot be read: " + ex, ex);
+            problem = new IOException("the input cannot be read: " + ex, ex);
         }
         finally
         {

@@ -53,7 +53,7 @@ final class LineReader
             }
             if (line.size() + position - from > LONGEST)
             {
-                throw new IOException("a line of more than " + LONGEST + " bytes: no command can be so long");
+                throw new IOException("a line of more than " + LONGEST + " bytes: that is too long for a command");
             }
             line.write(chunk, from, position - from);
             if (position < limit)

@@ -43,7 +43,8 @@ final class MemberChanges implements AutoCloseable
             return Exit.OK;
         }
         err.println("synod member: " + (leader.isEmpty() && result == MemberChangeResult.NO_LEADER ?
-            "no member leads, or none answers; 'synod doctor' says why" : MemberWords.of(result, order.memberId())));
+            "there is no leader, or no member responds; run 'synod doctor' to find the " +
+                "cause" : MemberWords.of(result, order.memberId())));
         err.flush();
         return leader.isEmpty() ? Exit.UNREACHABLE : Exit.FINDING;
     }

@@ -15,32 +15,33 @@ import io.synod.transport.client.MemberOrder;
     name = "member",
     subcommands = MemberListCommand.class,
     description = {
-        "Shows and changes the members of a cluster, while it runs.",
-        "Clients go on meanwhile, and find new members by themselves."
+        "Shows and changes the membership of a running cluster.",
+        "Clients keep working during a change, and discover new members automatically."
     })
 public final class MemberCommand extends CommandGroup
 {
     @Command(
         name = "add",
         description = {
-            "Adds a member that asks for it: one that was started with --join and an empty --dir.",
-            "It gets the log first, and votes when it has caught up."
+            "Adds a member that was started with --join and an empty --dir.",
+            "The member copies the log first, and becomes a voter when it has caught up."
         })
     int add(
         @Mixin final MemberTarget target,
         @Option(
             names = "--learner",
-            description = "It stays a learner: it has the log and serves subscribers, but does not vote.")
+            description = "Keeps the member a learner, which stores the log and serves subscribers but does not vote.")
         final boolean isLearner) throws InterruptedException
     {
-        return isLearner ? target.change(MemberChange.ADMIT_LEARNER, "gets the log") : admit(target);
+        return isLearner ? target.change(MemberChange.ADMIT_LEARNER, "is copying the log") : admit(target);
     }
 
     @Command(
         name = "replace",
         description = {
-            "Puts a member that asks for it (--join, an empty --dir) in the place of the one that has this id now.",
-            "For a machine or a disk that is lost. Until the new one has caught up, one voter less takes part."
+            "Replaces a member with a new one that was started with the same id, --join and an empty --dir.",
+            "Use this when a machine or disk is lost. The cluster has one voter fewer until the new member has " +
+                "caught up."
         })
     int replace(@Mixin final MemberTarget target) throws InterruptedException
     {
@@ -52,7 +53,7 @@ public final class MemberCommand extends CommandGroup
         final int id = target.memberId();
         try (MemberChanges changes = target.open())
         {
-            final int admitted = changes.make(new MemberOrder(MemberChange.ADMIT, id), "gets the log");
+            final int admitted = changes.make(new MemberOrder(MemberChange.ADMIT, id), "is copying the log");
             return admitted != Exit.OK ? admitted :
                 changes.make(new MemberOrder(MemberChange.PROMOTE, id), "has caught up, and votes");
         }
@@ -60,7 +61,7 @@ public final class MemberCommand extends CommandGroup
 
     @Command(
         name = "promote",
-        description = "Gives a learner a vote, as soon as it has caught up.")
+        description = "Promotes a learner to a voter, as soon as it has caught up.")
     int promote(@Mixin final MemberTarget target) throws InterruptedException
     {
         return target.change(MemberChange.PROMOTE, "votes");
@@ -68,7 +69,7 @@ public final class MemberCommand extends CommandGroup
 
     @Command(
         name = "demote",
-        description = "Makes a voter a learner: it keeps the log, and its vote is not needed any more.")
+        description = "Demotes a voter to a learner. It keeps the log, but no longer counts towards a quorum.")
     int demote(@Mixin final MemberTarget target) throws InterruptedException
     {
         return target.change(MemberChange.DEMOTE, "is a learner");
@@ -76,7 +77,8 @@ public final class MemberCommand extends CommandGroup
 
     @Command(
         name = "remove",
-        description = "Removes a member from the cluster. Its process stops; its directory is of no use any more.")
+        description = "Removes a member from the cluster. Its process exits, and its data directory cannot be used " +
+            "again.")
     int remove(@Mixin final MemberTarget target) throws InterruptedException
     {
         return target.change(MemberChange.REMOVE, "is removed");
@@ -84,7 +86,7 @@ public final class MemberCommand extends CommandGroup
 
     @Command(
         name = "transfer",
-        description = "Has the leader hand over to a member.")
+        description = "Transfers leadership to a member.")
     int transfer(@Mixin final MemberTarget target) throws InterruptedException
     {
         return target.change(MemberChange.TRANSFER, "leads");
@@ -93,8 +95,8 @@ public final class MemberCommand extends CommandGroup
     @Command(
         name = "priority",
         description = {
-            "Gives a member another priority, which counts from the next election on, and instead of its own option.",
-            "'synod member transfer' moves leadership now."
+            "Sets a member's election priority. This overrides the member's own option, from the next election.",
+            "Use 'synod member transfer' to move leadership immediately."
         })
     int priority(
         @Mixin final MemberTarget target,

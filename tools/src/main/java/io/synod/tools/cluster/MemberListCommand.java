@@ -17,10 +17,10 @@ import io.synod.transport.client.MemberStatus;
 /** Shows who the members are. */
 @Command(
     name = "list",
-    description = "Shows who the members are, as the leader knows it.",
+    description = "Lists the members, as reported by the leader.",
     footer = {
         "",
-        "Exit codes: 0 shown; 2 wrong usage; 3 no member leads, or none answers."
+        "Exit codes: 0 shown; 2 usage error; 3 there is no leader, or no member responds."
     })
 final class MemberListCommand extends ToolCommand implements Callable<Integer>
 {
@@ -39,7 +39,8 @@ final class MemberListCommand extends ToolCommand implements Callable<Integer>
             final MemberStatus leader = admin.leader(ANSWER).orElse(null);
             if (leader == null)
             {
-                return complain("no member leads, or none answers; 'synod doctor' says why", Exit.UNREACHABLE);
+                return complain("there is no leader, or no member responds; run 'synod doctor' to find the " +
+                    "cause", Exit.UNREACHABLE);
             }
             MemberAddresses.parse(leader.members).forEach(address ->
             {

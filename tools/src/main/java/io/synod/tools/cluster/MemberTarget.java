@@ -21,11 +21,11 @@ import io.synod.transport.client.MemberOrder;
     abbreviateSynopsis = true,
     footer = {
         "",
-        "Exit codes: 0 it is done; 1 it was refused, and why, or not done in time; 2 wrong usage; 3 no member answers."
+        "Exit codes: 0 success; 1 the change was rejected or timed out; 2 usage error; 3 no member responds."
     })
 public final class MemberTarget
 {
-    @Parameters(paramLabel = "ID", description = "Which member.")
+    @Parameters(paramLabel = "ID", description = "The member's id.")
     private int memberId;
 
     @Mixin
@@ -35,7 +35,8 @@ public final class MemberTarget
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.MillisecondsOrNone.class,
-        description = "Gives up after so long, as in 10s. A number without a unit is milliseconds. Default: 1min.")
+        description = "Gives up after this long, for example 10s. A number without a unit is milliseconds. Default: " +
+            "1min.")
     private long timeoutNs = TimeUnit.MINUTES.toNanos(1);
 
     @Spec(Spec.Target.MIXEE)

@@ -26,20 +26,20 @@ final class MemberWords
         return switch (result)
         {
             case NO_APPLICANT ->
-                "nobody asks to be admitted as member " + memberId + ": start it with --join and an empty --dir";
+                "no process is asking to join as member " + memberId + ": start it with --join and an empty --dir";
             case ADDRESS_TAKEN -> "another member has the address of member " + memberId + ": remove that one first";
             case LEFT_BEHIND ->
-                "a member that votes is away since the last change, and would not find the others again: bring it " +
-                    "back, or remove or replace that one first";
+                "a voter has been unreachable since the last change, and could not find the other members " +
+                    "afterwards: restart, remove or replace it first";
             case NO_CHANGE -> "member " + memberId +
-                " is what it is to become already, or there is none: see 'synod member list'";
+                " does not exist or is already in that state: see 'synod member list'";
             case OLDER_MEMBER ->
-                "a member of an older release takes part, which knows only the first members: upgrade it first";
-            case TOO_MANY_AT_ONCE -> "too many voters would change at once: do it one by one";
-            case NOT_A_VOTER -> "member " + memberId + " has no vote, or leads already";
-            case NOT_CAUGHT_UP -> "member " + memberId + " has not caught up yet, or is not heard";
-            case NO_QUORUM -> "too many of the members that would vote are away: the cluster would stand still";
-            default -> "the leader is busy with another change, or has just changed";
+                "a member runs an older release that does not support membership changes: upgrade it first";
+            case TOO_MANY_AT_ONCE -> "too many voters would change at once: change one at a time";
+            case NOT_A_VOTER -> "member " + memberId + " is not a voter, or is already the leader";
+            case NOT_CAUGHT_UP -> "member " + memberId + " has not caught up yet, or is unreachable";
+            case NO_QUORUM -> "too many of the resulting voters are unreachable: the cluster would lose its quorum";
+            default -> "another change is in progress, or the leader has just changed";
         };
     }
 }

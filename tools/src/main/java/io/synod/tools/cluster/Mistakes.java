@@ -83,7 +83,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         if (problem instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption() &&
             "append".equals(problem.getCommandLine().getCommandName()))
         {
-            err.println("Commands come from the standard input or --file: echo hello | " + name + " --members ...");
+            err.println("Commands are read from standard input or --file: echo hello | " + name + " --members ...");
         }
         err.println("'" + name + " --help' lists the options.");
         err.flush();

@@ -45,7 +45,7 @@ public final class Pacer
 
     private static ConfigException refusal(final String text)
     {
-        return new ConfigException("--rate " + text + " must be a number a second above 0, as in 1000/s");
+        return new ConfigException("--rate " + text + " must be a positive rate per second, for example 1000/s");
     }
 
     /** Starts: the first command is due now. */

@@ -81,7 +81,7 @@ final class PipedBackup implements BackupOutput
 
     private IOException notRead()
     {
-        return new IOException("nobody has read from it for " + TimeOption.text(patienceNs));
+        return new IOException("the reader has read nothing for " + TimeOption.text(patienceNs));
     }
 
     @Override
@@ -125,7 +125,7 @@ final class PipedBackup implements BackupOutput
     {
         if (isBegun)
         {
-            throw new IOException("it has a part of this backup, which is of no use. Take another one");
+            throw new IOException("it has received part of this backup, which is unusable. Take a new backup");
         }
     }
 

@@ -24,9 +24,9 @@ import io.synod.retention.Survivor;
 @Command(
     name = "recover",
     description = {
-        "For a cluster whose majority is lost for good: writes what one member has left into a file, from which " +
-            "'synod restore' makes a new cluster. First says what may be missing.",
-        "The member must not run. Its directory is not changed."
+        "Writes a backup from one surviving member after a majority is permanently lost, and reports which commands " +
+            "may be missing. Use 'synod restore' to create a new cluster from it.",
+        "The member must be stopped. Its directory is not modified."
     },
     footer = {
         "",
@@ -34,12 +34,11 @@ import io.synod.retention.Survivor;
         "  synod recover --check /var/lib/synod/data",
         "  synod recover /var/lib/synod/data left.synod",
         "",
-        "Exit codes: 0 the file is written; 1 it is not: the directory cannot be read, or the disk is full; 2 wrong " +
-            "usage."
+        "Exit codes: 0 the file was written; 1 the directory cannot be read, or the disk is full; 2 usage error."
     })
 public final class RecoverCommand extends ToolCommand implements Callable<Integer>
 {
-    @Parameters(index = "0", paramLabel = "DIR", description = "The directory of a member that is left.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "The data directory of a surviving member.")
     private Path directory;
 
     @Parameters(
@@ -49,10 +48,10 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         description = "The file to write. It must not exist, unless you add --replace.")
     private Path file;
 
-    @Option(names = "--check", description = "Only says what the directory has.")
+    @Option(names = "--check", description = "Only reports what the directory contains.")
     private boolean isOnlyChecked;
 
-    @Option(names = "--replace", description = "Replaces FILE, once the new one is whole.")
+    @Option(names = "--replace", description = "Replaces an existing FILE once the new one is complete.")
     private boolean isReplacing;
 
     @Override
@@ -60,7 +59,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
     {
         if (file == null && !isOnlyChecked)
         {
-            throw new ConfigException("FILE is missing: name the file to write, or add --check to write none");
+            throw new ConfigException("FILE is missing: specify the file to write, or add --check");
         }
         try (Survivor survivor = Survivor.open(directory))
         {
@@ -75,7 +74,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         }
         catch (final FileAlreadyExistsException existing)
         {
-            throw new ConfigException(file + " exists: name another file, or add --replace");
+            throw new ConfigException(file + " already exists: choose another file, or add --replace");
         }
         catch (final BackupDamage damage)
         {
@@ -87,7 +86,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         }
         catch (final IOException failed)
         {
-            return complain("nothing is written: " + BackupWords.reasonOf(failed));
+            return complain("nothing was written: " + BackupWords.reasonOf(failed));
         }
     }
 
@@ -95,15 +94,16 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
     {
         final long certain = survivor.certainSequence();
         final long unsure = survivor.lastSequence() - certain;
-        out.println(directory + ", member " + survivor.memberId() + ", has all commands to " +
+        out.println(directory + ", member " + survivor.memberId() + ", has all commands up to " +
             StatusWords.number(survivor.lastSequence()) + ".");
         if (unsure > 0)
         {
-            out.println("It knew that they were decided to " + StatusWords.number(certain) + ". The other " +
-                StatusWords.number(unsure) + " may have been acknowledged, or not.");
+            out.println("They are known to be decided up to " + StatusWords.number(certain) + ". The other " +
+                StatusWords.number(unsure) + " may or may not have been acknowledged.");
         }
-        out.println("Later commands that only the lost members had are missing. Nobody can say if there were any.");
-        out.println("If several members are left, take the one with the greatest mark. This one has " +
+        out.println("Any later commands that only the lost members had are missing. There is no way to tell whether " +
+            "there were any.");
+        out.println("If several members survive, use the one with the highest mark. This one has " +
             Ballot.toString(survivor.chainBallot()) + "/" + survivor.acceptedThrough() + ".");
     }
 
@@ -114,8 +114,8 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
             survivor.copy(writer);
             final BackupSummary backup = writer.finish();
             out.println(file + ": " + BackupWords.describe(backup));
-            out.println("Make each member of the new cluster with 'synod restore " + file + "'. The old ones must " +
-                "not run any more.");
+            out.println("Create each member of the new cluster with 'synod restore " + file + "'. Stop all old " +
+                "members first.");
         }
     }
 }

@@ -26,10 +26,10 @@ import io.synod.protocol.ConfigException;
 @Command(
     name = "restore",
     description = {
-        "Makes the directory of one member of a new cluster from a file of 'synod backup'.",
+        "Creates the data directory for one member of a new cluster from a backup.",
         "Run it once for each member, with the same FILE and --through. Then start all members with 'synod node' and " +
-            "the same options. The new cluster may have another name, and other members than before, more or " +
-            "fewer. The members of the old cluster must not run any more."
+            "the same options. The new cluster can have a different name and a different set of members. Stop all " +
+            "members of the old cluster first."
     },
     footer = {
         "",
@@ -39,21 +39,22 @@ import io.synod.protocol.ConfigException;
         "For the packaged service, with an empty /var/lib/synod/data:",
         "  runuser -u synod -- synod restore FILE --config /etc/synod/synod.properties",
         "",
-        "Exit codes: 0 the directory is whole; 1 the file is damaged, or cannot be read or written; 2 wrong usage, " +
-            "or the directory is not empty; 127 the disk failed."
+        "Exit codes: 0 the directory was restored; 1 the backup is damaged, or a file cannot be read or written; 2 " +
+            "usage error, or the directory is not empty; 127 the disk failed."
     })
 public final class RestoreCommand extends ToolCommand implements Callable<Integer>
 {
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;
 
-    @Option(names = "--check", description = "Only checks every byte of FILE, and says what it holds.")
+    @Option(names = "--check", description = "Only verifies FILE and describes its contents.")
     private boolean isOnlyChecked;
 
     @Option(
         names = "--through",
         paramLabel = "SEQUENCE",
-        description = "Ends the log with this command. The same for all members. Default: the last one of the backup.")
+        description = "Restores up to and including this sequence number. Use the same value for all members. " +
+            "Default: the last command in the backup.")
     private long through = Restore.ALL;
 
     @Mixin
@@ -64,7 +65,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     {
         if (!Files.isRegularFile(file))
         {
-            throw new ConfigException("there is no file " + file + ": name one that 'synod backup' wrote");
+            throw new ConfigException("there is no file " + file + ": specify a file written by 'synod backup'");
         }
         final PrintWriter out = out();
         try
@@ -95,7 +96,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         final Properties properties = settings.read(Map.of());
         final NodeConfig config = ServerOptions.ofMember(properties, values -> values).member().config();
         final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
-        out.println(config.dataDirectory() + " has all commands to " +
+        out.println(config.dataDirectory() + " has all commands up to " +
             StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());
         out.println("Restore every member in this way before you start the first one.");
     }

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
     name = "snapshot",
     subcommands = {SnapshotListCommand.class, SnapshotVerifyCommand.class, SnapshotTakeCommand.class},
     description = {
-        "Shows, checks and takes snapshots of members.",
-        "A snapshot stands for the log up to a command. A member takes them by itself when they are due."
+        "Lists, verifies and takes snapshots.",
+        "A snapshot replaces the log up to a given command. Members also take snapshots automatically."
     })
 public final class SnapshotCommand extends CommandGroup
 {

@@ -18,7 +18,7 @@ import io.synod.snapshot.SnapshotStore;
 /** Opens the snapshots of a member, which may run, to look at them. */
 final class SnapshotFiles
 {
-    @Parameters(paramLabel = "DIR", description = "The directory of a member, or that of its snapshots.")
+    @Parameters(paramLabel = "DIR", description = "A member's data directory or its snapshots directory.")
     private Path directory;
 
     @Spec(Spec.Target.MIXEE)
@@ -34,7 +34,8 @@ final class SnapshotFiles
         if (!isMember && !whole.endsWith(DiskSnapshotStorage.DIRECTORY_NAME) || !Files.isDirectory(whole))
         {
             throw new ConfigException(
-                "DIR=" + directory + " is no directory of a member: it has neither 'journal' nor 'snapshots'");
+                "DIR=" + directory + " is not a member's data directory: it contains neither 'journal' nor " +
+                    "'snapshots'");
         }
         storage = new DiskSnapshotStorage(isMember ? whole : whole.getParent());
         try

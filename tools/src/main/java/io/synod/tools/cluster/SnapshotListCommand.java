@@ -19,10 +19,10 @@ import io.synod.snapshot.SnapshotStore;
 @Command(
     name = "list",
     description = {
-        "Lists the snapshots of a member, newest first, whether the member runs or not.",
-        "Reads only the beginning and the end of each file: 'synod snapshot verify' checks every byte."
+        "Lists a member's snapshots, newest first. The member can be running or stopped.",
+        "Reads only each file's header and trailer. Use 'synod snapshot verify' to check the contents."
     },
-    footer = {"", "Exit codes: 0 all can be read; 1 one is damaged; 2 wrong usage."})
+    footer = {"", "Exit codes: 0 all can be read; 1 one is damaged; 2 usage error."})
 final class SnapshotListCommand extends ToolCommand implements Callable<Integer>
 {
     private static final String ROW = "%-26s %15s %15s %10s  %s";

@@ -26,13 +26,13 @@ import io.synod.transport.client.SnapshotOutcome;
 @Command(
     name = "take",
     description = {
-        "Has the members take a snapshot now, one after the other and the leader last, and waits until it is written.",
-        "Members take snapshots by themselves too: this is for the moment before something that may go wrong."
+        "Takes a snapshot on each member in turn, the leader last, and waits until each is written.",
+        "Members also take snapshots automatically. Use this command before a risky operation."
     },
     footer = {
         "",
-        "Exit codes: 0 all are written; 1 a member did not answer, or refused, and why; 2 wrong usage; " +
-            "3 no member answered."
+        "Exit codes: 0 all snapshots were written; 1 a member did not respond or could not take one; 2 usage error; " +
+            "3 no member responds."
     })
 final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
 {
@@ -50,8 +50,8 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Milliseconds.class,
-        description = "Gives a member up that says nothing for so long, as in 10s. A number without a unit is " +
-            "milliseconds. Default: 5s.")
+        description = "Gives up on a member that does not respond for this long, for example 10s. A number without a " +
+            "unit is milliseconds. Default: 5s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(5);
 
     @Override
@@ -98,7 +98,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         {
             if (System.nanoTime() - startNs >= TRUNCATION_NS)
             {
-                out.println("  nothing of its log was removed: " + lowRoom(now).cause());
+                out.println("  its log was not truncated: " + lowRoom(now).cause());
                 return;
             }
             Thread.sleep(PAUSE_MS);
@@ -122,7 +122,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         wanted.removeIf(answer -> memberId != null && answer.address().memberId() != memberId);
         if (wanted.isEmpty())
         {
-            throw mistake("--id=" + memberId + " is no member: 'synod member list' shows who is");
+            throw mistake("--id=" + memberId + " is not a member: see 'synod member list'");
         }
         wanted.sort(Comparator.comparing(
             answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER));
@@ -133,7 +133,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
     {
         if (answer == null)
         {
-            return "no answer";
+            return "no response";
         }
         return switch (answer.outcome())
         {
@@ -142,9 +142,10 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
             case UNSUPPORTED -> "no snapshot: its state machine does not implement 'snapshot'";
             case BUSY -> "no snapshot: another one is being written; try again when 'synod status' shows it";
             case NONE -> "no snapshot: nothing is decided yet, or its journal is full";
-            case DISK_FULL -> "no snapshot: its disk has no room for one; make room where its --dir is";
+            case DISK_FULL -> "no snapshot: its disk is full; free space on the disk that holds its --dir";
             case FAILED -> "no snapshot: writing it failed; 'synod status --dir DIR' there shows the error";
-            case UNDER_WAY -> "it fell silent while it wrote a snapshot; 'synod status' shows whether it has ended";
+            case UNDER_WAY -> "it stopped responding while writing a snapshot; 'synod status' shows whether it " +
+                "finished";
         };
     }
 }

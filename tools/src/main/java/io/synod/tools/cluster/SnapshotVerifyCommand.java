@@ -15,8 +15,8 @@ import io.synod.snapshot.SnapshotStore;
 /** Checks every byte of the snapshots of a member. */
 @Command(
     name = "verify",
-    description = "Checks every byte of the snapshots of a member, whether the member runs or not.",
-    footer = {"", "Exit codes: 0 all are sound, or there is none; 1 one is damaged; 2 wrong usage."})
+    description = "Verifies every checksum in a member's snapshots. The member can be running or stopped.",
+    footer = {"", "Exit codes: 0 all are intact, or there are none; 1 one is damaged; 2 usage error."})
 final class SnapshotVerifyCommand extends ToolCommand implements Callable<Integer>
 {
     @Mixin

@@ -20,9 +20,9 @@ import io.synod.node.SynodClient;
 @Command(
     name = "tail",
     description = {
-        "Prints the commands in their order: sequence, time, text.",
-        "Ends with the last command that was decided when it started, unless you add --follow. Bytes that are no " +
-            "text are shown as \\xNN, and a backslash as two."
+        "Prints commands in log order, with sequence number, time and text.",
+        "Without --follow, stops at the last command that was decided when it started. Unprintable bytes are shown " +
+            "as \\xNN, and a backslash is doubled."
     },
     footer = {
         "",
@@ -30,8 +30,8 @@ import io.synod.node.SynodClient;
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod tail --from 100 --limit 10 --members $M",
         "",
-        "Exit codes: 0 all was printed; 1 the members fell silent before the end, or the log no longer has the next " +
-            "command; 2 wrong usage; 3 no member answers."
+        "Exit codes: 0 all commands were printed; 1 the members stopped responding, or the next command was " +
+            "truncated; 2 usage error; 3 no member responds."
     })
 public final class TailCommand extends ToolCommand implements Callable<Integer>
 {
@@ -44,13 +44,13 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--from",
         paramLabel = "N",
-        description = "Starts with this sequence. Default: first, which is 1 unless the log was truncated.")
+        description = "Starts at this sequence number. Default: first, which is 1 unless the log was truncated.")
     private String from = FIRST;
 
-    @Option(names = "--follow", description = "Goes on with new commands until you press Ctrl-C.")
+    @Option(names = "--follow", description = "Keeps printing new commands until you press Ctrl-C.")
     private boolean isFollowing;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Prints at most so many commands.")
+    @Option(names = "--limit", paramLabel = "N", description = "Prints at most N commands.")
     private long limit = Long.MAX_VALUE;
 
     @Option(names = "--json", description = "Prints a JSON object for each command; base64 if it is not UTF-8.")
@@ -60,8 +60,8 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Seconds.class,
-        description = "Gives up when no member answers for so long, as in 500ms; with --follow at the start only. A " +
-            "number without a unit is seconds. Default: 10s.")
+        description = "Gives up if no member responds for this long, for example 500ms. With --follow, applies only " +
+            "at startup. A number without a unit is seconds. Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     @Override
@@ -75,7 +75,8 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
             final long endSequence = endOfOrder(config, stop);
             if (endSequence < 0)
             {
-                complain("no member of " + config.members() + " answers; 'synod doctor' says why. Keys: " +
+                complain("no member of " + config.members() + " responds; run 'synod doctor' to find the cause. " +
+                    "Keys: " +
                     StatusWords.perhaps(config.transport().keys()));
                 return Exit.UNREACHABLE;
             }

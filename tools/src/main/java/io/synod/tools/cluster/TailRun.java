@@ -58,7 +58,7 @@ record TailRun(
                     return Exit.FINDING;
                 }
                 from = first;
-                complaints.accept("the log begins with command " + from + ": those before it were truncated");
+                complaints.accept("the log begins with command " + from + ": earlier commands were truncated");
             }
         }
     }
@@ -90,9 +90,10 @@ record TailRun(
             else if (nowNs - servedNs >= timeoutNs && !isSilenceTold)
             {
                 isSilenceTold = true;
-                complaints.accept((isFollowing ? "no member serves since " : "nothing came for ") +
+                complaints.accept((isFollowing ? "no member has responded for " : "received nothing for ") +
                     TimeOption.text(timeoutNs) + ", after sequence " + (subscription.nextSequence() - 1) +
-                    (isFollowing ? "; trying on, 'synod doctor' says why" : " of " + throughSequence));
+                    (isFollowing ? "; still retrying, run 'synod doctor' to find the cause" : " of " +
+                    throughSequence));
                 if (!isFollowing)
                 {
                     return Exit.FINDING;

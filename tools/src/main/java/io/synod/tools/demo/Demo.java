@@ -83,7 +83,7 @@ final class Demo
     {
         plan.openInput();
         final long startNs = System.nanoTime();
-        screen.say(cluster.all.size() + " members on this machine, each a process of its own, over UDP: " +
+        screen.say(cluster.all.size() + " members on this machine, as separate processes, over UDP: " +
             cluster.members);
         screen.say("journals in " + cluster.directory +
             (cluster.isTemporary ? ", removed at the end" : ""));
@@ -94,7 +94,7 @@ final class Demo
             return cluster.leader() != null;
         });
         final DemoMember leader = cluster.leader();
-        screen.say("all have met after " + Latencies.text(System.nanoTime() - startNs) + (leader == null ? "" :
+        screen.say("cluster formed in " + Latencies.text(System.nanoTime() - startNs) + (leader == null ? "" :
             "; member " + leader.memberId + " leads, ballot " + Ballot.toString(leader.counter("leaderBallot"))));
     }
 
@@ -132,8 +132,8 @@ final class Demo
             }
             if (nowNs - movedNs > PATIENCE_NS)
             {
-                throw new Failure("nothing has moved for " + PATIENCE_NS / SECOND_NS + " s: " +
-                    load.ledger.pending() + " commands are without an answer, the kill is " + failOver.stage());
+                throw new Failure("no progress for " + PATIENCE_NS / SECOND_NS + " s: " +
+                    load.ledger.pending() + " commands are unacknowledged; fail-over stage: " + failOver.stage());
             }
             idle.idle(workCount);
         }
@@ -157,14 +157,14 @@ final class Demo
         screen.say("commands      " + StatusWords.number(ledger.offered()) + " offered, " +
             StatusWords.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
         screen.say("latency       " + load.ofAll.full() +
-            (plan.isKillWanted ? " (the fail-over is in it)" : ""));
+            (plan.isKillWanted ? " (including the fail-over)" : ""));
         if (plan.isKillWanted)
         {
             screen.say("fail-over     " + (failOver.failOverNs() == 0 ?
-                "not measured: the command after it is unknown" :
+                "not measured: the outcome of the next command is unknown" :
                 Latencies.text(failOver.failOverNs()) +
                     " from the kill of the leader to the next command's acknowledgement") +
-                "; back and caught up " + Latencies.text(failOver.caughtUpNs()) + " after its start");
+                "; back and caught up " + Latencies.text(failOver.caughtUpNs()) + " after its restart");
         }
     }
 
@@ -224,7 +224,7 @@ final class Demo
             if (!member.awaitEnd())
             {
                 cluster.keep();
-                screen.say("member " + member.memberId + " did not end in order when it was asked to:");
+                screen.say("member " + member.memberId + " did not shut down cleanly:");
                 member.lastWords().forEach(line -> screen.say("  | " + line));
             }
         }
@@ -236,8 +236,8 @@ final class Demo
         screen.say(DemoScreen.bold("FAILED: " + failure.getMessage()));
         for (final DemoMember member : cluster.all)
         {
-            screen.say("the last that member " + member.memberId + " said" +
-                (member.isAlive() ? ":" : ", which does not run any more:"));
+            screen.say("last output of member " + member.memberId +
+                (member.isAlive() ? ":" : ", which has exited:"));
             member.lastWords().forEach(line -> screen.say("  | " + line));
         }
         screen.say("journals and logs are kept in " + cluster.directory);
@@ -252,7 +252,7 @@ final class Demo
             checkAlive();
             if (System.nanoTime() - deadlineNs > 0)
             {
-                throw new Failure("after " + PATIENCE_NS / SECOND_NS + " s it is still not true that " + what);
+                throw new Failure("after " + PATIENCE_NS / SECOND_NS + " s, still waiting until " + what);
             }
         }
     }
@@ -262,7 +262,7 @@ final class Demo
         final DemoMember died = cluster.died();
         if (died != null)
         {
-            throw new Failure("the process of member " + died.memberId + " has ended by itself");
+            throw new Failure("the process of member " + died.memberId + " exited unexpectedly");
         }
     }
 }

@@ -46,7 +46,7 @@ final class DemoCluster implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            throw new UncheckedIOException("no directory can be made for the members: " + ex, ex);
+            throw new UncheckedIOException("cannot create a directory for the members: " + ex, ex);
         }
         for (int id = 0; id < count; id++)
         {

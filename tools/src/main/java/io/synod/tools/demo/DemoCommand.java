@@ -14,10 +14,10 @@ import io.synod.tools.cluster.ToolCommand;
 @Command(
     name = "demo",
     description = {
-        "Shows a cluster at work on this machine, and what happens when its leader is killed.",
-        "It appends commands, kills the leader, measures how soon the others go on, and starts it again. At the end " +
-            "it reads the order from each member, and checks it against what was acknowledged. Lines that you pipe " +
-            "in are the commands; otherwise it makes some."
+        "Runs a cluster on this machine and shows what happens when its leader is killed.",
+        "The demo appends commands, kills the leader, measures the fail-over time and restarts the killed member. It " +
+            "then reads the log from each member and checks it against the acknowledgements. Lines piped to standard " +
+            "input are used as commands; otherwise it generates commands."
     },
     footer = {
         "",
@@ -25,36 +25,37 @@ import io.synod.tools.cluster.ToolCommand;
         "  synod demo",
         "  cat README.md | synod demo --seconds 5",
         "",
-        "Exit codes: 0 all members have the same order, and every acknowledged command is in it once; 1 they have " +
-            "not, or the cluster did not start; 2 wrong usage."
+        "Exit codes: 0 all members have the same order, with every acknowledged command exactly once; 1 the check " +
+            "failed, or the cluster did not start; 2 usage error."
     })
 public final class DemoCommand extends ToolCommand implements Callable<Integer>
 {
     private static final int DEFAULT_RATE = 1000;
 
-    @Option(names = "--members", paramLabel = "N", description = "How many members: 3 (default) or 5.")
+    @Option(names = "--members", paramLabel = "N", description = "The number of members: 3 (default) or 5.")
     private int members = 3;
 
     @Option(
         names = "--dir",
         paramLabel = "DIR",
-        description = "Keeps the members' data in this directory. Default: a temporary one, removed at the end.")
+        description = "Keeps the members' data in this directory. Default: a temporary directory that is deleted on " +
+            "exit.")
     private Path directory;
 
     @Option(
         names = "--seconds",
         paramLabel = "N",
-        description = "Appends for so many seconds, and spreads the lines that you pipe in over them. Of more than " +
-            "16,384 lines, or of a pipe that does not end, it takes those that come in that time. Default: 10.")
+        description = "How long to append, in seconds. Piped lines are spread over this time. If there are more than " +
+            "16,384 lines or the pipe stays open, only the lines that arrive in this time are used. Default: 10.")
     private int seconds = 10;
 
     @Option(
         names = "--rate",
         paramLabel = "N/s",
-        description = "Appends so many commands a second. Default: 1000, or what spreads the piped lines.")
+        description = "Commands per second. Default: 1000, or the rate that spreads the piped lines over --seconds.")
     private String rate;
 
-    @Option(names = "--no-kill", description = "Lets the leader live.")
+    @Option(names = "--no-kill", description = "Does not kill the leader.")
     private boolean isPeaceful;
 
     @Override

@@ -112,7 +112,7 @@ final class DemoPlan
     {
         if (!isPiped)
         {
-            return "commands of its own, " + Math.round(wantedRate > 0 ? wantedRate : otherwiseRate) +
+            return "generated commands, " + Math.round(wantedRate > 0 ? wantedRate : otherwiseRate) +
                 " a second for " + seconds + " s" + (piped == null ? "" : ", until lines are piped in");
         }
         return pipedLines == 0 ? "the lines that are piped in, as they come, for " + seconds + " s" :

@@ -116,7 +116,7 @@ final class FailOver
         else if (!isOffered && !load.isHeldBack())
         {
             load.addExtra("the command after the kill".getBytes(StandardCharsets.US_ASCII));
-            screen.event("no line is there: one command of its own is appended, to see the others go on");
+            screen.event("no input line is waiting: appending one generated command to measure the fail-over");
         }
         else if (load.isDone())
         {
@@ -133,7 +133,7 @@ final class FailOver
             restartedNs = nowNs;
             target = load.ledger.lastSequence();
             stage = Stage.RESTARTED;
-            screen.event("member " + member.memberId + " is started again, as process " + member.pid());
+            screen.event("member " + member.memberId + " restarted as process " + member.pid());
         }
     }
 
@@ -149,7 +149,7 @@ final class FailOver
             caughtUpNs = nowNs - restartedNs;
             stage = Stage.DONE;
             screen.event("member " + member.memberId + " has caught up, " + Latencies.text(caughtUpNs) +
-                " after its start");
+                " after its restart");
         }
         // At the next check the member must have everything that is acknowledged now.
         target = load.ledger.lastSequence();

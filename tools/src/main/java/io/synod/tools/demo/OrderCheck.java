@@ -65,7 +65,7 @@ final class OrderCheck implements CommandHandler
                 }
                 if (System.nanoTime() - movedNs > TIMEOUT_NS)
                 {
-                    problem = "it gives nothing after sequence " + (nextSequence - 1) + " of " + endSequence;
+                    problem = "it returns nothing after sequence " + (nextSequence - 1) + " of " + endSequence;
                 }
                 idle.idle(handed);
             }
@@ -84,7 +84,7 @@ final class OrderCheck implements CommandHandler
             if (ledger.isAcknowledged(requestId))
             {
                 return "command " + requestId + " was acknowledged with sequence " + ledger.sequence(requestId) +
-                    ", and is not there";
+                    ", but is missing";
             }
         }
         return null;
@@ -136,7 +136,7 @@ final class OrderCheck implements CommandHandler
                 return;
             }
         }
-        problem = "at sequence " + sequence + " is a command that nobody offered, or that is there twice";
+        problem = "at sequence " + sequence + " is a duplicate, or a command that was never sent";
     }
 
     private void addToDigest(final long sequence, final DirectBuffer buffer, final int offset, final int length)

@@ -88,7 +88,7 @@ final class PipedBackupTest
             write(backup, "x".repeat(1 << 20));
             write(backup, "end");
             assertFalse(backup.pollRoom());
-            assertEquals("nobody has read from it for 50 ms", assertThrows(IOException.class, () ->
+            assertEquals("the reader has read nothing for 50 ms", assertThrows(IOException.class, () ->
             {
                 boolean hasRoom;
                 do

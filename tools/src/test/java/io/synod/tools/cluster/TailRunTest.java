@@ -120,7 +120,7 @@ final class TailRunTest
 
         assertEquals(Exit.OK, run(TailRun.FIRST_KEPT, 3));
         assertEquals(List.of(12L, 13L, 14L), printed);
-        assertEquals(List.of("the log begins with command 12: those before it were truncated"), complaints);
+        assertEquals(List.of("the log begins with command 12: earlier commands were truncated"), complaints);
     }
 
     @Test

@@ -184,8 +184,8 @@ final class DriverContexts
 
     private static IllegalStateException sendsWithoutKeys(final Object socket, final Class<?> own)
     {
-        return new IllegalStateException(socket.getClass().getName() + ", which a system property of Aeron names, " +
-            "would send without keys: extend " + own.getName());
+        return new IllegalStateException(socket.getClass().getName() + ", set by an Aeron system property, would " +
+            "send unencrypted: extend " + own.getName());
     }
 
     private static int granted(final SocketOption<Integer> option, final int length)

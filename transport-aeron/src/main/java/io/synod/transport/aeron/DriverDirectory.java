@@ -83,8 +83,9 @@ final class DriverDirectory
         }
         catch (final IOException ex)
         {
-            throw new ConfigException("transport.driverDirectory is empty, and none can be made in " + base + ": " +
-                ex + "; name a directory that can be written");
+            throw new ConfigException("transport.driverDirectory is not set, and no directory can be created in " +
+                base + ": " +
+                ex + "; specify a writable directory");
         }
     }
 
@@ -100,7 +101,7 @@ final class DriverDirectory
                 return new DriverDirectory(own, own.resolve(DRIVER).toString(), own.resolve(LOCK), lock);
             }
         }
-        throw new IOException("other processes delete each new directory before it is locked");
+        throw new IOException("other processes keep deleting the new directory before it is locked");
     }
 
     private static Path newName(final Path base, final String prefix)
@@ -143,7 +144,7 @@ final class DriverDirectory
             if (lock == null || isUsedWithoutLock(directory, lock.readOwner()))
             {
                 throw new ConfigException(Prospect.LATER, "transport.driverDirectory=" + configured +
-                    " has a running media driver, must be a directory of its own, or driverMode=EXTERNAL");
+                    " has a running media driver: use a different directory, or set driverMode=EXTERNAL");
             }
             deleteDriverFile(directory);
             IoUtil.delete(directory.toFile(), false);
@@ -154,7 +155,7 @@ final class DriverDirectory
         catch (final IOException ex)
         {
             throw new ConfigException("transport.driverDirectory=" + configured + " cannot be locked or emptied: " +
-                ex + "; name a directory that can be written, in one that can");
+                ex + "; specify a writable directory with a writable parent");
         }
         finally
         {
@@ -191,20 +192,20 @@ final class DriverDirectory
             if (foreign != null)
             {
                 throw new ConfigException("transport.driverDirectory=" + configured + " holds '" + foreign +
-                    "', and would be deleted with all that is in it when the media driver starts and ends: name a " +
-                    "directory that is empty, or not there yet");
+                    "', but the media driver deletes the directory and its contents at startup and shutdown: specify " +
+                    "an empty or nonexistent directory");
             }
             final Path parent = directory.toRealPath().getParent();
             if (!Files.isWritable(parent))
             {
-                throw new ConfigException("transport.driverDirectory=" + configured + " is deleted and made anew by " +
-                    "the media driver, and " + parent + " cannot be written: name a directory in one that can");
+                throw new ConfigException("transport.driverDirectory=" + configured + " is deleted and recreated by " +
+                    "the media driver, but " + parent + " is not writable: specify a directory with a writable parent");
             }
         }
         catch (final IOException ex)
         {
-            throw new ConfigException("transport.driverDirectory=" + configured + " cannot be made or read: " + ex +
-                "; name a directory that can be written");
+            throw new ConfigException("transport.driverDirectory=" + configured + " cannot be created or read: " + ex +
+                "; specify a writable directory");
         }
     }
 

@@ -121,15 +121,15 @@ final class DriverFilesKeeper implements AutoCloseable
             if (!isClosed && directory.restore(link))
             {
                 errorHandler.onError(new IllegalStateException("the files of the media driver in " +
-                    directory.driver + " were removed, and are made again. systemd does that when the last session " +
-                    "of user " + System.getProperty("user.name") + " ends: 'loginctl enable-linger' for this user, " +
-                    "or RemoveIPC=no in logind.conf, prevents it"));
+                    directory.driver + " were removed and have been recreated. systemd removes them when the last " +
+                    "session of user " + System.getProperty("user.name") + " ends: to prevent that, run 'loginctl " +
+                    "enable-linger' for this user, or set RemoveIPC=no in logind.conf"));
             }
         }
         catch (final IOException ex)
         {
             errorHandler.onError(new IllegalStateException("the files of the media driver in " + directory.driver +
-                " were removed, and cannot be made again yet: no new client is served", ex));
+                " were removed and cannot be recreated yet: new clients cannot connect", ex));
         }
         return !isClosed;
     }

@@ -58,7 +58,7 @@ record Endpoint(String host, int port, String problem)
     {
         final InetAddress address = literal(host);
         return address == null || !address.isMulticastAddress() ? null :
-            "has host '" + host + "', a multicast address, must be that of one machine";
+            "has host '" + host + "', a multicast address, must be a unicast address";
     }
 
     /** Whether a valid host is an address, not a name that must be looked up. */
@@ -79,7 +79,8 @@ record Endpoint(String host, int port, String problem)
     {
         final String problem = problemOfHost(host);
         return problem == null && isNobodys(host) ?
-            "has host '" + host + "', an address of no machine, must be one at which the members reach this one" :
+            "has host '" + host + "', a wildcard or multicast address, must be an address at which the members can " +
+                "reach this machine" :
             problem;
     }
 

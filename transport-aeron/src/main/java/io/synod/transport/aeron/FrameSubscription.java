@@ -62,7 +62,7 @@ final class FrameSubscription implements AutoCloseable
                 if (ex.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE ||
                     deadlineNs - clock.nanoTime() < 0)
                 {
-                    throw new ConfigException(option + " cannot be listened at: " + ex.getMessage());
+                    throw new ConfigException(option + " cannot be bound: " + ex.getMessage());
                 }
             }
         }

@@ -112,7 +112,7 @@ final class HostNames
         catch (final UnknownHostException ex)
         {
             throw new ConfigException(
-                option + " cannot be listened at: host '" + host + "' has no address that this machine can find");
+                option + " cannot be bound: host '" + host + "' cannot be resolved");
         }
     }
 }

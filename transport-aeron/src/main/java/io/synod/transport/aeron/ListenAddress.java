@@ -13,7 +13,7 @@ import io.synod.protocol.ConfigException;
  */
 public record ListenAddress(MemberAddress told, String host, int port, boolean isApart)
 {
-    private static final String FORM = "; it is where this member listens, as in 0.0.0.0 or 10.0.0.1:20110";
+    private static final String FORM = "; it is the address to bind to, for example 0.0.0.0 or 10.0.0.1:20110";
 
     /**
      * Reads the option {@code listen}: {@code host:port}, a host alone for the port of {@code told}, or empty for

@@ -15,7 +15,7 @@ import io.synod.protocol.MemberSet;
 /** The addresses of all members of a cluster, as in the option {@code members}. Immutable. */
 public final class MemberAddresses
 {
-    private static final String FORM = "must be id=host:port, with commas between";
+    private static final String FORM = "must be a comma-separated list of id=host:port";
 
     private final MemberAddress[] byId = new MemberAddress[Ballot.MAX_MEMBER_ID + 1];
     private final long members;
@@ -28,12 +28,12 @@ public final class MemberAddresses
         {
             if (byId[address.memberId()] != null)
             {
-                throw refusal(address.toString(), "repeats id " + address.memberId() + ", must have an id of its own");
+                throw refusal(address.toString(), "repeats id " + address.memberId() + ", must have a unique id");
             }
             if (!endpoints.add(address.endpoint().toLowerCase(Locale.ROOT)))
             {
                 throw refusal(address.toString(),
-                    "repeats " + address.endpoint() + ", must have an endpoint of its own");
+                    "repeats " + address.endpoint() + ", must have a unique endpoint");
             }
             byId[address.memberId()] = address;
             all = MemberSet.with(all, address.memberId());

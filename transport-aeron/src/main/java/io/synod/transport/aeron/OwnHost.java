@@ -61,7 +61,7 @@ public final class OwnHost
                 problems.add("'" + target + "' cannot be reached from here, " + ex.getMessage());
             }
         }
-        throw new ConfigException("members: " + problems + ": --response-host names an address of this machine");
+        throw new ConfigException("members: " + problems + ": set --response-host to an address of this machine");
     }
 
     /**
@@ -82,9 +82,9 @@ public final class OwnHost
         members.forEach(this::lookAt);
         if (found == null && unknown != null)
         {
-            throw new ConfigException(option + " means " + names.addressOf(host, option) + " on this machine, where " +
-                "no other one reaches it, and the address of '" + unknown + "' is not known: take '" + host +
-                "' out of the line for 127.0.1.1 in /etc/hosts, or write an address instead of the name");
+            throw new ConfigException(option + " means " + names.addressOf(host, option) + " on this machine, which " +
+                "other machines cannot reach, and the address of '" + unknown + "' is not known: remove '" + host +
+                "' from the 127.0.1.1 line in /etc/hosts, or use an IP address instead of the name");
         }
         return found;
     }

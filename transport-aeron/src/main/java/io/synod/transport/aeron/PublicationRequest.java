@@ -89,7 +89,7 @@ final class PublicationRequest implements AutoCloseable
         }
         catch (final CompletionException ex)
         {
-            fail("has no address that this machine can find", ex.getCause());
+            fail("cannot be resolved", ex.getCause());
         }
         lookup = null;
     }
@@ -98,7 +98,7 @@ final class PublicationRequest implements AutoCloseable
     {
         isFailed = true;
         aeron.context().errorHandler().onError(new IllegalStateException(
-            "no stream to " + target + ": host '" + target.host() + "' " + problem + "; it is tried again", cause));
+            "no stream to " + target + ": host '" + target.host() + "' " + problem + "; retrying", cause));
     }
 
     boolean isFailed()

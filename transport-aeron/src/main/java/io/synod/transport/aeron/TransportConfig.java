@@ -82,12 +82,12 @@ public record TransportConfig(
         if (driverMode == DriverMode.EXTERNAL && driverDirectory.isEmpty())
         {
             throw new ConfigException(
-                "transport.driverDirectory is empty, must be that of the running driver if driverMode=EXTERNAL");
+                "transport.driverDirectory is not set, must be the running driver's directory if driverMode=EXTERNAL");
         }
         if (driverMode == DriverMode.EXTERNAL && !keys.isEmpty())
         {
             throw new ConfigException("transport.keys=" + keys + " is not possible with driverMode=EXTERNAL, where " +
-                "another process has the sockets: leave out one of the two");
+                "another process owns the sockets: remove one of the two options");
         }
         checkTerm("peerTermLength", peerTermLength);
         checkTerm("requestTermLength", requestTermLength);
@@ -161,8 +161,8 @@ public record TransportConfig(
             DriverDirectory.overlap(Path.of(driverDirectory), directory))
         {
             throw new ConfigException("transport.driverDirectory=" + driverDirectory + " must not be " + option + "=" +
-                directory + ", nor lie in it, nor around it: it is deleted with all that is in it when the media " +
-                "driver starts and ends; name a directory elsewhere");
+                directory + ", be inside it or contain it: the media driver deletes its directory at startup and " +
+                "shutdown; specify a directory elsewhere");
         }
     }
 

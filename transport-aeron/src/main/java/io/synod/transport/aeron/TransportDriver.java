@@ -28,8 +28,8 @@ import io.synod.transport.keys.UnknownSecrets;
 public final class TransportDriver implements AutoCloseable
 {
     /** Replaces Aeron's message, which contains changing numbers, so that a log of distinct errors counts it as one. */
-    private static final String NO_ROOM = "transport.driverDirectory has no room for another stream: a client is not " +
-        "answered, or a peer not reached, until there is; make room, or let there be fewer clients (maxConnections)";
+    private static final String NO_ROOM = "transport.driverDirectory has no space for another stream, so a client or " +
+        "peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
     /** More bytes than a single command in flight causes, and fewer than a full datagram. */
     private static final int MANY_BYTES = 1024;
@@ -149,8 +149,9 @@ public final class TransportDriver implements AutoCloseable
         final String refusal = "transport.driverDirectory=" + directory + " has no running media driver: ";
         if (!DriverFile.awaitRunning(Path.of(directory), DriverContexts.EXTERNAL_DRIVER_TIMEOUT_MS))
         {
-            throw new ConfigException(ConfigException.Prospect.LATER, refusal + "none came within " +
-                DriverContexts.EXTERNAL_DRIVER_TIMEOUT_MS + " ms; start it, or name the directory of one that runs");
+            throw new ConfigException(ConfigException.Prospect.LATER, refusal + "none started within " +
+                DriverContexts.EXTERNAL_DRIVER_TIMEOUT_MS + " ms; start it, or specify the directory of a running " +
+                "driver");
         }
         try
         {
@@ -206,7 +207,7 @@ public final class TransportDriver implements AutoCloseable
         if (isInterrupted || !clientAgent.isRunning() || driverAgent != null && !driverAgent.isRunning())
         {
             throw new AgentTerminationException("the media driver in " + directory() +
-                " ended, this thread was interrupted, or it stood still for too long");
+                " stopped or stalled for too long, or this thread was interrupted");
         }
         return work;
     }

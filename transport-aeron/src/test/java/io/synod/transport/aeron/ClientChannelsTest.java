@@ -379,7 +379,7 @@ class ClientChannelsTest
         assertTrue(assertThrows(ConfigException.class, () -> new Client(CONFIG, members, "a|b")).getMessage()
             .startsWith("responseHost: 'a|b' has host 'a|b'"));
         assertTrue(assertThrows(ConfigException.class, () -> new Client(CONFIG, members, "192.0.2.77")).getMessage()
-            .startsWith("responseHost: '192.0.2.77' cannot be listened at: "));
+            .startsWith("responseHost: '192.0.2.77' cannot be bound: "));
         try (Client client = new Client(CONFIG, members, "127.0.0.1"))
         {
             assertThrows(InvariantViolation.class, () -> client.channels.link(1));

@@ -52,9 +52,10 @@ class DriverFilesKeeperTest
             own = Path.of(member.driver.directory()).getParent();
             IoUtil.delete(own.toFile(), true);
             IoUtil.delete(new File(old.driver.directory()).getParentFile(), true);
-            Await.until("made again", dutyCycle,
+            Await.until("recreated", dutyCycle,
                 () -> Files.exists(cncFile(member.driver)) && Files.exists(cncFile(old.driver)));
-            assertTrue(member.errors.get(0).getMessage().contains("were removed, and are made again. systemd does"));
+            assertTrue(member.errors.get(0).getMessage().contains("were removed and have been recreated. systemd " +
+                "removes"));
 
             // A launch deletes the directories of dead processes.
             try (Client next = new Client(CONFIG, members, "127.0.0.1"))
@@ -97,7 +98,7 @@ class DriverFilesKeeperTest
         {
             final DriverFile before = DriverFile.read(named);
             IoUtil.delete(named.toFile(), true);
-            Await.until("made again", driver::doWork, () -> Files.exists(cncFile(driver)));
+            Await.until("recreated", driver::doWork, () -> Files.exists(cncFile(driver)));
             assertEquals(before.pid(), DriverFile.read(named).pid());
         }
         assertFalse(Files.exists(named));

@@ -88,8 +88,8 @@ class HostNamesTest
         });
         assertInstanceOf(UnknownHostException.class, problemOf(names.find("unknown.test")));
         assertInstanceOf(StackOverflowError.class, problemOf(names.find("any.test")));
-        assertEquals("members: '0=unknown.test:1' cannot be listened at: host 'unknown.test' has no address that " +
-            "this machine can find", assertThrows(ConfigException.class,
+        assertEquals("members: '0=unknown.test:1' cannot be bound: host 'unknown.test' cannot be " +
+            "resolved", assertThrows(ConfigException.class,
                 () -> names.addressOf("unknown.test", "members: '0=unknown.test:1'")).getMessage());
     }
 

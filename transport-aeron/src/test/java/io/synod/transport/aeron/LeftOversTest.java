@@ -149,8 +149,8 @@ class LeftOversTest
     {
         final String refusal = assertThrows(ConfigException.class,
             () -> TransportDriver.connect(temporary.toString(), error -> {})).getMessage();
-        assertEquals("transport.driverDirectory=" + temporary + " has no running media driver: none came within " +
-            "10000 ms; start it, or name the directory of one that runs", refusal);
+        assertEquals("transport.driverDirectory=" + temporary + " has no running media driver: none started within " +
+            "10000 ms; start it, or specify the directory of a running driver", refusal);
     }
 
     @Test

@@ -59,9 +59,9 @@ class MemberAddressesTest
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        ''                | members: is empty, must be id=host:port, with commas between
-        0=a:1,            | members: '' must be id=host:port, with commas between
-        0=a:1,b:2         | members: 'b:2' must be id=host:port, with commas between
+        ''                | members: is empty, must be a comma-separated list of id=host:port
+        0=a:1,            | members: '' must be a comma-separated list of id=host:port
+        0=a:1,b:2         | members: 'b:2' must be a comma-separated list of id=host:port
         x=a:1             | members: 'x=a:1' has id 'x', must be a number in [0, 63]
         64=a:1            | members: '64=a:1' has id '64', must be a number in [0, 63]
         -1=a:1            | members: '-1=a:1' has id '-1', must be a number in [0, 63]
@@ -74,8 +74,8 @@ class MemberAddressesTest
         0=[a]:5           | members: '0=[a]:5' has host '[a]', must be an IPv6 address in brackets: [::1]:20110
         0=[::1:5          | members: '0=[::1:5' has host '[::1', must be an IPv6 address in brackets: [::1]:20110
         0=[1:2:3]:5       | members: '0=[1:2:3]:5' has host '[1:2:3]', must be an IPv6 address in brackets: [::1]:20110
-        0=a:1,0=b:1       | members: '0=b:1' repeats id 0, must have an id of its own
-        0=a:1,1=A:1       | members: '1=A:1' repeats A:1, must have an endpoint of its own
+        0=a:1,0=b:1       | members: '0=b:1' repeats id 0, must have a unique id
+        0=a:1,1=A:1       | members: '1=A:1' repeats A:1, must have a unique endpoint
         """)
     void refusesWhatCannotBeReached(final String text, final String message)
     {
@@ -100,7 +100,7 @@ class MemberAddressesTest
     {
         final ConfigException refusal =
             assertThrows(ConfigException.class, () -> MemberAddresses.parse("0=" + host + ":5"));
-        assertTrue(refusal.getMessage().endsWith("a multicast address, must be that of one machine"),
+        assertTrue(refusal.getMessage().endsWith("a multicast address, must be a unicast address"),
             refusal::getMessage);
         final String bare = host.replaceAll("[\\[\\]]", "");
         assertThrows(ConfigException.class, () -> MemberAddresses.checkResponseHost(bare));

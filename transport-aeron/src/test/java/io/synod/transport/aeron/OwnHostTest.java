@@ -95,7 +95,7 @@ class OwnHostTest
             NAMES, "own.test", MemberAddresses.parse("0=own.test:1,1=unknown.test:2"), "members: '0=own.test:1'"))
             .getMessage();
         assertTrue(refusal.startsWith("members: '0=own.test:1' means 127.0.1.1 on this machine"), refusal);
-        assertTrue(refusal.endsWith("take 'own.test' out of the line for 127.0.1.1 in /etc/hosts, or write an " +
-            "address instead of the name"), refusal);
+        assertTrue(refusal.endsWith("remove 'own.test' from the 127.0.1.1 line in /etc/hosts, or use an IP address " +
+            "instead of the name"), refusal);
     }
 }

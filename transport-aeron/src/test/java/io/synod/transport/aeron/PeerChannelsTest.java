@@ -208,7 +208,7 @@ class PeerChannelsTest
             final ConfigException refusal = assertThrows(
                 ConfigException.class, () -> new PeerChannels(driver, CONFIG, members, 0, HostNames.SYSTEM));
             assertTrue(refusal.getMessage().startsWith(
-                "members: '" + members.address(0) + "' cannot be listened at: "), refusal::getMessage);
+                "members: '" + members.address(0) + "' cannot be bound: "), refusal::getMessage);
             assertTrue(refusal.getMessage().contains("Address already in use"), refusal::getMessage);
 
             // The driver is as good as before.

@@ -162,7 +162,7 @@ final class SealedSocketsTest
             try (Member member = new Member(ofMembers, Sockets.members("127.0.0.1", 2), 0))
             {
                 Await.until("refused", member::doWork, () -> member.errors.stream()
-                    .anyMatch(error -> error.getMessage().contains("would send without keys")));
+                    .anyMatch(error -> error.getMessage().contains("would send unencrypted")));
             }
         }
         finally

@@ -120,8 +120,8 @@ class SlowNamesTest
                 a.doWork();
                 b.doWork();
             }, () -> a.peers.isConnected(1) && !a.errors.isEmpty());
-            assertEquals("no stream to unknown.test:20110: host 'unknown.test' has no address that this machine can " +
-                "find; it is tried again", a.errors.get(0).getMessage());
+            assertEquals("no stream to unknown.test:20110: host 'unknown.test' cannot be resolved; " +
+                "retrying", a.errors.get(0).getMessage());
             assertFalse(a.peers.isConnected(2) || a.peers.isConnected(3));
         }
     }

@@ -63,10 +63,10 @@ class TransportConfigTest
     @Test
     void refusesOptionsThatContradictEachOther()
     {
-        refuses("transport.driverDirectory is empty, must be that of the running driver if driverMode=EXTERNAL",
+        refuses("transport.driverDirectory is not set, must be the running driver's directory if driverMode=EXTERNAL",
             () -> config.withDriverMode(DriverMode.EXTERNAL));
-        refuses("transport.keys=a.keys is not possible with driverMode=EXTERNAL, where another process has the " +
-            "sockets: leave out one of the two", () -> config.withKeys("a.keys").withExternalDriver("d"));
+        refuses("transport.keys=a.keys is not possible with driverMode=EXTERNAL, where another process owns the " +
+            "sockets: remove one of the two options", () -> config.withKeys("a.keys").withExternalDriver("d"));
         refuses("transport.receiverWindowLength=3000000 must be <= socketBufferLength=2097152",
             () -> config.withReceiverWindowLength(3_000_000));
         refuses("transport.receiverWindowLength=524288 must be <= peerTermLength/2=262144",

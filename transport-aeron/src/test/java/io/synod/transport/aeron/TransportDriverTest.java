@@ -103,8 +103,8 @@ class TransportDriverTest
         {
             assertEquals(temporary.resolve("d").toAbsolutePath().toString(), driver.directory());
             final ConfigException refusal = assertThrows(ConfigException.class, () -> launch(config));
-            assertEquals("transport.driverDirectory=" + config.driverDirectory() + " has a running media driver, " +
-                "must be a directory of its own, or driverMode=EXTERNAL", refusal.getMessage());
+            assertEquals("transport.driverDirectory=" + config.driverDirectory() + " has a running media driver: use " +
+                "a different directory, or set driverMode=EXTERNAL", refusal.getMessage());
             driver.doWork();
         }
         assertFalse(Files.exists(temporary.resolve("d")));
@@ -152,8 +152,8 @@ class TransportDriverTest
         final Path mine = Files.createDirectory(temporary.resolve("mine"));
         final Path file = Files.createFile(mine.resolve("file"));
         final TransportConfig config = CONFIG.withDriverDirectory(mine.toString());
-        assertEquals("transport.driverDirectory=" + mine + " holds 'file', and would be deleted with all that is in " +
-            "it when the media driver starts and ends: name a directory that is empty, or not there yet",
+        assertEquals("transport.driverDirectory=" + mine + " holds 'file', but the media driver deletes the " +
+            "directory and its contents at startup and shutdown: specify an empty or nonexistent directory",
             assertThrows(ConfigException.class, () -> launch(config)).getMessage());
         Files.createFile(mine.resolve(CncFileDescriptor.CNC_FILE));
         assertThrows(ConfigException.class, () -> launch(config));
@@ -168,7 +168,7 @@ class TransportDriverTest
         {
             final String refusal = assertThrows(ConfigException.class,
                 () -> launch(CONFIG.withDriverDirectory(directory.toString()))).getMessage();
-            assertTrue(refusal.startsWith("transport.driverDirectory=" + directory + " cannot be made"), refusal);
+            assertTrue(refusal.startsWith("transport.driverDirectory=" + directory + " cannot be created"), refusal);
         }
     }
 
@@ -184,7 +184,7 @@ class TransportDriverTest
             final String refusal = assertThrows(ConfigException.class, () -> CONFIG
                 .withDriverDirectory(directory.toString()).checkApartFrom("dataDirectory", data)).getMessage();
             assertTrue(refusal.startsWith("transport.driverDirectory=" + directory + " must not be dataDirectory=" +
-                data + ", nor lie in it, nor around it"), refusal);
+                data + ", be inside it or contain it"), refusal);
         }
         CONFIG.withDriverDirectory(temporary.resolve("a").resolve("data2").toString())
             .checkApartFrom("dataDirectory", data);
