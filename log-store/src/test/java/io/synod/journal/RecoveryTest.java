@@ -371,7 +371,7 @@ final class RecoveryTest
         assertRefused(c -> new JournalConfig(7, 2, 0, c.segmentLength(), c.durability(), 0, 64),
             "memberId=2", "created with 1");
         assertRefused(c -> new JournalConfig(7, 1, 3, c.segmentLength(), c.durability(), 0, 64),
-            "journal.group=3", "made with 0");
+            "journal.group=3", "created with 0");
     }
 
     @Test
