@@ -157,17 +157,16 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         {
             // The next poll asks again.
             position.save(name, nextSequence());
-            throw new IllegalStateException("named subscription '" + name + "' cannot be kept: a member of the " +
-                "cluster is of an older release, which does not know them. 'synod status' shows the members: " +
-                "upgrade all");
+            throw new IllegalStateException("named subscription '" + name + "' cannot be saved: a member runs an " +
+                "older release without named subscriptions. Upgrade all members; 'synod status' lists them");
         }
         if (position.refusal() == Proposal.SUBSCRIPTION_LIMIT)
         {
             // The next poll asks again.
             position.save(name, nextSequence());
-            throw new IllegalStateException("the cluster has " + SavedPositions.MAX_NAMES +
-                " named subscriptions, which is the limit, and '" + name +
-                "' is not one of them: remove one that nobody uses with 'synod subscriptions remove NAME'");
+            throw new IllegalStateException("the cluster has reached its limit of " + SavedPositions.MAX_NAMES +
+                " named subscriptions, so '" + name +
+                "' cannot be added: remove an unused one with 'synod subscriptions remove NAME'");
         }
     }
 
@@ -257,7 +256,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
             }
             if (Thread.interrupted())
             {
-                throw new InterruptedException("interrupted while the position of '" + name + "' was saved");
+                throw new InterruptedException("interrupted while saving the position of '" + name + "'");
             }
             idle.idle(work(clock.nanoTime()));
             checkOwner();
