@@ -143,6 +143,15 @@ final class Attempts
         return gets(ownLine(), "onMemberState");
     }
 
+    BooleanSupplier connectToOthersStream()
+    {
+        othersLine();
+        final int before = line.status().connections;
+        line.connectToStreamOf(other);
+        final boolean isConnected = line.status().connections > before;
+        return () -> isConnected;
+    }
+
     BooleanSupplier disconnect(final Line target)
     {
         // A Connect is sent in both streams, and must not arrive after the Disconnect.

@@ -40,6 +40,7 @@ final class RightsTable
 
     static final List<Row> ROWS = List.of(
         new Row("Connect", "a new connection", EVERYONE, Attempts::connect),
+        new Row("Connect", "to another client's stream of replies", NOBODY, Attempts::connectToOthersStream),
         new Row("Disconnect", "its own connection", EVERYONE, a -> a.disconnect(a.ownLine())),
         new Row("Disconnect", "another client's connection", NOBODY, a -> a.disconnect(a.othersLine())),
         new Row("AskStatus", "the status", EVERYONE, a -> a.askStatus(a.ownLine())),

@@ -135,6 +135,16 @@ public final class RawClient implements AutoCloseable
             await("the request is sent", () -> request.test(outbox));
         }
 
+        /** Asks for another connection, whose replies are to go to the stream of this client or of any other. */
+        public void connectToStreamOf(final RawClient owner)
+        {
+            final RequestOutbox outbox = new RequestEncoder(
+                config.clientIdentity(), memberId, ~connection.connectionId(), channels.link(memberId));
+            final int streamId = owner.channels.repliesStreamId();
+            await("the request is sent",
+                () -> outbox.sendConnect(streamId, streamId + 1, owner.channels.link(memberId).responseChannel()));
+        }
+
         /** Asks for the status. The member has then taken earlier requests, except those of sessions. */
         public MemberStatus status()
         {
