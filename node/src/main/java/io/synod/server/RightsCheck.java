@@ -107,7 +107,7 @@ public final class RightsCheck implements RequestInbox
     private boolean mayReadLog()
     {
         return sender.party().prefix().isEmpty() ? may(Right.READ) :
-            refuse("it may use keys with its prefix, and not read the log");
+            refuse("credentials with a prefix cannot read the log");
     }
 
     /** The request to pass on in the place of this one; null if none. */

@@ -238,6 +238,12 @@ final class Attempts
 
     BooleanSupplier subscribe(final Line target)
     {
+        if (target.client() == other)
+        {
+            // The stream is encrypted for the client whose request opens it.
+            target.send(to -> to.sendSubscribe(2, 1));
+            target.expect("onCommands", 2L);
+        }
         line.sendOn(target, to -> to.sendSubscribe(1, 1));
         return gets(target, "onCommands", 1L);
     }

@@ -201,7 +201,7 @@ final class KeysTest
         final NodeConfig wrong = config.withTransport(config.transport().withKeys(directory + "/none.keys"));
 
         assertTrue(assertThrows(ConfigException.class, () -> SynodNode.launch(wrong)).getMessage()
-            .endsWith("none.keys is not there; synod keys new makes one"));
+            .endsWith("none.keys does not exist; 'synod keys new' creates a key file"));
         assertTrue(Files.notExists(directory.resolve("0")));
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Subscription;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.tools.Processes.Run;
@@ -51,13 +52,13 @@ final class KeysCommandTest
         assertEquals(0, keys("client", "billing", "--from", cluster, "--may", "append,read", "--prefix", "bills/",
             billing).exitCode());
         assertTrue(Files.readString(billing).contains("client billing append,read bills/\n"));
-        assertRefusal("is there already", keys("new", cluster));
+        assertRefusal("already exists", keys("new", cluster));
 
         Files.writeString(cluster, "# who may speak\n" + Files.readString(cluster));
         assertEquals(0, keys("renew", cluster).exitCode());
         assertEquals(2, Files.readString(cluster).lines().filter(line -> line.startsWith("secret ")).count());
         assertTrue(keys("restrict", "billing", "--may", "read", cluster).out().contains(", billing at most read"));
-        assertTrue(keys("withdraw", "billing", cluster).out().contains("billing is withdrawn for good"));
+        assertTrue(keys("withdraw", "billing", cluster).out().contains("billing is withdrawn permanently"));
         assertEquals(0, keys("retire", cluster).exitCode());
         assertTrue(keys("show", cluster).out().matches(".*, withdrawn billing\nfingerprint [0-9a-f]{12}\n"));
         final String token = keys("page-token", cluster).out().strip();
@@ -93,20 +94,47 @@ final class KeysCommandTest
     }
 
     @Test
+    void anAdministratorWithoutReadManagesSubscriptionsButTakesNoBackup() throws Exception
+    {
+        final String members = "0=" + Processes.addresses(1).get(0).replaceFirst("^.*=", "");
+        final Path cluster = directory.resolve("cluster.keys");
+        final String admin = directory.resolve("admin.keys").toString();
+        keys("new", cluster);
+        keys("client", "ann", "--from", cluster, "--may", "administer", admin);
+        final NodeConfig open = NodeConfig.defaults(0, members, directory.resolve("0"));
+        try (SynodNode node = SynodNode.launch(open.withTransport(open.transport().withKeys(cluster.toString()))))
+        {
+            node.append(new byte[1]).get(1, TimeUnit.MINUTES);
+            try (Subscription billing = node.subscribe("billing", (sequence, timeNs, id, buffer, offset, length) -> {}))
+            {
+                Processes.await("no command", () -> billing.poll(1) > 0);
+            }
+            assertRefusal("'ann administer' has no right to read", Processes.synod(
+                "backup", "--members", members, "--keys", admin, directory.resolve("backup").toString()));
+            assertEquals("assigned billing to bob", Processes.synod(
+                "subscriptions", "assign", "billing", "bob", "--members", members, "--keys", admin).out().strip());
+            assertEquals("removed billing", Processes.synod(
+                "subscriptions", "remove", "billing", "--members", members, "--keys", admin).out().strip());
+            assertEquals(1, Processes.synod(
+                "subscriptions", "assign", "billing", "bob", "--members", members, "--keys", admin).exitCode());
+        }
+    }
+
+    @Test
     void mistakesAreNamed()
     {
         final Path cluster = directory.resolve("cluster.keys");
         final Path billing = directory.resolve("billing.keys");
-        assertRefusal("is not there; synod keys new makes one",
+        assertRefusal("does not exist; 'synod keys new' creates a key file",
             keys("client", "billing", "--from", cluster, "--may", "read", billing));
         keys("new", cluster);
-        assertRefusal("'write' is no right, must be one of append,read,administer",
+        assertRefusal("'write' is not a right; it must be one of append,read,administer",
             keys("client", "billing", "--from", cluster, "--may", "write", billing));
         assertRefusal("the name 'two words' must have 1 to 40 letters",
             keys("client", "two words", "--from", cluster, "--may", "read", billing));
         keys("client", "billing", "--from", cluster, "--may", "read", billing);
-        assertRefusal("name the file of the cluster",
+        assertRefusal("use the cluster's key file",
             keys("client", "other", "--from", billing, "--may", "read", directory.resolve("other.keys")));
-        assertRefusal("is a client's: name the file of the cluster", keys("renew", billing));
+        assertRefusal("holds a client's credentials", keys("renew", billing));
     }
 }

@@ -19,8 +19,8 @@ import io.synod.transport.keys.Party;
 @Command(
     name = "keys",
     description = {
-        "Makes the keys of a cluster and of its clients.",
-        "With keys, everything between members and clients is encrypted, and who has none is not answered."
+        "Creates and changes the key file of a cluster and the credentials of its clients.",
+        "With a key file, all traffic is encrypted, and members ignore clients without credentials."
     },
     footer = {
         "",
@@ -35,8 +35,8 @@ public final class KeysCommand extends CommandGroup
         name = "new",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Makes a new secret for a cluster. Whoever has the file may do everything.")
-    int create(@Parameters(paramLabel = "FILE", description = "Is made; only you can read it.") final Path file)
+        description = "Creates the key file of a cluster. Anyone who has this file has all rights.")
+    int create(@Parameters(paramLabel = "FILE", description = "File to create, with mode 600.") final Path file)
     {
         return write(file, "copy it to all members, and start them with --keys", Keys.create());
     }
@@ -46,30 +46,30 @@ public final class KeysCommand extends CommandGroup
         name = "client",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Makes keys for a client, which do not open what others say.")
+        description = "Creates credentials for a client. They cannot decrypt the traffic of other clients.")
     int client(
-        @Parameters(index = "0", paramLabel = "NAME", description = "Who it is for.") final String name,
+        @Parameters(index = "0", paramLabel = "NAME", description = "The client's name.") final String name,
         @Option(
             names = "--from",
             required = true,
             paramLabel = "FILE",
-            description = "The keys of the cluster.") final Path cluster,
+            description = "The cluster's key file.") final Path cluster,
         @Option(
             names = "--may",
             required = true,
             paramLabel = "RIGHTS",
-            description = "What the client may do: append, read, administer, with commas between.") final String rights,
+            description = "Comma-separated rights: append, read, administer.") final String rights,
         @Option(
             names = "--prefix",
             defaultValue = "",
             paramLabel = "PREFIX",
-            description = "The client may use only those keys of the store that begin so, and not the log itself.")
+            description = "Limits the client to store keys with this prefix. It cannot use the log directly.")
         final String prefix,
         @Parameters(
-            index = "1", paramLabel = "FILE", description = "Is made; only you can read it.") final Path file)
+            index = "1", paramLabel = "FILE", description = "File to create, with mode 600.") final Path file)
     {
         final Party party = Party.client(name, Party.Right.parse(rights), prefix);
-        return write(file, "it is for " + name + " alone", KeyFile.read(cluster).forClient(party));
+        return write(file, "give it only to " + name, KeyFile.read(cluster).forClient(party));
     }
 
     /** Shows what people may know of a file. */
@@ -79,7 +79,7 @@ public final class KeysCommand extends CommandGroup
         versionProvider = ToolVersion.class,
         description = "Shows whose credentials a file holds, the ids of its secrets, the withdrawn and restricted " +
             "clients, and the fingerprint that members log and 'synod doctor' compares. Shows no secret.")
-    int show(@Parameters(paramLabel = "FILE", description = "The keys of a cluster or client.") final Path file)
+    int show(@Parameters(paramLabel = "FILE", description = "A key file or client credentials.") final Path file)
     {
         final Keys keys = KeyFile.read(file);
         out().println(file + ": " + keys);
@@ -95,12 +95,12 @@ public final class KeysCommand extends CommandGroup
         name = "renew",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Adds a new secret to the file of a cluster. The old one still counts: copy the file to all " +
-            "members, and make new keys for the clients. Running processes read it within a second.")
-    int renew(@Parameters(paramLabel = "FILE", description = "The keys of the cluster.") final Path file)
+        description = "Adds a new secret to the cluster's key file. The old secret stays valid. Copy the file to " +
+            "all members, and create new credentials for the clients. Running processes reload it within a second.")
+    int renew(@Parameters(paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, "it has a new secret, and the others still count. Copy it to all members, then make new " +
-            "keys for the clients, then retire the others", KeyFile.renew(file));
+        return tell(file, "added a new secret; the older ones are still valid. Copy the file to all members, create " +
+            "new credentials for the clients, then run 'synod keys retire'", KeyFile.renew(file));
     }
 
     /** Removes old secrets. */
@@ -108,12 +108,12 @@ public final class KeysCommand extends CommandGroup
         name = "retire",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Removes all secrets but the newest, and with them the keys that clients had from the others. " +
+        description = "Removes all secrets except the newest, which revokes the credentials created from them. " +
             "Copy the file to all members.")
-    int retire(@Parameters(paramLabel = "FILE", description = "The keys of the cluster.") final Path file)
+    int retire(@Parameters(paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, "only its newest secret counts. Copy it to all members: then clients with older keys get " +
-            "no answer", KeyFile.retire(file));
+        return tell(file, "only the newest secret is valid. Copy the file to all members; they will then ignore " +
+            "clients with older credentials", KeyFile.retire(file));
     }
 
     /** Ends the service for a client. */
@@ -121,14 +121,14 @@ public final class KeysCommand extends CommandGroup
         name = "withdraw",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Ends the service for a client, whoever has its keys. Copy the file to all members. The name " +
-            "cannot be used again: the next keys of this client need another one.")
+        description = "Revokes all credentials with a client's name. Copy the file to all members. The name cannot " +
+            "be used again: use 'synod subscriptions assign' to give its subscriptions to a new name.")
     int withdraw(
         @Parameters(index = "0", paramLabel = "NAME", description = "The client.") final String name,
-        @Parameters(index = "1", paramLabel = "FILE", description = "The keys of the cluster.") final Path file)
+        @Parameters(index = "1", paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, name + " is withdrawn for good: new keys need another name. Copy the file to all members: " +
-            "then clients of this name get no answer", KeyFile.withdraw(file, name));
+        return tell(file, name + " is withdrawn permanently; new credentials need another name. Copy the file to " +
+            "all members; they will then ignore this client", KeyFile.withdraw(file, name));
     }
 
     /** Takes rights from a client. */
@@ -136,18 +136,18 @@ public final class KeysCommand extends CommandGroup
         name = "restrict",
         mixinStandardHelpOptions = true,
         versionProvider = ToolVersion.class,
-        description = "Says what a client may do at most. Keys of this name that allow more do not count while " +
-            "that holds: give it others first. Copy the file to all members.")
+        description = "Sets the most rights that a client may have. Credentials with this name and more rights are " +
+            "rejected, so issue new ones first. Copy the file to all members.")
     int restrict(
         @Parameters(index = "0", paramLabel = "NAME", description = "The client.") final String name,
         @Option(
             names = "--may",
             required = true,
             paramLabel = "RIGHTS",
-            description = "Of append, read, administer, with commas between.") final String rights,
-        @Parameters(index = "1", paramLabel = "FILE", description = "The keys of the cluster.") final Path file)
+            description = "Comma-separated rights: append, read, administer.") final String rights,
+        @Parameters(index = "1", paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, "copy the file to all members: then keys of " + name + " that allow more get no answer",
+        return tell(file, "copy the file to all members; they will then ignore " + name + " if it has more rights",
             KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
     }
 

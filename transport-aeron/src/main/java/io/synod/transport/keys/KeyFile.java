@@ -64,14 +64,14 @@ public final class KeyFile
             checkPermissions(file);
             if (Files.size(file) > MAX_LENGTH)
             {
-                throw wrong(file, "has " + Files.size(file) + " bytes, and is no file of keys");
+                throw wrong(file, "has " + Files.size(file) + " bytes, and is not a key file");
             }
             // Some editors put a byte order mark before it.
             return parse(file, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", ""));
         }
         catch (final NoSuchFileException ex)
         {
-            throw wrong(file, "is not there; synod keys new makes one");
+            throw wrong(file, "does not exist; 'synod keys new' creates a key file");
         }
         catch (final AccessDeniedException ex)
         {
@@ -155,13 +155,13 @@ public final class KeyFile
             else
             {
                 // Without its text, which may be a secret.
-                throw wrong(file, "has a line that is not understood: line " +
+                throw wrong(file, "has an invalid line: line " +
                     (1 + text.lines().takeWhile(each -> !content(each).equals(line)).count()));
             }
         }
         if (secrets.isEmpty() || isClient && party.isMember())
         {
-            throw wrong(file, "is not whole: copy it again");
+            throw wrong(file, "is incomplete: copy it again");
         }
         return new Keys(party, secrets, limits, isOpen);
     }
@@ -197,7 +197,7 @@ public final class KeyFile
         {
             // Told below, without the text: it may be most of a secret.
         }
-        throw wrong(file, "has a key that is not whole: copy the file again");
+        throw wrong(file, "has an incomplete key: copy the file again");
     }
 
     private static ConfigException wrong(final Path file, final String problem)
@@ -233,7 +233,7 @@ public final class KeyFile
         }
         catch (final FileAlreadyExistsException ex)
         {
-            throw wrong(file, "is there already, and is not replaced: name another file, or move that one away");
+            throw wrong(file, "already exists and is not replaced: choose another file, or move this one");
         }
         catch (final IOException ex)
         {
@@ -295,7 +295,7 @@ public final class KeyFile
     {
         if (!read(file).party().isMember())
         {
-            throw wrong(file, "is a client's: name the file of the cluster");
+            throw wrong(file, "holds a client's credentials: use the cluster's key file");
         }
         try
         {

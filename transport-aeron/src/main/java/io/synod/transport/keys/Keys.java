@@ -69,14 +69,15 @@ public final class Keys
     {
         if (!party.isMember())
         {
-            throw new ConfigException("the keys of '" + party + "' make no others: name the file of the cluster");
+            throw new ConfigException(
+                "the credentials of '" + party + "' cannot create others: use the cluster's key file");
         }
         if (!isServed(client))
         {
             final Set<Right> limit = limits.get(client.name());
             throw new ConfigException("the name '" + client.name() + "' was " + (limit.isEmpty() ?
                 "withdrawn: choose another one" :
-                "restricted to " + Right.list(limit) + ": give it no more, or change that with synod keys restrict"));
+                "restricted to " + Right.list(limit) + ": grant no more, or run 'synod keys restrict' again"));
         }
         final Map<Integer, byte[]> keys = new LinkedHashMap<>();
         secrets.forEach((id, secret) -> keys.put(id, derived(secret, client)));

@@ -47,13 +47,13 @@ public record Party(String name, Set<Right> rights, String prefix)
         checkName(name);
         if (rights.isEmpty())
         {
-            throw new ConfigException("'" + name + "' may do nothing, must have at least one right of " +
+            throw new ConfigException("'" + name + "' has no rights; it needs at least one of " +
                 Right.list(EnumSet.allOf(Right.class)));
         }
         if (prefix.length() > MAX_PREFIX_LENGTH || !prefix.matches("[!-~&&[^#]]*"))
         {
             throw new ConfigException("the prefix '" + prefix + "' must have 1 to " + MAX_PREFIX_LENGTH +
-                " visible characters of ASCII without '#'");
+                " printable ASCII characters, without blanks or '#'");
         }
         if (!prefix.isEmpty() && rights.contains(Right.ADMINISTER))
         {
@@ -103,7 +103,7 @@ public record Party(String name, Set<Right> rights, String prefix)
         if (!may(right))
         {
             throw new ConfigException("keys: '" + this + "' has no right to " + right.word() +
-                ": 'synod keys client " + name + " --may ...' makes keys with other rights");
+                ": 'synod keys client " + name + " --may ...' creates credentials with other rights");
         }
     }
 
@@ -117,8 +117,8 @@ public record Party(String name, Set<Right> rights, String prefix)
         require(right);
         if (!prefix.isEmpty())
         {
-            throw new ConfigException("keys: '" + this + "' may use the store's keys that begin with '" + prefix +
-                "', and not the log itself: make keys without --prefix for that");
+            throw new ConfigException("keys: '" + this + "' may use only store keys with the prefix '" + prefix +
+                "', not the log itself: create credentials without --prefix for that");
         }
     }
 
@@ -186,7 +186,7 @@ public record Party(String name, Set<Right> rights, String prefix)
                 rights.add(EnumSet.allOf(Right.class).stream()
                     .filter(right -> right.word().equals(word.strip()))
                     .findFirst()
-                    .orElseThrow(() -> new ConfigException("'" + word.strip() + "' is no right, must be one of " +
+                    .orElseThrow(() -> new ConfigException("'" + word.strip() + "' is not a right; it must be one of " +
                         list(EnumSet.allOf(Right.class)))));
             }
             return rights;

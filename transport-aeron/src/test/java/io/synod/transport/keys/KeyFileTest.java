@@ -108,11 +108,11 @@ final class KeyFileTest
         Files.writeString(file("cluster.keys"), text.substring(0, text.length() - 3));
         final String message = refusal(file("cluster.keys"));
 
-        assertTrue(message.endsWith("has a key that is not whole: copy the file again"), message);
+        assertTrue(message.endsWith("has an incomplete key: copy the file again"), message);
         assertFalse(message.contains(text.substring(25, 40)));
         Files.writeString(file("cluster.keys"), "synod-client-keys 1\nclient billing append\n");
-        assertTrue(refusal(file("cluster.keys")).contains("is not whole"));
-        assertTrue(refusal(file("none.keys")).contains("is not there; synod keys new makes one"));
+        assertTrue(refusal(file("cluster.keys")).contains("is incomplete"));
+        assertTrue(refusal(file("none.keys")).contains("does not exist; 'synod keys new' creates a key file"));
     }
 
     @Test
@@ -122,7 +122,7 @@ final class KeyFileTest
 
         final ConfigException refusal = assertThrows(
             ConfigException.class, () -> KeyFile.write(file("cluster.keys"), Keys.create()));
-        assertTrue(refusal.getMessage().contains("is there already"));
+        assertTrue(refusal.getMessage().contains("already exists"));
         assertEquals(cluster.secretId(0), KeyFile.read(file("cluster.keys")).secretId(0));
     }
 
@@ -156,7 +156,7 @@ final class KeyFileTest
         Files.writeString(file("cluster.keys"),
             "# ours\n" + Files.readString(file("cluster.keys")).replace("secret ", "secret="));
 
-        assertTrue(refusal(file("cluster.keys")).endsWith("cluster.keys has a line that is not understood: line 3"));
+        assertTrue(refusal(file("cluster.keys")).endsWith("cluster.keys has an invalid line: line 3"));
     }
 
     @Test
