@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -352,18 +350,29 @@ class SideBySideTest
         assertEquals(Set.of(), here);
     }
 
+    /** The JDK's newer HttpClient cannot parse the trailers that etcd sends with errors. */
     private static String http(final int port, final String line) throws Exception
     {
         final String[] parts = line.split(" ", 4);
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + parts[2]))
-            .timeout(Duration.ofSeconds(20))
-            .method(parts[1], HttpRequest.BodyPublishers.ofString(parts.length < 4 ? "" : parts[3])).build();
-        final HttpResponse<Stream<String>> response = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-            .build().send(request, HttpResponse.BodyHandlers.ofLines());
-        return response.statusCode() + " " +
-            response.body().limit(Integer.parseInt(parts[0])).collect(Collectors.joining("\n"))
+        final HttpURLConnection connection =
+            (HttpURLConnection)URI.create("http://127.0.0.1:" + port + parts[2]).toURL().openConnection();
+        connection.setReadTimeout(20_000);
+        connection.setRequestMethod(parts[1]);
+        connection.setRequestProperty("Connection", "close");
+        if (parts.length == 4)
+        {
+            connection.setDoOutput(true);
+            connection.setRequestProperty("Content-Type", "application/json");
+            connection.getOutputStream().write(parts[3].getBytes(StandardCharsets.UTF_8));
+        }
+        final int status = connection.getResponseCode();
+        try (BufferedReader body = new BufferedReader(new InputStreamReader(
+            status < 400 ? connection.getInputStream() : connection.getErrorStream(), StandardCharsets.UTF_8)))
+        {
+            return status + " " + body.lines().limit(Integer.parseInt(parts[0])).collect(Collectors.joining("\n"))
                 .replaceAll("\"(cluster_id|member_id|raft_term)\":\"[0-9]+\",?", "")
                 // In the list of leases, of which some have numbers that the server chose.
                 .replaceAll("\\{\"ID\":\"[0-9]+\"\\}", "{ID}");
+        }
     }
 }
