@@ -16,7 +16,9 @@ import io.synod.transport.client.ClientIdentity;
  *
  * @param members          the members and their addresses.
  * @param clusterName      must match the members' cluster name.
- * @param responseHost     a name or address of this machine that the members can reach.
+ * @param responseHost     the name or address of this machine at which the client receives responses. If it is a
+ *                         loopback address, as by default, and a member runs on another machine, the client uses the
+ *                         address of its route to that member.
  * @param times            the client's intervals and timeouts.
  * @param maxCommandLength the command size limit in bytes, used until the leader's limit is known.
  * @param transport        sockets, buffers and the media driver.
@@ -48,7 +50,7 @@ public record ClientConfig(
     }
 
     /**
-     * Returns the defaults for a cluster on this machine: members send their responses to the loopback address.
+     * Returns the defaults, which suit members on this machine and on others.
      *
      * @param members the members, as {@code 0=host:port,1=host:port,...}.
      */

@@ -233,7 +233,8 @@ final class NodeOptions
         .constraint("at least both MTUs, at most `transport.socketBufferLength` and `transport.peerTermLength` / 2");
 
     static final Option<String> RESPONSE_HOST = client(Option.of("responseHost", OptionType.text("`host`"),
-        "Address at which members reach this client. The `synod` commands detect it.")
+        "Local address at which the client receives responses. If it is a loopback address and a member runs on " +
+        "another machine, the client uses the address of its route to that member.")
         .byDefault("127.0.0.1"));
     static final Option<Integer> CLIENT_COMMAND_LENGTH = client(Option.of("maxCommandLength", SIZE,
         "Size of the largest command, until the client learns the leader's limit.")

@@ -53,7 +53,7 @@ public final class ClientChannels implements AutoCloseable
      *
      * @param driver       that belongs to this thread.
      * @param responseHost name or address at which all members can reach this machine; an IPv6 address without
-     *                     brackets.
+     *                     brackets. A loopback address is replaced if a member runs on another machine.
      * @param ipcMemberIds of those members that share the driver.
      */
     public ClientChannels(
@@ -121,8 +121,12 @@ public final class ClientChannels implements AutoCloseable
     private static String responseHostFor(
         final HostNames names, final MemberAddresses addresses, final String responseHost)
     {
+        if (Endpoint.isLoopback(checked(responseHost)))
+        {
+            return OwnHost.insteadOfLoopback(names, responseHost, addresses);
+        }
         final String forOthers =
-            OwnHost.addressForOthers(names, checked(responseHost), addresses, "responseHost: '" + responseHost + "'");
+            OwnHost.addressForOthers(names, responseHost, addresses, "responseHost: '" + responseHost + "'");
         return forOthers == null ? responseHost : forOthers;
     }
 

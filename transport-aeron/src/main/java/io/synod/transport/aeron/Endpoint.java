@@ -97,7 +97,7 @@ record Endpoint(String host, int port, String problem)
     }
 
     /** Parses an address in any notation, such as IPv4 in IPv6. Returns null for a name, without looking it up. */
-    private static InetAddress literal(final String host)
+    static InetAddress literal(final String host)
     {
         final int zone = host.indexOf('%');
         try

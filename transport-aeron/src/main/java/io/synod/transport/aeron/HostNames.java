@@ -49,10 +49,15 @@ final class HostNames
 
     /**
      * Begins to look up a name, or returns the running lookup of the same name. Does not wait: another thread completes
-     * the future.
+     * the future, unless the host is an address.
      */
     CompletableFuture<InetAddress> find(final String host)
     {
+        final InetAddress literal = host.indexOf('%') < 0 ? Endpoint.literal(host) : null;
+        if (literal != null)
+        {
+            return CompletableFuture.completedFuture(literal);
+        }
         final CompletableFuture<InetAddress> lookup = new CompletableFuture<>();
         final CompletableFuture<InetAddress> other = running.putIfAbsent(host, lookup);
         if (other != null)

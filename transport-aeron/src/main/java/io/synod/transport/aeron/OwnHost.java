@@ -4,12 +4,15 @@ package io.synod.transport.aeron;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.synod.protocol.ConfigException;
 
@@ -19,6 +22,8 @@ import io.synod.protocol.ConfigException;
  */
 public final class OwnHost
 {
+    private static final long LOOKUP_TIMEOUT_MS = 1_000;
+
     private final HostNames names;
     private final String host;
     private final String option;
@@ -62,6 +67,59 @@ public final class OwnHost
             }
         }
         throw new ConfigException("members: " + problems + ": set --response-host to an address of this machine");
+    }
+
+    /**
+     * Replaces a client's loopback address, which is the default, if a member runs on another machine and could not
+     * respond to it. Waits at most a second for the members' names.
+     */
+    static String insteadOfLoopback(final HostNames names, final String loopback, final MemberAddresses members)
+    {
+        final List<CompletableFuture<InetAddress>> lookups = new ArrayList<>();
+        members.forEach(member ->
+        {
+            if (!member.isLoopback())
+            {
+                lookups.add(names.find(member.host()).copy()
+                    .orTimeout(LOOKUP_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(unknown -> null));
+            }
+        });
+        for (final CompletableFuture<InetAddress> lookup : lookups)
+        {
+            final InetAddress address = lookup.join();
+            final String own = address == null || isOfThisMachine(address) ? null : towards(address);
+            if (own != null)
+            {
+                return own;
+            }
+        }
+        return loopback;
+    }
+
+    private static boolean isOfThisMachine(final InetAddress address)
+    {
+        try
+        {
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        }
+        catch (final SocketException ex)
+        {
+            return false;
+        }
+    }
+
+    /** The source address of datagrams to a host; null if there is no route to it. Sends nothing. */
+    static String towards(final InetAddress host)
+    {
+        try (DatagramSocket socket = new DatagramSocket())
+        {
+            socket.connect(new InetSocketAddress(host, Endpoint.MAX_PORT));
+            return socket.getLocalAddress().isAnyLocalAddress() ? null : socket.getLocalAddress().getHostAddress();
+        }
+        catch (final SocketException ex)
+        {
+            return null;
+        }
     }
 
     /**

@@ -81,6 +81,41 @@ class OwnHostTest
             List.of("unshare", "-n", "sh", "-c", IN_NETWORK, "sh"), List.of(), Members.class)));
     }
 
+    /** Prints the host that a client with the default names to members on another machine, and on its own. */
+    static final class DefaultClients
+    {
+        private DefaultClients()
+        {
+        }
+
+        public static void main(final String[] args)
+        {
+            for (final String host : List.of("10.99.0.2", "other.test", ADDRESS, "own.test"))
+            {
+                final TransportConfig config = TransportConfig.defaults();
+                final MemberAddresses members = MemberAddresses.parse("0=unknown.test:1,1=" + host + ":" + PORT);
+                try (TransportDriver driver = TransportDriver.launch(config, error -> {});
+                    ClientChannels channels = new ClientChannels(driver, config, members, NAMES, "127.0.0.1"))
+                {
+                    Await.until("port known", () ->
+                    {
+                        driver.doWork();
+                        channels.advance();
+                    }, () -> channels.responseChannel(1) != null);
+                    System.out.print(channels.responseChannel(1).replaceAll(".*=|:.*", "") + " ");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aClientFindsItsAddressIfAMemberIsOnAnotherMachine() throws Exception
+    {
+        assumeTrue(JavaProcess.isDone("unshare", "-n", "ip", "link", "set", "lo", "up"), "needs root, and ip");
+        assertEquals(ADDRESS + " " + ADDRESS + " 127.0.0.1 127.0.0.1 ", JavaProcess.outputOf(JavaProcess.smallWithin(
+            List.of("unshare", "-n", "sh", "-c", IN_NETWORK, "sh"), List.of(), DefaultClients.class)));
+    }
+
     @Test
     void aClusterOnOneMachineStaysThere()
     {
