@@ -39,7 +39,8 @@ import io.synod.transport.aeron.SendEndpoint;
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
-    /** All streams from members have this id, and none from a client: see docs/internals/wire.md. */
+    /** All streams from members have these ids, and none from a client: see docs/internals/wire.md. */
+    private static final int HEARTBEATS_STREAM_ID = 0;
     private static final int PEERS_STREAM_ID = 1;
 
     /** Of this process, which has one member. */
@@ -71,7 +72,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 
     private boolean isLost(final int streamId)
     {
-        return streamId != PEERS_STREAM_ID && isCut(CutLinks.CLIENTS);
+        return streamId != PEERS_STREAM_ID && streamId != HEARTBEATS_STREAM_ID && isCut(CutLinks.CLIENTS);
     }
 
     /** Aeron makes one by its name, and so needs it public. */

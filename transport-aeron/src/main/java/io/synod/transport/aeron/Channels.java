@@ -11,6 +11,9 @@ import org.agrona.BitUtil;
  */
 final class Channels
 {
+    /** Stream of heartbeats between members, which is never retransmitted. 0.0.3 and earlier do not receive it. */
+    static final int HEARTBEATS_STREAM_ID = 0;
+
     /** Stream of frames between members. */
     static final int PEERS_STREAM_ID = 1;
 
@@ -27,6 +30,12 @@ final class Channels
 
     private Channels()
     {
+    }
+
+    /** Whether only members may send on a stream. */
+    static boolean isBetweenMembers(final int streamId)
+    {
+        return streamId == PEERS_STREAM_ID || streamId == HEARTBEATS_STREAM_ID;
     }
 
     static String udp(final String endpoint)
@@ -107,9 +116,16 @@ final class Channels
     /** Takes an address, not a name: see {@link HostNames}. */
     static String subscription(final String address, final int port)
     {
+        return subscription(address, port, true);
+    }
+
+    /** A subscription that is not reliable skips lost datagrams. */
+    static String subscription(final String address, final int port, final boolean isReliable)
+    {
         return new ChannelUriStringBuilder()
             .media(CommonContext.UDP_MEDIA)
             .endpoint(Endpoint.text(address, port))
+            .reliable(isReliable)
             .sparse(true)
             .build();
     }

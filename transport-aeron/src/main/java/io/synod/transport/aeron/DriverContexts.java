@@ -188,6 +188,13 @@ final class DriverContexts
             "send unencrypted: extend " + own.getName());
     }
 
+    /** The size of a receive buffer if the system grants less than the configured one; otherwise 0. */
+    static int receiveBufferLimit(final TransportConfig config)
+    {
+        final int length = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());
+        return length < config.socketBufferLength() ? length : 0;
+    }
+
     private static int granted(final SocketOption<Integer> option, final int length)
     {
         try (DatagramChannel channel = DatagramChannel.open())

@@ -15,7 +15,10 @@ import org.agrona.concurrent.NanoClock;
  * <p>
  * Aeron cannot resize a term, so a second stream is opened and takes over once it is connected. Until then a frame that
  * is too long is refused, as by a full stream. The old stream still delivers what it holds, but new frames may overtake
- * that: the leader then reports a gap and the client sends again.
+ * that: the leader then reports a gap and the client sends again. On a distant or lossy path that would be expensive,
+ * so there all frames are refused until the old stream is delivered.
+ * <p>
+ * Half a term can be in flight, so the terms also grow while they limit the throughput to a distant member.
  */
 final class ElasticStream implements AutoCloseable
 {
@@ -25,6 +28,9 @@ final class ElasticStream implements AutoCloseable
     private static final String OPTION = "requestTermLength";
     private static final int FRAMES_PER_TERM = 8;
 
+    /** Allows 50 MB/s at a round trip of 80 ms. */
+    private static final int FAR_TERM_LENGTH = 8 << 20;
+
     private final IntFunction<OutgoingStream> opener;
     private final NanoClock clock;
     private final int minTermLength;
@@ -33,6 +39,7 @@ final class ElasticStream implements AutoCloseable
     private OutgoingStream current;
     /** Null unless the stream is being replaced. */
     private OutgoingStream next;
+    private boolean isDraining;
     private int longestFrame;
     private long periodStartNs;
 
@@ -61,7 +68,12 @@ final class ElasticStream implements AutoCloseable
         final int frameLength = headLength + bodyLength;
         SendResult.checkLength(frameLength, maxFrameLength, OPTION, maxTermLength);
         longestFrame = Math.max(longestFrame, frameLength);
-        return frameLength <= current.maxFrameLength() && current.offer(head, headLength, body, bodyOffset, bodyLength);
+        if (current.exceeds(minTermLength))
+        {
+            longestFrame = Math.max(longestFrame, Math.min(FAR_TERM_LENGTH, maxTermLength) / FRAMES_PER_TERM);
+        }
+        return !isDraining && frameLength <= current.maxFrameLength() &&
+            current.offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
     /** Continues to open or resize the stream. Must not run during {@link #offer}. */
@@ -74,10 +86,12 @@ final class ElasticStream implements AutoCloseable
         {
             beginPeriod(needed, termLength);
         }
+        isDraining = false;
         if (next != null)
         {
             next.advance();
-            if (next.isConnected())
+            isDraining = next.isConnected() && !current.isClear() && !current.isDelivered();
+            if (next.isConnected() && !isDraining)
             {
                 current.close();
                 current = next;

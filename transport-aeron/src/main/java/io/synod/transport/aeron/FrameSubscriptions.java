@@ -38,12 +38,13 @@ final class FrameSubscriptions implements AutoCloseable
         final String option = own.option();
         final String forOthers =
             own.isApart() ? null : OwnHost.addressForOthers(names, own.host(), members, option);
+        final boolean isReliable = streamId != Channels.HEARTBEATS_STREAM_ID;
         final Function<String, FrameSubscription> listen = host ->
-            new FrameSubscription(aeron, Channels.subscription(host, own.port()), streamId, option);
+            new FrameSubscription(aeron, Channels.subscription(host, own.port(), isReliable), streamId, option);
         return new FrameSubscriptions(
             listen.apply(names.addressOf(own.host(), option)),
             forOthers == null ? null : listen.apply(forOthers),
-            streamId == Channels.PEERS_STREAM_ID ? null :
+            Channels.isBetweenMembers(streamId) ? null :
                 new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.told()), option));
     }
 

@@ -9,17 +9,21 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Two streams to one target: one with short terms for most frames, and one for those that do not fit into them. Each
- * term is written from its beginning to its end before it is used again, so a stream soon needs memory for all of its
- * terms, whatever the length of its frames. Short terms stay in the processor's caches, too.
+ * Two streams to one target: one with short terms for most frames, and one with long terms. Each term is written from
+ * its beginning to its end before it is used again, so a stream soon needs memory for all of its terms, whatever the
+ * length of its frames. Short terms stay in the processor's caches, too. The long terms are used for frames that do not
+ * fit into the short ones, and while a distant target needs more bytes in flight than those allow.
  * <p>
- * A frame can overtake one that was sent before it on the other stream. Then the receiver asks for what it misses, and
- * that costs time: so behind a long frame the short ones take the same way, until that has been silent for a moment.
+ * If a frame overtook an earlier one on the other stream, the protocol would take that for a loss. So one stream is in
+ * use at a time, and the other takes over only when nothing is left to overtake.
  */
 final class OutgoingPair implements AutoCloseable
 {
     /** After such a silence a receiver that nothing holds up has read everything. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** On a distant path a change of streams costs a round trip, so the long terms stay in use for this time. */
+    private static final long FAR_HOLD_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final OutgoingStream shortFrames;
     private final OutgoingStream longFrames;
@@ -27,7 +31,10 @@ final class OutgoingPair implements AutoCloseable
     private final NanoClock clock;
 
     private boolean isLong;
+    /** Whether frames are refused until the short stream is delivered. */
+    private boolean isDraining;
     private long longSentNs;
+    private long longNeededNs;
 
     /** Begins to open the streams, each as an {@link OutgoingStream} with these arguments. */
     OutgoingPair(
@@ -52,18 +59,58 @@ final class OutgoingPair implements AutoCloseable
         final int bodyOffset,
         final int bodyLength)
     {
-        return stream(headLength + bodyLength).offer(head, headLength, body, bodyOffset, bodyLength);
+        final int frameLength = headLength + bodyLength;
+        if (isLong)
+        {
+            stayOrReturn(frameLength);
+        }
+        else if (isDraining || frameLength > maxShortLength || needsLongTerms(shortFrames))
+        {
+            // Short frames could pass those that the receiver has not read yet. A long one takes longer to arrive.
+            isLong = shortFrames.isDelivered() ||
+                frameLength > maxShortLength && (shortFrames.isClear() || shortFrames.isSent());
+            isDraining = !isLong;
+            longSentNs = clock.nanoTime();
+            longNeededNs = longSentNs;
+        }
+        return !isDraining && current().offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    private OutgoingStream stream(final int frameLength)
+    private void stayOrReturn(final int frameLength)
     {
-        if (isLong || frameLength > maxShortLength)
+        final long nowNs = clock.nanoTime();
+        if (frameLength > maxShortLength || needsLongTerms(longFrames))
         {
-            final long nowNs = clock.nanoTime();
-            isLong = frameLength > maxShortLength || nowNs - longSentNs < SILENCE_NS;
-            longSentNs = nowNs;
+            longNeededNs = nowNs;
         }
+        else if (nowNs - longSentNs >= SILENCE_NS && longFrames.isSent())
+        {
+            final PathFlow path = longFrames.path();
+            isLong = path != null && path.isFar() && nowNs - longNeededNs < FAR_HOLD_NS;
+        }
+        longSentNs = nowNs;
+    }
+
+    private boolean needsLongTerms(final OutgoingStream stream)
+    {
+        return longFrames.termLength() > shortFrames.termLength() && stream.exceeds(shortFrames.termLength());
+    }
+
+    private OutgoingStream current()
+    {
         return isLong ? longFrames : shortFrames;
+    }
+
+    /** Whether a frame that is offered now will arrive without delay. */
+    boolean isClear()
+    {
+        return !isDraining && current().isClear();
+    }
+
+    /** The traffic to the target; null if it is not known. */
+    PathFlow path()
+    {
+        return shortFrames.path();
     }
 
     /** Continues to open the streams if they are not connected. Cheap if they are. */

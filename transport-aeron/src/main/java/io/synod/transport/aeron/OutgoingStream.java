@@ -114,7 +114,7 @@ final class OutgoingStream implements AutoCloseable
         final CompletableFuture<InetAddress> answer = lookup;
         lookup = null;
         return !answer.isCompletedExceptionally() &&
-            !target.channelAt(answer.join().getHostAddress()).equals(publication.channel());
+            !publications.target().channelAt(answer.join().getHostAddress()).equals(publication.channel());
     }
 
     /** Looks up the host, if it is a name. If it has another address now, the stream is opened anew. */
@@ -131,6 +131,48 @@ final class OutgoingStream implements AutoCloseable
     {
         final ExclusivePublication publication = publications.toSend();
         return publication != null && publication.isConnected();
+    }
+
+    /** The traffic to the target; null if the stream has not connected yet, or its driver is in another process. */
+    PathFlow path()
+    {
+        final StreamFlow flow = publications.flow();
+        return flow == null ? null : flow.path;
+    }
+
+    /** Whether a frame that is offered now will arrive without delay: the path is short, lossless and keeps up. */
+    boolean isClear()
+    {
+        final StreamFlow flow = publications.flow();
+        return flow == null || !flow.path.isFar() && !flow.path.isLossy() &&
+            position() - flow.sentPosition() <= flow.path.window.length();
+    }
+
+    /** Whether every frame has been sent, and is unlikely to need a retransmission. */
+    boolean isSent()
+    {
+        final StreamFlow flow = publications.flow();
+        return isDelivered() || !flow.path.isLossy() && position() <= flow.sentPosition();
+    }
+
+    /** Whether the receiver has every frame. Also true if there is no point in waiting for that. */
+    boolean isDelivered()
+    {
+        final StreamFlow flow = publications.flow();
+        return flow == null || position() <= flow.deliveredPosition() || !isConnected();
+    }
+
+    /** Whether terms of some length, of which half may be in flight, would limit the current throughput. */
+    boolean exceeds(final int otherTermLength)
+    {
+        final StreamFlow flow = publications.flow();
+        return flow != null && flow.path.isFar() && flow.path.window.length() >= otherTermLength / 4 &&
+            position() - flow.deliveredPosition() >= otherTermLength / 2;
+    }
+
+    private long position()
+    {
+        return publications.toSend().position();
     }
 
     int termLength()

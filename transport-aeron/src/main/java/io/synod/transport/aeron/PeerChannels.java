@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -9,20 +12,23 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.Verify;
 import io.synod.transport.FrameSink;
+import io.synod.transport.client.LinkStatus;
 
 /**
- * The streams between a member and its peers: two to each peer, and one socket at the member's address that receives
- * from all of them. They connect by themselves when a peer starts, or starts again.
+ * The streams between a member and its peers: three to each peer, and one socket at the member's address that
+ * receives from all of them. They connect by themselves when a peer starts, or starts again.
  */
 public final class PeerChannels implements FrameSink, AutoCloseable
 {
-    private final OutgoingPair[] streams = new OutgoingPair[Ballot.MAX_MEMBER_ID + 1];
+    private final PeerStreams[] streams = new PeerStreams[Ballot.MAX_MEMBER_ID + 1];
     private final MemberAddress[] addresses = new MemberAddress[Ballot.MAX_MEMBER_ID + 1];
     private final int memberId;
+    private final int receiveBufferLimit;
     private final Aeron aeron;
     private final TransportConfig config;
     private final HostNames names;
     private final FrameSubscriptions subscriptions;
+    private final FrameSubscriptions heartbeats;
     private final FrameTaker handing = this::hand;
     private FrameHandler handler;
 
@@ -56,9 +62,11 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     {
         memberId = own.told().memberId();
         aeron = driver.aeron();
+        receiveBufferLimit = DriverContexts.receiveBufferLimit(config);
         this.config = config;
         this.names = names;
         subscriptions = FrameSubscriptions.of(aeron, names, members, own, Channels.PEERS_STREAM_ID);
+        heartbeats = FrameSubscriptions.of(aeron, names, members, own, Channels.HEARTBEATS_STREAM_ID);
         members.forEach(peer ->
         {
             if (peer.memberId() != memberId)
@@ -75,13 +83,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         {
             close(peer.memberId());
             addresses[peer.memberId()] = peer;
-            streams[peer.memberId()] = new OutgoingPair(
-                aeron,
-                names,
-                Channels.publication(peer.host(), peer.port(), config.peerTermLength(), config),
-                Channels.PEERS_STREAM_ID,
-                config,
-                "peerTermLength");
+            streams[peer.memberId()] = new PeerStreams(aeron, names, peer, config);
         }
     }
 
@@ -132,9 +134,9 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return streams[to] == null || streams[to].offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    private OutgoingPair stream(final int memberId)
+    private PeerStreams stream(final int memberId)
     {
-        final OutgoingPair stream = memberId < 0 || memberId > Ballot.MAX_MEMBER_ID ? null : streams[memberId];
+        final PeerStreams stream = memberId < 0 || memberId > Ballot.MAX_MEMBER_ID ? null : streams[memberId];
         if (stream == null)
         {
             throw new InvariantViolation("a frame for " + memberId + ", which is not a peer of this member");
@@ -148,7 +150,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
      */
     public int poll(final FrameHandler newHandler, final int fragmentLimit)
     {
-        for (final OutgoingPair peer : streams)
+        for (final PeerStreams peer : streams)
         {
             if (peer != null)
             {
@@ -156,7 +158,8 @@ public final class PeerChannels implements FrameSink, AutoCloseable
             }
         }
         handler = newHandler;
-        return subscriptions.poll(handing, fragmentLimit);
+        // In this order, a heartbeat does not overtake the frames that have arrived with it.
+        return subscriptions.poll(handing, fragmentLimit) + heartbeats.poll(handing, fragmentLimit);
     }
 
     private boolean hand(final DirectBuffer buffer, final int offset, final int length)
@@ -171,6 +174,27 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return stream(memberId).isConnected();
     }
 
+    /**
+     * Returns the measurements of the links whose round-trip time is known; none if the media driver runs in another
+     * process. Any thread may call this, but another one than the owner may briefly miss a new link.
+     */
+    public List<LinkStatus> links()
+    {
+        final List<LinkStatus> links = new ArrayList<>();
+        for (int peerId = 0; peerId < streams.length; peerId++)
+        {
+            final PeerStreams peer = streams[peerId];
+            final PathFlow path = peer == null ? null : peer.path();
+            if (path != null && path.window.roundTrip.averageNs() > 0)
+            {
+                links.add(new LinkStatus(peerId, path.window.roundTrip.averageNs(),
+                    (int)(path.lossRate() * LinkStatus.MILLION), path.sentBytes(), path.resentBytes(),
+                    path.dropsLongDatagrams() ? StreamFlow.SAFE_MTU_LENGTH : 0, receiveBufferLimit));
+            }
+        }
+        return links;
+    }
+
     /** Returns how many of the offered frames had a result. */
     public long count(final int memberId, final SendResult result)
     {
@@ -181,6 +205,6 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     public void close()
     {
         CloseHelper.closeAll(streams);
-        CloseHelper.close(subscriptions);
+        CloseHelper.closeAll(subscriptions, heartbeats);
     }
 }

@@ -11,6 +11,7 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,6 +33,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private final AtomicCounter overRuns;
     private final AtomicCounter underRuns;
     private final ReceivedStreams streams;
+    private final ReceiverFeedback.Naks naks = super::sendNakMessage;
     /** Null if the driver has threads of its own. */
     private SocketSleeper sleeper;
     private ProbeResponder probes;
@@ -114,7 +116,62 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final short flags)
     {
         streams.onStatus(streamId, sessionId, termId, termOffset);
-        super.sendStatusMessage(connections, sessionId, streamId, termId, termOffset, windowLength, flags);
+        final ReceivedStream stream = streams.find(streamId, sessionId);
+        final int window =
+            stream == null ? windowLength : stream.feedback.onStatus(connections, sessionId, streamId, windowLength);
+        super.sendStatusMessage(connections, sessionId, streamId, termId, termOffset, window, flags);
+    }
+
+    @Override
+    public void sendNakMessage(
+        final ImageConnection[] connections,
+        final int sessionId,
+        final int streamId,
+        final int termId,
+        final int termOffset,
+        final int length)
+    {
+        final ReceivedStream stream = streams.find(streamId, sessionId);
+        if (stream != null && stream.feedback.isActive())
+        {
+            stream.feedback.onFirstGap(termId, termOffset, length, naks, clock.nanoTime());
+        }
+        else
+        {
+            super.sendNakMessage(connections, sessionId, streamId, termId, termOffset, length);
+        }
+    }
+
+    @Override
+    public void onRttMeasurement(
+        final RttMeasurementFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transportIndex)
+    {
+        final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
+        if (stream != null && (sealed == null || sealed.admit(session, header.streamId(), header.sessionId())))
+        {
+            stream.feedback.onProbe(header.receptionDelta());
+            super.onRttMeasurement(header, buffer, length, source, transportIndex);
+        }
+    }
+
+    /** Echoes a probe. Aeron leaves the reception delta at 0; here it is the position that is complete, plus 1. */
+    @Override
+    public void sendRttMeasurement(
+        final int transportIndex,
+        final InetSocketAddress address,
+        final int sessionId,
+        final int streamId,
+        final long echoTimestampNs,
+        final long receptionDelta,
+        final boolean isReply)
+    {
+        final ReceivedStream stream = streams.find(streamId, sessionId);
+        super.sendRttMeasurement(transportIndex, address, sessionId, streamId, echoTimestampNs,
+            stream == null ? receptionDelta : stream.completePosition() + 1, isReply);
     }
 
     @Override
@@ -197,6 +254,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         else if (termBytes > 0 && overRuns.get() + underRuns.get() == dropped)
         {
             stream.onStored(termId, termOffset, termBytes);
+            if (header.streamId() != Channels.HEARTBEATS_STREAM_ID)
+            {
+                stream.feedback.onStored(naks);
+            }
         }
         return received;
     }

@@ -13,6 +13,8 @@ final class ReceivedStream
     /** A datagram that would open one more gap is dropped, and is sent again when the gaps before it are filled. */
     static final int MAX_RANGES = 128;
 
+    final ReceiverFeedback feedback = new ReceiverFeedback(this);
+
     private final int initialTermId;
     private final int termLength;
     /**
@@ -108,7 +110,40 @@ final class ReceivedStream
         count += first + 1 - end;
     }
 
-    private long position(final int termId, final int termOffset)
+    /** The position before which nothing is missing; 0 if nothing is known. */
+    long completePosition()
+    {
+        return ranges == null ? 0 : Math.max(0, ranges[1]);
+    }
+
+    /** The number of gaps between the stored ranges. */
+    int gaps()
+    {
+        return count - 1;
+    }
+
+    long gapStart(final int gap)
+    {
+        return ranges[2 * gap + 1];
+    }
+
+    long gapLimit(final int gap)
+    {
+        return ranges[2 * gap + 2];
+    }
+
+    int termLength()
+    {
+        return termLength;
+    }
+
+    int termId(final long position)
+    {
+        return LogBufferDescriptor.computeTermIdFromPosition(
+            position, Integer.numberOfTrailingZeros(termLength), initialTermId);
+    }
+
+    long position(final int termId, final int termOffset)
     {
         return LogBufferDescriptor.computePosition(
             termId, termOffset, Integer.numberOfTrailingZeros(termLength), initialTermId);

@@ -13,6 +13,9 @@ import org.agrona.concurrent.NanoClock;
  * reasons. A receiving media driver that once lacked memory or files for a stream ignores that session for ever, and
  * accepts only a new one (Aeron up to 1.51). And the name of the host may have another address now.
  * <p>
+ * It is also replaced, by one with shorter datagrams, if the path silently drops its long ones. Aeron cannot split a
+ * frame that is already in the term, so the frames that were not delivered are lost.
+ * <p>
  * One thread, the owner, opens, advances and closes it. One thread, which may be another one, sends: it may use the
  * result of {@link #toSend()} until it calls that method again.
  */
@@ -22,7 +25,6 @@ final class RenewedPublication implements AutoCloseable
 
     private final Aeron aeron;
     private final HostNames names;
-    private final StreamTarget target;
     private final int streamId;
     private final long renewAfterNs;
     private final NanoClock clock;
@@ -35,6 +37,9 @@ final class RenewedPublication implements AutoCloseable
 
     /** The previous publication, until the sender no longer uses it. */
     private ExclusivePublication replaced;
+    private StreamTarget target;
+    /** Null until the publication has connected, and if its driver runs in another process. */
+    private StreamFlow flow;
     private PublicationRequest request;
     private boolean wasConnected;
     private boolean isRefused;
@@ -80,8 +85,20 @@ final class RenewedPublication implements AutoCloseable
             replaced.close();
             replaced = null;
         }
+        if (flow != null && flow.isStuck())
+        {
+            // Without revocation, the driver would keep trying to deliver the rest.
+            current.revokeOnClose();
+            target = target.withMtuLength(StreamFlow.SAFE_MTU_LENGTH);
+            return request == null ? ask(clock.nanoTime()) : takeReply(clock.nanoTime());
+        }
         if (current != null && current.isConnected())
         {
+            if (!wasConnected)
+            {
+                flow = StreamFlows.find(aeron, current);
+                askAtNs = clock.nanoTime();
+            }
             wasConnected = true;
             forgetRequest();
             return 0;
@@ -112,6 +129,8 @@ final class RenewedPublication implements AutoCloseable
         {
             replaced = publication;
             publication = answer;
+            flow = null;
+            wasConnected = false;
             askAtNs = nowNs + renewAfterNs;
         }
         else if (request.isFailed())
@@ -141,10 +160,23 @@ final class RenewedPublication implements AutoCloseable
         {
             publication = null;
             inUse = null;
+            flow = null;
             lost.close();
         }
         wasConnected = false;
         askAtNs = clock.nanoTime();
+    }
+
+    /** For the owner: the progress of the current publication; null if it is not known. */
+    StreamFlow flow()
+    {
+        return flow;
+    }
+
+    /** For the owner: the target of the next publication. */
+    StreamTarget target()
+    {
+        return target;
     }
 
     /** For the owner. */
@@ -166,6 +198,7 @@ final class RenewedPublication implements AutoCloseable
         forgetRequest();
         final ExclusivePublication current = publication;
         publication = null;
+        flow = null;
         CloseHelper.close(current);
         CloseHelper.close(replaced);
         replaced = null;

@@ -115,7 +115,7 @@ final class SealedSockets
     /** Begins a received stream. False if the sender must not send such a one, or it is another's. */
     boolean admit(final Session session, final int streamId, final int sessionId)
     {
-        if (streamId == Channels.PEERS_STREAM_ID && !session.party().isMember())
+        if (Channels.isBetweenMembers(streamId) && !session.party().isMember())
         {
             return false;
         }

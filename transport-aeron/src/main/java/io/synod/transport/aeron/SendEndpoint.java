@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,7 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.CachedNanoClock;
@@ -33,7 +35,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * threads share a processor.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
- * Aeron's invalid packets.
+ * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion.
  */
 public class SendEndpoint extends SendChannelEndpoint
 {
@@ -42,8 +44,13 @@ public class SendEndpoint extends SendChannelEndpoint
 
     private final CachedNanoClock clock;
     private final AtomicCounter invalidPackets;
+    private final AtomicCounter naks;
     /** By the ids of stream and publication. */
-    private final Long2ObjectHashMap<SentStream> streams = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<StreamFlow> streams = new Long2ObjectHashMap<>();
+    private final File directory;
+    private final ByteBuffer probeBuffer = ByteBuffer.allocateDirect(RttMeasurementFlyweight.HEADER_LENGTH);
+    /** Shared by all streams; null if each stream has its own destination. */
+    private final PathFlow path;
     /** Null if its datagrams wake nobody. */
     private SocketSleeper sleeper;
     /** Null if nobody tells whether there are datagrams. */
@@ -61,7 +68,10 @@ public class SendEndpoint extends SendChannelEndpoint
         super(udpChannel, statusIndicator, context);
         clock = context.senderCachedNanoClock();
         invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
+        naks = context.systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
         nextReceiveNs = clock.nanoTime();
+        directory = context.aeronDirectory();
+        path = connectAddress == null ? null : new PathFlow(clock.nanoTime());
     }
 
     /** What it needs of its media driver. Each may be null. */
@@ -76,7 +86,12 @@ public class SendEndpoint extends SendChannelEndpoint
     {
         final Session session =
             sealed == null ? null : sealed.sessionOf(publication.streamId(), udpChannel().remoteData().getPort());
-        streams.put(SealedSockets.key(publication.streamId(), publication.sessionId()), new SentStream(session));
+        final StreamFlow flow = new StreamFlow(path == null ? new PathFlow(clock.nanoTime()) : path,
+            new SentStream(session), publication, this::emit, probeBuffer, clock);
+        final long key = SealedSockets.key(publication.streamId(), publication.sessionId());
+        streams.put(key, flow);
+        flow.path.streams.add(flow);
+        StreamFlows.add(directory, key, flow);
         super.registerForSend(publication);
     }
 
@@ -84,22 +99,13 @@ public class SendEndpoint extends SendChannelEndpoint
     public void unregisterForSend(final NetworkPublication publication)
     {
         super.unregisterForSend(publication);
-        streams.remove(SealedSockets.key(publication.streamId(), publication.sessionId()));
-    }
-
-    /** Records a datagram in its stream, and returns the session to seal it in; null to seal it for the address. */
-    private Session onSend(final ByteBuffer frame)
-    {
-        // Data and setups have the ids in the same place.
-        final SentStream stream = streams.get(SealedSockets.key(
-            SentStream.intAt(frame, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
-            SentStream.intAt(frame, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
-        if (stream == null)
+        final long key = SealedSockets.key(publication.streamId(), publication.sessionId());
+        final StreamFlow flow = streams.remove(key);
+        if (flow != null)
         {
-            return null;
+            flow.path.streams.remove(flow);
+            StreamFlows.remove(directory, key);
         }
-        stream.onSend(frame);
-        return stream.session;
     }
 
     /** Whether to lose the datagram that is being sent. For sockets that simulate a faulty network. */
@@ -122,6 +128,7 @@ public class SendEndpoint extends SendChannelEndpoint
     public void close()
     {
         super.close();
+        streams.forEachLong((key, flow) -> StreamFlows.remove(directory, key));
         if (sleeper != null)
         {
             sleeper.forgetClosed();
@@ -131,35 +138,32 @@ public class SendEndpoint extends SendChannelEndpoint
     @Override
     public int send(final ByteBuffer buffer)
     {
-        final int length = buffer.remaining();
-        final Session session = onSend(buffer);
-        if (losesDatagram())
-        {
-            return length;
-        }
-        if (sealed == null || sendDatagramChannel == null)
-        {
-            return super.send(buffer);
-        }
-        final ByteBuffer datagram = sealed.seal(buffer, session, connectAddress, sendDatagramChannel);
-        return datagram != null && super.send(datagram) > 0 ? length : 0;
+        return send(buffer, null);
     }
 
+    /** The address is null if the socket is connected. */
     @Override
     public int send(final ByteBuffer buffer, final InetSocketAddress address)
     {
+        // Data and setups have the ids in the same place.
+        final StreamFlow flow = streams.get(SealedSockets.key(
+            SentStream.intAt(buffer, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
+            SentStream.intAt(buffer, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
+        return flow == null ? emit(buffer, null, address) : flow.send(buffer, address);
+    }
+
+    /** Seals a datagram in a session, or for the address if the session is null, and sends it. */
+    private int emit(final ByteBuffer buffer, final Session session, final InetSocketAddress address)
+    {
         final int length = buffer.remaining();
-        final Session session = onSend(buffer);
         if (losesDatagram())
         {
             return length;
         }
-        if (sealed == null || sendDatagramChannel == null)
-        {
-            return super.send(buffer, address);
-        }
-        final ByteBuffer datagram = sealed.seal(buffer, session, address, sendDatagramChannel);
-        return datagram != null && super.send(datagram, address) > 0 ? length : 0;
+        final ByteBuffer datagram = sealed == null || sendDatagramChannel == null ? buffer :
+            sealed.seal(buffer, session, address == null ? connectAddress : address, sendDatagramChannel);
+        return datagram != null && (address == null ? super.send(datagram) : super.send(datagram, address)) > 0 ?
+            length : 0;
     }
 
     @Override
@@ -190,15 +194,15 @@ public class SendEndpoint extends SendChannelEndpoint
             return true;
         }
         // All frames that a receiver sends have the ids right after the common header.
-        final SentStream stream = streams.get(SealedSockets.key(
+        final StreamFlow flow = streams.get(SealedSockets.key(
             frame.getInt(HeaderFlyweight.MIN_HEADER_LENGTH + Integer.BYTES, LITTLE_ENDIAN),
             frame.getInt(HeaderFlyweight.MIN_HEADER_LENGTH, LITTLE_ENDIAN)));
-        if (stream == null)
+        if (flow == null)
         {
             return true;
         }
         // A client's sessions with members are all in the name of that client.
-        final Party receiver = stream.session == null ? sealed.keys().party() : stream.session.party();
+        final Party receiver = flow.stream.session == null ? sealed.keys().party() : flow.stream.session.party();
         return receiver.name().equals(sender.party().name());
     }
 
@@ -210,11 +214,15 @@ public class SendEndpoint extends SendChannelEndpoint
         final InetSocketAddress source,
         final DriverConductorProxy conductor)
     {
-        final SentStream stream = streams.get(SealedSockets.key(status.streamId(), status.sessionId()));
-        if (stream == null || (status.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0 ||
-            counted(stream.allowsStatus(status.consumptionTermOffset(), status.receiverWindowLength())))
+        final StreamFlow flow = streams.get(SealedSockets.key(status.streamId(), status.sessionId()));
+        if (flow == null || (status.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0)
         {
             super.onStatusMessage(status, buffer, length, source, conductor);
+        }
+        else if (counted(flow.stream.allowsStatus(status.consumptionTermOffset(), status.receiverWindowLength())))
+        {
+            super.onStatusMessage(status, buffer, length, source, conductor);
+            flow.onStatus(status.consumptionTermId(), status.consumptionTermOffset());
         }
     }
 
@@ -222,10 +230,29 @@ public class SendEndpoint extends SendChannelEndpoint
     public void onNakMessage(
         final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source)
     {
-        final SentStream stream = streams.get(SealedSockets.key(nak.streamId(), nak.sessionId()));
-        if (stream != null && counted(stream.allowsNak(nak.termOffset(), nak.length())))
+        final StreamFlow flow = streams.get(SealedSockets.key(nak.streamId(), nak.sessionId()));
+        if (flow != null && counted(flow.stream.allowsNak(nak.termOffset(), nak.length())))
         {
-            super.onNakMessage(nak, buffer, length, source);
+            naks.incrementRelease();
+            flow.onNak(nak.termId(), nak.termOffset(), nak.length());
+        }
+    }
+
+    @Override
+    public void onRttMeasurement(
+        final RttMeasurementFlyweight frame,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source)
+    {
+        final StreamFlow flow = streams.get(SealedSockets.key(frame.streamId(), frame.sessionId()));
+        if (flow != null && (frame.flags() & RttMeasurementFlyweight.REPLY_FLAG) == 0)
+        {
+            flow.onEcho(frame.echoTimestampNs(), frame.receptionDelta());
+        }
+        else
+        {
+            super.onRttMeasurement(frame, buffer, length, source);
         }
     }
 

@@ -4,6 +4,7 @@ package io.synod.transport.aeron;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import org.agrona.BitUtil;
@@ -19,13 +20,17 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
  */
 final class SentStream
 {
+    private static final int SETUP_INITIAL_TERM_ID = 20;
     private static final int SETUP_TERM_LENGTH = 28;
+    private static final int SETUP_MTU_LENGTH = 32;
 
     /** The session of the client that the stream is for; null if it is for a member, or there are no credentials. */
     final Session session;
 
     /** 0 until the setup frame was sent, which comes before any data. */
     private int termLength;
+    private int initialTermId;
+    private int mtuLength;
     /** One bit for each aligned offset in a term. */
     private long[] starts;
 
@@ -34,20 +39,38 @@ final class SentStream
         this.session = session;
     }
 
-    /** Takes note of a datagram that Aeron sends, from the buffer's position to its limit. */
-    void onSend(final ByteBuffer datagram)
+    /** Whether a datagram holds data or padding. A heartbeat does not. */
+    static boolean hasData(final ByteBuffer datagram)
+    {
+        final int type = typeOf(datagram);
+        return (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) &&
+            intAt(datagram, 0) > 0;
+    }
+
+    private static int typeOf(final ByteBuffer datagram)
     {
         // The type is the upper half of this word.
-        final int type = intAt(datagram, HeaderFlyweight.VERSION_FIELD_OFFSET) >>> Short.SIZE;
+        return intAt(datagram, HeaderFlyweight.VERSION_FIELD_OFFSET) >>> Short.SIZE;
+    }
+
+    /**
+     * Takes note of a datagram that Aeron sends, from the buffer's position to its limit. Returns how many bytes of a
+     * term its frames fill.
+     */
+    int onSend(final ByteBuffer datagram)
+    {
+        final int type = typeOf(datagram);
+        int offset = 0;
         if (type == HeaderFlyweight.HDR_TYPE_SETUP && starts == null)
         {
             termLength = intAt(datagram, SETUP_TERM_LENGTH);
+            initialTermId = intAt(datagram, SETUP_INITIAL_TERM_ID);
+            mtuLength = intAt(datagram, SETUP_MTU_LENGTH);
             starts = new long[termLength / FRAME_ALIGNMENT / Long.SIZE];
         }
         else if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD)
         {
             final int termOffset = intAt(datagram, DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET);
-            int offset = 0;
             // The frame length of a heartbeat is 0.
             while (offset < datagram.remaining() && intAt(datagram, offset) > 0)
             {
@@ -56,6 +79,7 @@ final class SentStream
                 offset = next;
             }
         }
+        return offset;
     }
 
     /** Sets the first bit of a frame, and clears the others, which the previous term may have set. */
@@ -83,6 +107,27 @@ final class SentStream
     boolean allowsStatus(final int termOffset, final int windowLength)
     {
         return termOffset < termLength && windowLength <= termLength / 2;
+    }
+
+    long position(final int termId, final int termOffset)
+    {
+        return LogBufferDescriptor.computePosition(
+            termId, termOffset, Integer.numberOfTrailingZeros(termLength), initialTermId);
+    }
+
+    int initialTermId()
+    {
+        return initialTermId;
+    }
+
+    int termLength()
+    {
+        return termLength;
+    }
+
+    int mtuLength()
+    {
+        return mtuLength;
     }
 
     /** Reads a field of a frame that starts at the buffer's position. */

@@ -17,6 +17,11 @@ record StreamTarget(String host, int port, int termLength, int mtuLength, boolea
         return new StreamTarget(host, port, newTermLength, Channels.mtuLength(newTermLength, mtuLength), isSparse);
     }
 
+    StreamTarget withMtuLength(final int newMtuLength)
+    {
+        return new StreamTarget(host, port, termLength, newMtuLength, isSparse);
+    }
+
     /** Whether the host is a name, which must be looked up first. */
     boolean isNamed()
     {

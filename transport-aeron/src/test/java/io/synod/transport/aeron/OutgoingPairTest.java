@@ -15,6 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class OutgoingPairTest
 {
     private static final int SHORT_LENGTH = 10_000;
+    /** In the key of a stream's counter, after the registration id and the session id. */
+    private static final int STREAM_ID_OFFSET = Long.BYTES + Integer.BYTES;
     private static final int LONG_LENGTH = 1 << 20;
 
     private static byte[] frame(final int length, final int number)
@@ -42,7 +44,8 @@ class OutgoingPairTest
         final CountersReader counters = member.driver.aeron().countersReader();
         counters.forEach((counterId, typeId, key, label) ->
         {
-            if (typeId == AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID)
+            if (typeId == AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID &&
+                key.getInt(STREAM_ID_OFFSET) == Channels.PEERS_STREAM_ID)
             {
                 positions.add(counters.getCounterValue(counterId));
             }

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The traffic to one destination. Its streams share a {@link CongestionWindow}.
+ * <p>
+ * Aeron's status messages are rare and stop at the first gap, so they cannot tell what is in flight. The sender
+ * therefore puts <i>probes</i> between its datagrams: Aeron's RTT measurement frames, which every receiver echoes. An
+ * echo shows that all bytes before the probe have arrived or are lost. The echoed value holds the time and the byte
+ * count, so probes need no state here.
+ * <p>
+ * Belongs to the driver's sender thread, except for the methods that say otherwise.
+ */
+final class PathFlow
+{
+    /** From this round-trip time on, a path is not treated as a local network. */
+    static final long FAR_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** Datagrams up to this length may exceed the window, so that heartbeats and acknowledgements do not wait. */
+    static final int SHORT_LENGTH = 512;
+
+    private static final int SHORT_ALLOWANCE = 8 << 10;
+    private static final int PROBES_PER_WINDOW = 8;
+    /** An echo releases a burst of the bytes between two probes. The queues of a distant path may be short. */
+    private static final int PROBES_PER_FAR_WINDOW = 64;
+    private static final int MIN_DATAGRAMS_PER_PROBE = 3;
+    private static final int MAX_DATAGRAMS_PER_PROBE = 24;
+    private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MIN_PROBE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long MAX_SAMPLE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LOSSY_NS = TimeUnit.SECONDS.toNanos(5);
+    /** The loss rate covers about this much traffic, or this much time if that is less. */
+    private static final long RATE_BYTES = 16 << 20;
+    private static final long RATE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long MIN_RATE_BYTES = 128 << 10;
+    private static final long LOW_BITS = 0xFFFF_FFFFL;
+
+    final CongestionWindow window = new CongestionWindow();
+    final List<StreamFlow> streams = new ArrayList<>();
+
+    private final AtomicLong sentBytes = new AtomicLong();
+    private final AtomicLong resentBytes = new AtomicLong();
+    private volatile boolean isLossy;
+    private volatile boolean dropsLongDatagrams;
+    private volatile double lossRate;
+    private long probedThrough;
+    private long probedNs;
+    private long echoedNs;
+    private long lostNs;
+    private long rateSent;
+    private long rateLost;
+    private long rateHalvedNs;
+
+    PathFlow(final long nowNs)
+    {
+        probedNs = nowNs - PROBE_INTERVAL_NS;
+        echoedNs = nowNs;
+        rateHalvedNs = nowNs;
+    }
+
+    /** Whether the window allows a datagram with data now. */
+    boolean allows(final int length)
+    {
+        return window.inFlight() < (length > SHORT_LENGTH ? window.length() : 2 * window.length() + SHORT_ALLOWANCE);
+    }
+
+    void onSent(final int length, final boolean isResent, final long nowNs)
+    {
+        window.onSent(length, nowNs);
+        sentBytes.setRelease(window.sent());
+        rateSent += length;
+        if (isResent)
+        {
+            resentBytes.setRelease(resentBytes.getPlain() + length);
+        }
+    }
+
+    void onLost(final long bytes, final long nowNs)
+    {
+        window.onLost(bytes);
+        rateLost += bytes;
+        lostNs = nowNs;
+        isLossy = true;
+    }
+
+    void onLongDatagramsDropped()
+    {
+        dropsLongDatagrams = true;
+    }
+
+    /** Whether enough bytes or time have passed since the last probe. */
+    boolean isProbeDue(final long nowNs)
+    {
+        final long spacing = Math.min(window.length() / (isFar() ? PROBES_PER_FAR_WINDOW : PROBES_PER_WINDOW),
+            (long)MAX_DATAGRAMS_PER_PROBE * window.mtuLength());
+        final long unprobed = window.sent() - probedThrough;
+        return unprobed >= Math.max(spacing, (long)MIN_DATAGRAMS_PER_PROBE * window.mtuLength()) ||
+            window.inFlight() > 0 && nowNs - probedNs >= PROBE_INTERVAL_NS;
+    }
+
+    /** For a sender that waits for an echo: whether to probe again. The interval grows while no echo comes. */
+    boolean isProbeOverdue(final long nowNs)
+    {
+        final long timeoutNs = Math.max(window.roundTrip.averageNs() / 2, (nowNs - echoedNs) / 4);
+        return nowNs - probedNs >= Math.max(MIN_PROBE_TIMEOUT_NS, Math.min(PROBE_INTERVAL_NS, timeoutNs));
+    }
+
+    /** Returns the value for a probe that is sent now. */
+    long nextProbe(final long nowNs)
+    {
+        probedThrough = window.sent();
+        probedNs = nowNs;
+        return TimeUnit.NANOSECONDS.toMicros(nowNs) << Integer.SIZE | probedThrough & LOW_BITS;
+    }
+
+    /** Takes the echo of a probe. Ignores one that has been overtaken, or that no probe can have caused. */
+    void onEcho(final long value, final long nowNs)
+    {
+        final long through = probedThrough - (probedThrough - value & LOW_BITS);
+        final long micros = TimeUnit.NANOSECONDS.toMicros(nowNs) - (value >>> Integer.SIZE) & LOW_BITS;
+        final long sampleNs = TimeUnit.MICROSECONDS.toNanos(Math.max(1, micros));
+        if (through < window.cleared() || sampleNs > MAX_SAMPLE_NS)
+        {
+            return;
+        }
+        echoedNs = nowNs;
+        window.onCleared(through, sampleNs, nowNs);
+        if (isLossy && nowNs - lostNs >= LOSSY_NS)
+        {
+            isLossy = false;
+        }
+        if (rateSent > RATE_BYTES || nowNs - rateHalvedNs >= RATE_NS)
+        {
+            rateSent /= 2;
+            rateLost /= 2;
+            rateHalvedNs = nowNs;
+        }
+        lossRate = Math.min(1, (double)rateLost / Math.max(MIN_RATE_BYTES, rateSent));
+        for (int i = 0; i < streams.size(); i++)
+        {
+            streams.get(i).resendWaiting();
+        }
+    }
+
+    /** For any thread. */
+    boolean isFar()
+    {
+        return window.roundTrip.baseNs() >= FAR_NS;
+    }
+
+    /** For any thread: whether a datagram was lost in the last seconds. */
+    boolean isLossy()
+    {
+        return isLossy;
+    }
+
+    /** For any thread: whether the path delivers short datagrams, but has kept dropping a long one. */
+    boolean dropsLongDatagrams()
+    {
+        return dropsLongDatagrams;
+    }
+
+    /** For any thread: the share of the recent bytes that were lost. */
+    double lossRate()
+    {
+        return lossRate;
+    }
+
+    /** For any thread. Includes retransmissions. */
+    long sentBytes()
+    {
+        return sentBytes.get();
+    }
+
+    /** For any thread. */
+    long resentBytes()
+    {
+        return resentBytes.get();
+    }
+}

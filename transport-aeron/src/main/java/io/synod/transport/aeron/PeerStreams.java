@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import io.aeron.Aeron;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.transport.PeerAdapter;
+
+/**
+ * The streams to one peer. Frames are delivered reliably and in order, except for heartbeats: a heartbeat that waited
+ * behind other frames or for a retransmission would make a healthy member look dead. Whenever that could happen, it
+ * takes a separate stream, whose receiver skips lost datagrams. On a clear local network it stays in order, and shares
+ * datagrams with other frames.
+ */
+final class PeerStreams implements AutoCloseable
+{
+    /** Half of it may be in flight: several hundred heartbeats, which also carry read rounds. */
+    private static final int HEARTBEATS_TERM_LENGTH = 256 << 10;
+    private static final String OPTION = "peerTermLength";
+
+    private final OutgoingPair ordered;
+    /** Never connects to 0.0.3 and earlier. */
+    private final OutgoingStream heartbeats;
+    /** Null until a stream has connected. */
+    private volatile PathFlow path;
+
+    /** Begins to open the streams. */
+    PeerStreams(final Aeron aeron, final HostNames names, final MemberAddress peer, final TransportConfig config)
+    {
+        final StreamTarget target = Channels.publication(peer.host(), peer.port(), config.peerTermLength(), config);
+        ordered = new OutgoingPair(aeron, names, target, Channels.PEERS_STREAM_ID, config, OPTION);
+        final StreamTarget heartbeatsTarget = target
+            .withTermLength(Math.min(HEARTBEATS_TERM_LENGTH, target.termLength()))
+            .withMtuLength(PathFlow.SHORT_LENGTH);
+        heartbeats = new OutgoingStream(aeron, names, heartbeatsTarget, Channels.HEARTBEATS_STREAM_ID, OPTION);
+    }
+
+    boolean offer(
+        final DirectBuffer head,
+        final int headLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
+    {
+        if (PeerAdapter.templateId(head, 0, headLength) != HeartbeatDecoder.TEMPLATE_ID || !heartbeats.isConnected())
+        {
+            return ordered.offer(head, headLength, body, bodyOffset, bodyLength);
+        }
+        return ordered.isClear() && ordered.offer(head, headLength, body, bodyOffset, bodyLength) ||
+            heartbeats.offer(head, headLength, body, bodyOffset, bodyLength);
+    }
+
+    /** Continues to open the streams if they are not connected. Cheap if they are. */
+    void advance()
+    {
+        ordered.advance();
+        heartbeats.advance();
+        final PathFlow current = ordered.path();
+        if (current != null && current != path)
+        {
+            path = current;
+        }
+    }
+
+    /** Looks up the host again, if it is a name, and follows it to another address. */
+    void findHost()
+    {
+        ordered.findHost();
+        heartbeats.findHost();
+    }
+
+    boolean isConnected()
+    {
+        return ordered.isConnected();
+    }
+
+    /** For any thread: the traffic to the peer; null if it is not known. */
+    PathFlow path()
+    {
+        return path;
+    }
+
+    long count(final SendResult result)
+    {
+        return ordered.count(result) + heartbeats.count(result);
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(ordered, heartbeats);
+    }
+}

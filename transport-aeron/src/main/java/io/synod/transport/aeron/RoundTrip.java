@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The round-trip time of a path: its moving average, and its base value without queues. One thread adds samples, and
+ * any thread may read the results, which are 0 until the first sample.
+ */
+final class RoundTrip
+{
+    /** The base value is the minimum of the current and the previous period. */
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_JUMP_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int SAMPLES_OF_JUMP = 5;
+    private static final int AVERAGED_SAMPLES = 8;
+
+    private volatile long averageNs;
+    private volatile long baseNs;
+    private long periodStartNs;
+    private long periodMinNs;
+    private long jumpMinNs;
+    private int jumpSamples;
+
+    /**
+     * Adds a positive sample. If several in a row are far above the base value although the path is idle, the route has
+     * changed, and the base value follows immediately.
+     */
+    void add(final long sampleNs, final boolean isIdle, final long nowNs)
+    {
+        if (baseNs == 0)
+        {
+            averageNs = sampleNs;
+            startPeriod(sampleNs, sampleNs, nowNs);
+            return;
+        }
+        final long beforeNs = averageNs;
+        averageNs = beforeNs + (sampleNs - beforeNs) / AVERAGED_SAMPLES;
+        periodMinNs = Math.min(periodMinNs, sampleNs);
+        baseNs = Math.min(baseNs, sampleNs);
+        jumpMinNs = jumpSamples == 0 ? sampleNs : Math.min(jumpMinNs, sampleNs);
+        jumpSamples = isIdle && sampleNs > baseNs + baseNs / 2 + MIN_JUMP_NS ? jumpSamples + 1 : 0;
+        if (jumpSamples == SAMPLES_OF_JUMP)
+        {
+            averageNs = jumpMinNs;
+            startPeriod(jumpMinNs, jumpMinNs, nowNs);
+        }
+        else if (nowNs - periodStartNs >= PERIOD_NS)
+        {
+            startPeriod(periodMinNs, sampleNs, nowNs);
+        }
+    }
+
+    private void startPeriod(final long newBaseNs, final long sampleNs, final long nowNs)
+    {
+        baseNs = newBaseNs;
+        periodMinNs = sampleNs;
+        periodStartNs = nowNs;
+        jumpSamples = 0;
+    }
+
+    long averageNs()
+    {
+        return averageNs;
+    }
+
+    long baseNs()
+    {
+        return baseNs;
+    }
+}

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.synod.codecs.peer.FrameHeaderEncoder;
+import io.synod.codecs.peer.HeartbeatEncoder;
+import io.synod.transport.PeerAdapter;
+import io.synod.transport.client.LinkStatus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** One member sends to another over a {@link SimulatedLink}. The media drivers are real, but their time is virtual. */
+@Tag("slow")
+@Tag("once")
+class WideAreaTest
+{
+    private static final TransportConfig CONFIG = TransportConfig.defaults().withLoopbackMtuLength(1408);
+    private static final long TICK_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(60);
+    private static final long LEADER_TIMEOUT_MS = 300;
+    private static final int HEARTBEAT_LENGTH = 160;
+    private static final int NUMBER_OFFSET = FrameHeaderEncoder.ENCODED_LENGTH;
+
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+    private final UnsafeBuffer heartbeat = new UnsafeBuffer(new byte[HEARTBEAT_LENGTH]);
+    private final UnsafeBuffer frame = new UnsafeBuffer(new byte[1 << 20]);
+    private final List<Integer> numbers = new ArrayList<>();
+    private SimulatedLink link;
+    private TransportDriver senderDriver;
+    private TransportDriver receiverDriver;
+    private PeerChannels sender;
+    private PeerChannels receiver;
+    private int offered;
+    private long receivedBytes;
+    private long heartbeatDueNs;
+    private long heardNs;
+    private long longestSilenceNs;
+
+    @BeforeEach
+    void connect()
+    {
+        clock.update(TimeUnit.SECONDS.toNanos(1));
+        new FrameHeaderEncoder().wrap(heartbeat, 0)
+            .schemaId(FrameHeaderEncoder.SCHEMA_ID).templateId(HeartbeatEncoder.TEMPLATE_ID);
+        final MemberAddresses members = Sockets.members("127.0.0.1", 2);
+        link = new SimulatedLink(members.address(1).port());
+        senderDriver = TransportDriver.launch(CONFIG, clock, errors::add);
+        receiverDriver = TransportDriver.launch(CONFIG, clock, errors::add);
+        sender = new PeerChannels(senderDriver, CONFIG,
+            MemberAddresses.parse(members.address(0) + ",1=127.0.0.1:" + link.port()), 0, HostNames.SYSTEM);
+        receiver = new PeerChannels(receiverDriver, CONFIG, members, 1, HostNames.SYSTEM);
+        awaitStreams();
+    }
+
+    /** Aeron opens streams on another thread, so virtual time must not run ahead of real time meanwhile. */
+    private void awaitStreams()
+    {
+        final long offsetNs = System.nanoTime() - clock.nanoTime();
+        final long untilNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
+        Await.until("connected", () ->
+        {
+            if (System.nanoTime() - offsetNs > clock.nanoTime())
+            {
+                tick();
+            }
+        }, () -> sender.isConnected(1) && clock.nanoTime() > untilNs);
+    }
+
+    @AfterEach
+    void close()
+    {
+        CloseHelper.closeAll(sender, receiver, senderDriver, receiverDriver, link);
+        assertEquals(List.of(), errors);
+    }
+
+    private void tick()
+    {
+        clock.advance(TICK_NS);
+        if (clock.nanoTime() >= heartbeatDueNs && sender.offer(1, heartbeat, HEARTBEAT_LENGTH, heartbeat, 0, 0))
+        {
+            heartbeatDueNs = clock.nanoTime() + HEARTBEAT_NS;
+        }
+        int work = 1;
+        for (int i = 0; work > 0 && i < 100; i++)
+        {
+            sender.poll(this::onFrame, Member.LIMIT);
+            work = senderDriver.doWork() + link.poll(clock.nanoTime()) + receiverDriver.doWork() +
+                receiver.poll(this::onFrame, Member.LIMIT);
+        }
+        longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
+    }
+
+    private void onFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (PeerAdapter.templateId(buffer, offset, length) == HeartbeatEncoder.TEMPLATE_ID)
+        {
+            heardNs = clock.nanoTime();
+        }
+        else
+        {
+            numbers.add(buffer.getInt(offset + NUMBER_OFFSET));
+            receivedBytes += length;
+        }
+    }
+
+    private boolean offer(final int length)
+    {
+        frame.putInt(NUMBER_OFFSET, offered);
+        final boolean isTaken = sender.offer(1, frame, length, frame, 0, 0);
+        offered += isTaken ? 1 : 0;
+        return isTaken;
+    }
+
+    /** Runs for a time, saturating the stream with frames unless their length is 0. Returns the megabytes a second. */
+    private double run(final int seconds, final int frameLength)
+    {
+        final long before = receivedBytes;
+        final long endNs = clock.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (clock.nanoTime() < endNs)
+        {
+            boolean hasRoom = frameLength > 0;
+            while (hasRoom)
+            {
+                hasRoom = offer(frameLength);
+            }
+            tick();
+        }
+        return (receivedBytes - before) / 1e6 / seconds;
+    }
+
+    private void shape(final int roundTripMs, final double lossPercent, final double megabits)
+    {
+        link.roundTripMs = roundTripMs;
+        link.lossPercent = lossPercent;
+        link.megabits = megabits;
+        run(1, 0);
+        longestSilenceNs = 0;
+        link.forwardBytes = 0;
+    }
+
+    private void assertAliveAndInOrder()
+    {
+        final long silenceMs = TimeUnit.NANOSECONDS.toMillis(longestSilenceNs);
+        assertTrue(silenceMs < LEADER_TIMEOUT_MS, "no heartbeat for " + silenceMs + " ms");
+        for (int i = 0; i < numbers.size(); i++)
+        {
+            assertEquals(i, numbers.get(i));
+        }
+    }
+
+    @ParameterizedTest(name = "{0} ms, {1} % loss, {2} Mbit/s, queue of {3} ms, frames of {4} bytes")
+    @CsvSource({
+        "20, 0, 2, 50, 100000, 10, 0.19, 1.3",
+        "150, 1, 2, 50, 1024, 10, 0.12, 1.5",
+        "2, 0, 100, 50, 1000000, 2, 9, 1.3",
+        "80, 0, 20, 5, 1024, 6, 1.0, 1.3",
+        "80, 0, 250, 50, 16384, 2, 20, 1.3",
+        "80, 1, 250, 50, 16384, 2, 10, 1.5",
+        "150, 1, 100, 50, 1000000, 3, 5, 1.5" })
+    void aSaturatedLinkIsUsedWellAndCarriesHeartbeats(
+        final int roundTripMs,
+        final double lossPercent,
+        final double megabits,
+        final int queueMs,
+        final int frameLength,
+        final int seconds,
+        final double minMegabytesPerSecond,
+        final double maxOverhead)
+    {
+        link.queueMs = queueMs;
+        shape(roundTripMs, lossPercent, megabits);
+        run(2, frameLength);
+        final long bytesBefore = link.forwardBytes;
+        final double rate = run(seconds, frameLength);
+        final double overhead = (link.forwardBytes - bytesBefore) / 1e6 / seconds / rate;
+        assertAliveAndInOrder();
+        assertTrue(rate >= minMegabytesPerSecond, rate + " MB/s");
+        assertTrue(overhead <= maxOverhead, overhead + " bytes on the link for each byte delivered");
+    }
+
+    @Test
+    void theLinkStatusShowsRoundTripAndLoss()
+    {
+        shape(80, 2, 0);
+        run(2, 1024);
+        final LinkStatus status = sender.links().get(0);
+        assertEquals(1, status.peerId());
+        assertEquals(80, status.roundTripNs() / 1e6, 3);
+        assertEquals(0.02, status.lossRatio(), 0.01);
+        assertEquals(0.02, (double)status.resentBytes() / status.sentBytes(), 0.01);
+        assertEquals(0, status.reducedMtuLength());
+    }
+
+    @Test
+    void aLostHeartbeatDoesNotDelayTheNextOnes()
+    {
+        shape(150, 3, 0);
+        run(30, 0);
+        assertAliveAndInOrder();
+    }
+
+    @ParameterizedTest(name = "{0} ms")
+    @CsvSource({ "20", "80" })
+    void aTcpFlowKeepsAQuarterOfTheLink(final int roundTripMs)
+    {
+        shape(roundTripMs, 0, 20);
+        run(3, 16384);
+        link.competitor = link.new RenoFlow();
+        final double rate = run(20, 16384);
+        final double tcpRate = link.competitor.deliveredBytes / 1e6 / 20;
+        assertTrue(tcpRate >= 2.5 / 4 && rate >= 2.5 / 4, "TCP " + tcpRate + " MB/s, Synod " + rate + " MB/s");
+        assertAliveAndInOrder();
+    }
+
+    @Test
+    void shortAndLongFramesStayInOrderOnANarrowLossyLink()
+    {
+        shape(80, 1, 10);
+        for (int round = 0; round < 3; round++)
+        {
+            for (final int length : new int[]{ 100_000, 100_000, 1_000_000, 100 })
+            {
+                Await.until("offered", this::tick, () -> offer(length));
+                final long pauseEndNs = clock.nanoTime() + 2 * OutgoingPair.SILENCE_NS;
+                Await.until("a pause", this::tick, () -> clock.nanoTime() > pauseEndNs);
+            }
+            run(8, 0);
+        }
+        assertEquals(offered, numbers.size());
+        assertAliveAndInOrder();
+    }
+
+    @Test
+    void aPathThatSilentlyDropsLongPacketsGetsShorterOnes()
+    {
+        link.maxPacketLength = 1280;
+        shape(20, 0, 0);
+        assertTrue(offer(2000));
+        run(1, 0);
+        awaitStreams();
+        // The first frame is lost with its stream. The protocol would send it again.
+        assertTrue(offer(2000));
+        run(1, 0);
+        assertEquals(List.of(1), numbers);
+        assertEquals(StreamFlow.SAFE_MTU_LENGTH, sender.links().get(0).reducedMtuLength());
+        assertTrue(TimeUnit.NANOSECONDS.toMillis(longestSilenceNs) < LEADER_TIMEOUT_MS);
+    }
+}
