@@ -314,6 +314,17 @@
         <field name="unknownSecretPeers" id="3" type="int64" description="Bits of the peers that seem to use a secret that it lacks"/>
     </sbe:message>
 
+    <sbe:message name="LinkStatus" id="40" description="Before a Status: the member's link to one peer">
+        <field name="nonce" id="1" type="int64" description="Of the query"/>
+        <field name="roundTripNs" id="2" type="int64" description="Recent average"/>
+        <field name="sentBytes" id="3" type="int64" description="Including retransmissions"/>
+        <field name="resentBytes" id="4" type="int64" description="Retransmitted"/>
+        <field name="peerId" id="5" type="int32" description="Member id"/>
+        <field name="lostPerMillion" id="6" type="int32" description="Of the recent bytes"/>
+        <field name="reducedMtuLength" id="7" type="int32" description="If the path drops longer datagrams; otherwise 0"/>
+        <field name="receiveBufferLimit" id="8" type="int32" description="If the system grants less than asked; otherwise 0"/>
+    </sbe:message>
+
     <sbe:message name="Commands" id="41" description="A part of an entry of the order, for a subscription">
         <field name="subscriptionId" id="1" type="int64" description="Which"/>
         <field name="firstSequence" id="2" type="Sequence" description="Of the entry's first command"/>

@@ -4,12 +4,15 @@ package io.synod.client;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.KeyStatus;
+import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
@@ -62,6 +65,7 @@ public final class AdminRequests
         private String addresses = "";
         private LogStatus log;
         private KeyStatus keys;
+        private final Map<Integer, LinkStatus> links = new TreeMap<>();
         private final List<Alarm> alarms = new ArrayList<>();
     }
 
@@ -205,6 +209,11 @@ public final class AdminRequests
         partsOf(memberId, repliedNonce).keys = keys;
     }
 
+    void onLinkStatus(final int memberId, final long repliedNonce, final LinkStatus link)
+    {
+        partsOf(memberId, repliedNonce).links.put(link.peerId(), link);
+    }
+
     void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
     {
         final List<Alarm> alarms = partsOf(memberId, repliedNonce).alarms;
@@ -219,6 +228,7 @@ public final class AdminRequests
         status.members = before.addresses;
         status.log = before.log;
         status.keys = before.keys;
+        status.links.addAll(before.links.values());
         status.alarms = new ArrayList<>(before.alarms);
         final ClusterMembers cluster = members.clusterOf(memberId);
         if (cluster != null)

@@ -12,6 +12,7 @@ import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.KeyStatus;
+import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
@@ -470,6 +471,12 @@ public final class ClientCore extends MemberCore
     public void onKeyStatus(final int memberId, final long nonce, final KeyStatus keys)
     {
         admin.onKeyStatus(memberId, nonce, keys);
+    }
+
+    @Override
+    public void onLinkStatus(final int memberId, final long nonce, final LinkStatus link)
+    {
+        admin.onLinkStatus(memberId, nonce, link);
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class Diagnosis
         now.stream().filter(answer -> answer.status() == null).forEach(this::lookAtSilence);
         new KeyDiagnosis(now).look(symptoms);
         new LinkDiagnosis(now, lists, symptoms).look();
+        new PathDiagnosis(before, now, symptoms).look();
         for (int i = 0; i < now.size(); i++)
         {
             if (now.get(i).status() != null)

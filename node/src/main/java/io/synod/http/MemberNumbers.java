@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.http;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import io.synod.member.MemberMetrics;
 import io.synod.member.Metric;
@@ -11,6 +13,7 @@ import io.synod.member.Release;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.LinkStatus;
 
 /** Everything that {@link Metric} lists, and what is kept beside, for Prometheus. What is not known now is left out. */
 final class MemberNumbers
@@ -58,7 +61,26 @@ final class MemberNumbers
         {
             page.add("peer=\"" + id + "\",", metrics.roundTimes(id));
         }
+        addLinks(metrics.links(), page);
         return page.process().toString();
+    }
+
+    private static void addLinks(final List<LinkStatus> links, final MetricsPage page)
+    {
+        page.begin("gauge", "synod_link_round_trip_seconds", "Recent average network round-trip time to a peer.");
+        addEach(links, link -> link.roundTripNs() / 1e9, page);
+        page.begin("gauge", "synod_link_loss_ratio", "Share of the recent bytes to a peer that were lost.");
+        addEach(links, LinkStatus::lossRatio, page);
+        page.begin("counter", "synod_link_sent_bytes_total", "Bytes sent to a peer, including retransmissions.");
+        addEach(links, LinkStatus::sentBytes, page);
+        page.begin("counter", "synod_link_retransmitted_bytes_total", "Bytes retransmitted to a peer.");
+        addEach(links, LinkStatus::resentBytes, page);
+    }
+
+    private static void addEach(
+        final List<LinkStatus> links, final Function<LinkStatus, Number> value, final MetricsPage page)
+    {
+        links.forEach(link -> page.add("peer=\"" + link.peerId() + '"', value.apply(link)));
     }
 
     private static void add(final Metric metric, final MemberMetrics metrics, final MetricsPage page)

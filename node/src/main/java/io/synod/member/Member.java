@@ -76,6 +76,7 @@ public final class Member implements AutoCloseable
         this.journal = journal;
         this.metrics = metrics;
         this.peers = peers;
+        metrics.links(peers::links);
         this.ingress = ingress;
         this.snapshots = snapshots;
         // The syncer's thread may make a file before the replica's thread says so.

@@ -2,6 +2,8 @@
 package io.synod.member;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.agrona.concurrent.AtomicBuffer;
@@ -9,6 +11,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
 import io.synod.transport.client.KeyStatus;
+import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
@@ -26,6 +29,7 @@ public final class MemberMetrics
     private final Alarms alarms = new Alarms();
     private final ElectionCauses elections = new ElectionCauses(this);
     private volatile String members = "";
+    private volatile Supplier<List<LinkStatus>> links = List::of;
     private final Histogram forceTimes = new Histogram();
     private final Histogram commandTimes = new Histogram();
     private final Histogram[] roundTimes = Stream.generate(Histogram::new).limit(Long.SIZE).toArray(Histogram[]::new);
@@ -69,6 +73,7 @@ public final class MemberMetrics
         status.members = members;
         status.alarms = alarms.now();
         status.log = logStatus();
+        status.links.addAll(links());
         final long fingerprint = get(Metric.KEYS_FINGERPRINT);
         status.keys = fingerprint == 0 ? null : new KeyStatus(fingerprint, get(Metric.UNKNOWN_SECRET));
         status.role = (int)get(Metric.ROLE);
@@ -155,6 +160,18 @@ public final class MemberMetrics
     public Histogram roundTimes(final int peer)
     {
         return roundTimes[peer];
+    }
+
+    /** Sets the source of {@link #links()}, which any thread may call. */
+    void links(final Supplier<List<LinkStatus>> source)
+    {
+        links = source;
+    }
+
+    /** The measurements of the links to peers. For any thread; not in shared memory. */
+    public List<LinkStatus> links()
+    {
+        return links.get();
     }
 
     /** The counter of a metric, for libraries that count by themselves. */

@@ -81,6 +81,7 @@ final class Connection
         {
             answers.sendKeyStatus(nonce, status.keys);
         }
+        status.links.forEach(link -> answers.sendLinkStatus(nonce, link));
         status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));
         answers.sendStatus(nonce, status);
     }

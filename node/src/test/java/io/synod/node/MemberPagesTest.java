@@ -134,6 +134,8 @@ final class MemberPagesTest
             final int peer = (leaderId + 1) % 3;
             TestCluster.await("the rounds to a peer are measured",
                 () -> value(leader, "synod_peer_round_seconds_count{peer=\"" + peer + "\"}") >= COMMANDS);
+            assertTrue(value(leader, "synod_link_round_trip_seconds{peer=\"" + peer + "\"}") > 0);
+            assertTrue(value(leader, "synod_link_sent_bytes_total{peer=\"" + peer + "\"}") > COMMANDS);
             assertTrue(value(cluster.node(peer), "synod_disk_force_seconds_count") > 0);
             assertEquals(1, value(leader, "synod_hears{peer=\"" + peer + "\"}"));
             assertEquals(1, value(leader, "synod_elections_total{cause=\"no_leader\"}"));

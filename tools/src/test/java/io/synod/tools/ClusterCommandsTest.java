@@ -132,6 +132,7 @@ final class ClusterCommandsTest
         final Run status = Processes.synod("status", "--members", all(), "--timeout", "20000");
         assertEquals(0, status.exitCode(), status.out());
         assertEquals(2, status.out().lines().filter(line -> line.contains(" follower ")).count(), status.out());
+        assertEquals(6, status.out().lines().filter(line -> line.matches(". -> . .* ms .*")).count(), status.out());
         assertEquals(1, status.out().lines().filter(line -> line.contains(" leader ")).count(), status.out());
         assertHolds(status.out(), " leads, ballot ");
         assertHolds(status.out(), "last backup: none recorded");

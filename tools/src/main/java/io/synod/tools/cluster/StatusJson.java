@@ -12,6 +12,7 @@ import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.NamedPosition;
 import io.synod.node.NodeReport;
 import io.synod.transport.client.Alarm;
+import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.Keys;
@@ -86,6 +87,12 @@ final class StatusJson
         {
             json.writeStringField("keysFingerprint", Keys.fingerprintText(status.keys.fingerprint()));
         }
+        json.writeArrayFieldStart("links");
+        for (final LinkStatus link : status.links)
+        {
+            write(json, link);
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("alarms");
         for (final Alarm alarm : status.alarms)
         {
@@ -100,6 +107,19 @@ final class StatusJson
         {
             write(json, status.log);
         }
+    }
+
+    private static void write(final JsonGenerator json, final LinkStatus link) throws IOException
+    {
+        json.writeStartObject();
+        json.writeNumberField("peer", link.peerId());
+        json.writeNumberField("roundTripNs", link.roundTripNs());
+        json.writeNumberField("lossRatio", link.lossRatio());
+        json.writeNumberField("sentBytes", link.sentBytes());
+        json.writeNumberField("retransmittedBytes", link.resentBytes());
+        json.writeNumberField("reducedMtuLength", link.reducedMtuLength());
+        json.writeNumberField("receiveBufferLimit", link.receiveBufferLimit());
+        json.writeEndObject();
     }
 
     private static void write(final JsonGenerator json, final LogStatus log) throws IOException

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.synod.diagnosis.LinkWords;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.NodeReport;
@@ -49,6 +50,7 @@ final class StatusTable
             out.println("last backup: " + StatusWords.lastBackup(answers));
         }
         LogTable.print(out, answers);
+        LinkWords.print(out, answers);
     }
 
     /** One line, unless an upgrade is under way. */

@@ -25,6 +25,7 @@ import io.synod.codecs.client.ExpectedDecoder;
 import io.synod.codecs.client.FeedStateDecoder;
 import io.synod.codecs.client.KeepAliveDecoder;
 import io.synod.codecs.client.KeyStatusDecoder;
+import io.synod.codecs.client.LinkStatusDecoder;
 import io.synod.codecs.client.LogStatusDecoder;
 import io.synod.codecs.client.MachineAnswerDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
@@ -85,6 +86,7 @@ final class ClientFormats
         .withBody(MemberListDecoder.TEMPLATE_ID, MemberListDecoder.BLOCK_LENGTH)
         .with(LogStatusDecoder.TEMPLATE_ID, LogStatusDecoder.BLOCK_LENGTH)
         .with(KeyStatusDecoder.TEMPLATE_ID, KeyStatusDecoder.BLOCK_LENGTH)
+        .with(LinkStatusDecoder.TEMPLATE_ID, LinkStatusDecoder.BLOCK_LENGTH)
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)
         .withBody(SavedPositionDecoder.TEMPLATE_ID, SavedPositionDecoder.BLOCK_LENGTH)

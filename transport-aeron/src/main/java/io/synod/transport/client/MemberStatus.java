@@ -143,6 +143,9 @@ public final class MemberStatus
     /** This member's view of every member, including itself. */
     public final List<Peer> peers = new ArrayList<>();
 
+    /** The member's links to the peers that it has reached; empty if its release does not report them. */
+    public final List<LinkStatus> links = new ArrayList<>();
+
     /** Returns the member's role, or {@link Role#UNKNOWN} for a code that this release does not know. */
     public Role role()
     {

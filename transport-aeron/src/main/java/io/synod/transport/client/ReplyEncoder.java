@@ -14,6 +14,7 @@ import io.synod.codecs.client.AnswersLostEncoder;
 import io.synod.codecs.client.ClusterMembersEncoder;
 import io.synod.codecs.client.ExpectedEncoder;
 import io.synod.codecs.client.KeyStatusEncoder;
+import io.synod.codecs.client.LinkStatusEncoder;
 import io.synod.codecs.client.LogStatusEncoder;
 import io.synod.codecs.client.MachineAnswerEncoder;
 import io.synod.codecs.client.MemberChangedEncoder;
@@ -55,6 +56,7 @@ public final class ReplyEncoder implements ReplyOutbox
     private final MemberListEncoder memberList = new MemberListEncoder();
     private final LogStatusEncoder logStatus = new LogStatusEncoder();
     private final KeyStatusEncoder keyStatus = new KeyStatusEncoder();
+    private final LinkStatusEncoder linkStatus = new LinkStatusEncoder();
     private final AlarmEncoder alarmEncoder = new AlarmEncoder();
     private final SnapshotTakenEncoder snapshotTaken = new SnapshotTakenEncoder();
     private final MemberChangedEncoder memberChanged = new MemberChangedEncoder();
@@ -243,6 +245,21 @@ public final class ReplyEncoder implements ReplyOutbox
             .fingerprint(status.fingerprint())
             .unknownSecretPeers(status.unknownSecretPeers());
         return head.send(KeyStatusEncoder.TEMPLATE_ID, KeyStatusEncoder.BLOCK_LENGTH, keyStatus.limit());
+    }
+
+    @Override
+    public boolean sendLinkStatus(final long nonce, final LinkStatus status)
+    {
+        linkStatus.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .roundTripNs(status.roundTripNs())
+            .sentBytes(status.sentBytes())
+            .resentBytes(status.resentBytes())
+            .peerId(status.peerId())
+            .lostPerMillion(status.lostPerMillion())
+            .reducedMtuLength(status.reducedMtuLength())
+            .receiveBufferLimit(status.receiveBufferLimit());
+        return head.send(LinkStatusEncoder.TEMPLATE_ID, LinkStatusEncoder.BLOCK_LENGTH, linkStatus.limit());
     }
 
     @Override

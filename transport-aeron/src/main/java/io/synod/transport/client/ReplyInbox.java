@@ -80,6 +80,11 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
+    default void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
+    {
+        // Only clients that send such a request need this.
+    }
+
     default void onAlarm(final int memberId, final long nonce, final Alarm alarm)
     {
         // Only clients that send such a request need this.

@@ -55,6 +55,13 @@ public interface ReplyOutbox
         return true;
     }
 
+    /** Sends the measurements of one link of this member. Its status follows. */
+    default boolean sendLinkStatus(final long nonce, final LinkStatus status)
+    {
+        // Only implementations that send over a network need this.
+        return true;
+    }
+
     /** Sends what this member keeps of the log. Its status follows. */
     default boolean sendLogStatus(final long nonce, final LogStatus status)
     {

@@ -10,6 +10,7 @@ import io.synod.codecs.client.AnswersLostDecoder;
 import io.synod.codecs.client.ClusterMembersDecoder;
 import io.synod.codecs.client.ExpectedDecoder;
 import io.synod.codecs.client.KeyStatusDecoder;
+import io.synod.codecs.client.LinkStatusDecoder;
 import io.synod.codecs.client.LogStatusDecoder;
 import io.synod.codecs.client.MachineAnswerDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
@@ -43,6 +44,7 @@ final class ReplyReader
     private final MemberChangedDecoder memberChanged = new MemberChangedDecoder();
     private final ClusterMembersDecoder clusterMembers = new ClusterMembersDecoder();
     private final KeyStatusDecoder keyStatus = new KeyStatusDecoder();
+    private final LinkStatusDecoder link = new LinkStatusDecoder();
     private final AlarmDecoder alarm = new AlarmDecoder();
     private final AnswerPartDecoder answerPart = new AnswerPartDecoder();
     private final AnswersLostDecoder answersLost = new AnswersLostDecoder();
@@ -76,6 +78,7 @@ final class ReplyReader
             case MemberListDecoder.TEMPLATE_ID -> onMemberList(buffer, offset, layout, memberId);
             case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
             case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
+            case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(buffer, block, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);
             case SnapshotTakenDecoder.TEMPLATE_ID -> onSnapshotTaken(buffer, block, layout, memberId);
             case SavedPositionDecoder.TEMPLATE_ID -> onSavedPosition(buffer, offset, layout, memberId);
@@ -375,6 +378,25 @@ final class ReplyReader
         keyStatus.wrap(buffer, block, layout.blockLength(), layout.version());
         inbox.onKeyStatus(
             memberId, keyStatus.nonce(), new KeyStatus(keyStatus.fingerprint(), keyStatus.unknownSecretPeers()));
+        return FrameError.NONE;
+    }
+
+    private FrameError onLinkStatus(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    {
+        link.wrap(buffer, block, layout.blockLength(), layout.version());
+        if (!FieldRules.isMemberId(link.peerId()))
+        {
+            return FrameError.MEMBER;
+        }
+        if (link.roundTripNs() < 0 || link.sentBytes() < 0 || link.resentBytes() < 0 || link.lostPerMillion() < 0 ||
+            link.lostPerMillion() > LinkStatus.MILLION || link.reducedMtuLength() < 0 || link.receiveBufferLimit() < 0)
+        {
+            return FrameError.RANGE;
+        }
+        inbox.onLinkStatus(memberId, link.nonce(), new LinkStatus(link.peerId(), link.roundTripNs(),
+            link.lostPerMillion(), link.sentBytes(), link.resentBytes(), link.reducedMtuLength(),
+            link.receiveBufferLimit()));
         return FrameError.NONE;
     }
 

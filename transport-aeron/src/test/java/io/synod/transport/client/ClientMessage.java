@@ -52,6 +52,7 @@ enum ClientMessage
     MEMBER_LIST,
     LOG_STATUS,
     KEY_STATUS,
+    LINK_STATUS,
     ALARM,
     SNAPSHOT_TAKEN,
     SNAPSHOT_TAKEN_NOT,
@@ -115,6 +116,7 @@ enum ClientMessage
             case MEMBER_LIST -> to.answers().sendMemberList(NONCE, "0=a:20110,1=[::1]:20110");
             case LOG_STATUS -> to.answers().sendLogStatus(NONCE, logStatus());
             case KEY_STATUS -> to.answers().sendKeyStatus(NONCE, new KeyStatus(0x1234_5678_9ABCL, 0b100));
+            case LINK_STATUS -> to.answers().sendLinkStatus(NONCE, linkStatus());
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));
@@ -221,6 +223,11 @@ enum ClientMessage
     private static Alarm alarm()
     {
         return new Alarm(AlarmKind.DISK_FULL, 5000, "only 4096 bytes are free");
+    }
+
+    private static LinkStatus linkStatus()
+    {
+        return new LinkStatus(2, 80_000_000, 10_000, 1 << 20, 1408, 1152, 212_992);
     }
 
     static LogStatus logStatus()

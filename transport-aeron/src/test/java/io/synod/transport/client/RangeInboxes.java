@@ -335,6 +335,12 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
+    {
+        from(memberId);
+    }
+
+    @Override
     public void onLogStatus(final int memberId, final long nonce, final LogStatus status)
     {
         from(memberId);
