@@ -162,6 +162,10 @@
         <field name="readRound" id="8" type="int64" sinceVersion="1" description="Of a leader, for reads; 0 for none"/>
         <field name="answeredRound" id="9" type="int64" sinceVersion="1" description="Of the followed leader; 0 for none"/>
         <field name="holdsBackNs" id="10" type="int64" sinceVersion="1" description="If it is elected; for leases"/>
+        <field name="sentNs" id="11" type="int64" sinceVersion="3" description="The sender's clock; 0 for none"/>
+        <field name="echoNs" id="12" type="int64" sinceVersion="3" description="The receiver's last sentNs, plus the time since it arrived; 0 for none"/>
+        <field name="sendingLength" id="13" type="int32" sinceVersion="3" description="Of the longest entry in flight to the receiver; 0 for none"/>
+        <field name="priority" id="14" type="int32" sinceVersion="3" description="0 to 8; any other value if the sender is not ready to lead"/>
     </sbe:message>
 
     <sbe:message name="Fetch" id="9" description="Asks for entries: to fill a hole, or for bodies in a campaign">

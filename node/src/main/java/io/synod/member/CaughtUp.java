@@ -42,6 +42,7 @@ final class CaughtUp
         this.membership = membership;
         this.metrics = metrics;
         sequence = isMachineHosted ? NOT_KNOWN : 0;
+        replica.hostReady(false);
     }
 
     /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
@@ -92,6 +93,7 @@ final class CaughtUp
         if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && !membership.isNextVoter())
         {
             hasLog = true;
+            replica.hostReady(true);
             metrics.set(Metric.CAUGHT_UP, 1);
         }
     }

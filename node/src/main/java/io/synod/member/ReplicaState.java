@@ -16,6 +16,7 @@ import io.synod.hosting.HostedLimit;
 import io.synod.hosting.MachineHost;
 import io.synod.journal.MappedJournal;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
@@ -141,7 +142,10 @@ final class ReplicaState
 
     void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        peerAdapter.onFrame(buffer, offset, length);
+        if (peerAdapter.onFrame(buffer, offset, length))
+        {
+            replica.onTraffic(peerAdapter.senderId());
+        }
     }
 
     void onDigestFrame(final DirectBuffer buffer, final int offset, final int length)
@@ -234,21 +238,29 @@ final class ReplicaState
         return view.proposedThrough() - replica.decidedThrough();
     }
 
-    /** Hands leadership to the peer that has accepted most. False if this member does not lead, or hears no peer. */
+    /**
+     * Hands leadership to the peer that has the best priority, and among those has accepted most. False if this member
+     * does not lead, or hears no peer.
+     */
     boolean handOver()
     {
         int best = MemberSet.NOBODY;
         final long peers = MemberSet.without(group.voters(), config.memberId());
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            final boolean isBetter = best == MemberSet.NOBODY ||
-                view.acceptedThroughOf(peer) > view.acceptedThroughOf(best);
+            final boolean isBetter = best == MemberSet.NOBODY || rank(peer) < rank(best) ||
+                rank(peer) == rank(best) && view.acceptedThroughOf(peer) > view.acceptedThroughOf(best);
             if (view.isHeard(peer) && isBetter)
             {
                 best = peer;
             }
         }
         return best != MemberSet.NOBODY && replica.transferLeadership(best) >= 0;
+    }
+
+    private int rank(final int peer)
+    {
+        return view.priorityOf(peer) == Heartbeat.NOT_READY ? Integer.MAX_VALUE : view.priorityOf(peer);
     }
 
     private void publishRole()

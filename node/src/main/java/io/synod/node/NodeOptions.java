@@ -103,7 +103,8 @@ final class NodeOptions
         "before it acknowledges commands. Set it on all members. Unsafe where machines can be suspended.")
         .byDefault(0L).constraint("at most `timing.leaderTimeout`"));
     static final Option<Integer> PRIORITY = config(NodeConfig::priority, Option.of("priority", COUNT,
-        "Lower numbers are preferred as leader. Each step delays a candidacy by a quarter of `timing.leaderTimeout`.")
+        "Lower numbers are preferred as leader, and take over once they have caught up. Each step delays a " +
+        "candidacy by a quarter of `timing.leaderTimeout`.")
         .byDefault(0).range("0", "8"));
     static final Option<Long> SESSION_TIMEOUT = config(NodeConfig::sessionTimeoutNs,
         Option.of("sessionTimeout", DURATION,
@@ -125,7 +126,7 @@ final class NodeOptions
         "Members elect a new leader after this much silence.")
         .constraint("at least 3 heartbeats");
     static final Option<Long> RETRANSMIT_INTERVAL = timing(Timing::retransmitIntervalNs, "timing.retransmitInterval",
-        "Unanswered messages are sent again after this time.")
+        "Unanswered messages are sent again after this time, or after two round trips if that is longer.")
         .atLeast("1ns");
     static final Option<Long> DISK_STALL_LIMIT = timing(Timing::diskStallLimitNs, "timing.diskStallLimit",
         "A leader steps down if its disk stalls this long.")
@@ -161,7 +162,7 @@ final class NodeOptions
         .byDefault(1024).powerOfTwo("1", "65536").constraint("at most 268435456 / `limits.maxSessions`"));
     static final Option<Integer> FETCH_SLOTS = config(config -> config.limits().fetchSlots(),
         Option.of("limits.fetchSlots", COUNT,
-        "Entries that a member requests at once to fill a gap.")
+        "Entries that a member requests at once to fill a gap; up to 64 times as many from a distant member.")
         .byDefault(256).range("1", "65536"));
     static final Option<Integer> DECIDED_MARK_SLOTS = config(config -> config.limits().decidedMarkSlots(),
         Option.of("limits.decidedMarkSlots", COUNT,
@@ -249,7 +250,7 @@ final class NodeOptions
         "A member that is silent this long is considered down.")
         .byDefault(TIMES.memberTimeoutNs()).constraint("at least 2 keep-alive intervals"));
     static final Option<Long> RETRY_INTERVAL = client(Option.of("times.retryInterval", DURATION,
-        "Unanswered requests are sent again after this time.")
+        "Unanswered requests are sent again after this time; later if more than 4 KiB are in flight.")
         .byDefault(TIMES.retryIntervalNs()).atLeast("1ns"));
 
     /** Where a {@link NodeConfig} has the value of an option. */

@@ -7,6 +7,9 @@ package io.synod.protocol;
  */
 public final class Heartbeat extends LogReach
 {
+    /** The priority of a member that is not ready to lead, or that does not report one. */
+    public static final int NOT_READY = -1;
+
     private long promisedBallot;
     private long leaderBallot;
     private long heard;
@@ -16,6 +19,10 @@ public final class Heartbeat extends LogReach
     private long answeredRound;
     private long holdsBackNs;
     private boolean lacksRoom;
+    private long sentNs;
+    private long echoNs;
+    private int sendingLength;
+    private int priority = NOT_READY;
 
     /**
      * Sets what the sender knows of leaders and links.
@@ -77,6 +84,54 @@ public final class Heartbeat extends LogReach
     {
         lacksRoom = newLacksRoom;
         return this;
+    }
+
+    /**
+     * Sets the fields that describe the link to one receiver. Each is 0 if there is nothing to report.
+     *
+     * @param newSentNs        the sender's monotonic clock.
+     * @param newEchoNs        the last {@code sentNs} of the receiver, plus the time since that arrived.
+     * @param newSendingLength the length of the longest entry that may still be in flight to the receiver.
+     */
+    public Heartbeat link(final long newSentNs, final long newEchoNs, final int newSendingLength)
+    {
+        sentNs = newSentNs;
+        echoNs = newEchoNs;
+        sendingLength = newSendingLength;
+        return this;
+    }
+
+    /** Sets the sender's priority, or {@link #NOT_READY}. */
+    public Heartbeat priority(final int newPriority)
+    {
+        priority = newPriority;
+        return this;
+    }
+
+    /** Clears the fields that members before version 3 of the wire format do not send. */
+    public Heartbeat withoutLink()
+    {
+        return link(0, 0, 0).priority(NOT_READY);
+    }
+
+    public long sentNs()
+    {
+        return sentNs;
+    }
+
+    public long echoNs()
+    {
+        return echoNs;
+    }
+
+    public int sendingLength()
+    {
+        return sendingLength;
+    }
+
+    public int priority()
+    {
+        return priority;
     }
 
     public boolean lacksRoom()

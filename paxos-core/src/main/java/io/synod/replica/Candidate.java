@@ -7,6 +7,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Slot;
 import io.synod.role.Campaign;
+import io.synod.role.FetchTimer;
 
 /**
  * A member while it campaigns: asks the voters for promises, then accepts the recovered values in its own journal, one
@@ -17,12 +18,12 @@ final class Candidate extends ReplicaPart
     private static final int RECOVERED_PER_STEP = 64;
 
     private final Entry value = new Entry();
+    private final FetchTimer fetchTimer = new FetchTimer(times);
 
     /** The greatest ballot met anywhere: the next campaign goes above it. */
     private long seenBallot = Ballot.NONE;
 
-    /** The last fetch of bodies: when it was sent, up to where, and to whom. */
-    private long fetchedNs;
+    /** The last fetch of bodies: up to where, and to whom. */
     private long fetchLimit;
     private int lastHolder;
     private long missedSlot;
@@ -100,7 +101,8 @@ final class Candidate extends ReplicaPart
             campaign.nextSlot() <= campaign.fence();
         if (!isRecovering || entry.slot() != campaign.nextSlot())
         {
-            if (isRecovering && entry.slot() > campaign.nextSlot() && missedSlot != campaign.nextSlot())
+            if (isRecovering && entry.slot() > campaign.nextSlot() && missedSlot != campaign.nextSlot() &&
+                fetchTimer.isOvertakingLoss())
             {
                 // The fill of the next slot was lost: fetch it again at once, but only once for each slot.
                 missedSlot = campaign.nextSlot();
@@ -112,11 +114,13 @@ final class Candidate extends ReplicaPart
         campaign.nextValue(value);
         if (entry.originBallot() != value.originBallot() || entry.checksum() != value.checksum())
         {
+            fetchTimer.onDropped();
             step.ignore(Ignored.UNWANTED_FILL);
             return;
         }
         if (log.gate.isFull())
         {
+            fetchTimer.onDropped();
             step.ignore(Ignored.GATE_FULL);
             return;
         }
@@ -126,14 +130,14 @@ final class Candidate extends ReplicaPart
         if (isStored)
         {
             campaign.onStored(step.nowNs());
-            fetchedNs = step.nowNs();
+            fetchTimer.onStored(step.nowNs());
         }
     }
 
     /** Goes on with the campaign. Afterwards {@link #hasWon} or {@link #hasFailed} say whether it is over. */
     int work()
     {
-        if (step.nowNs() - campaign.progressNs() >= config.timing().leaderTimeoutNs())
+        if (step.nowNs() - campaign.progressNs() >= timeoutNs())
         {
             campaign.end();
             return 1;
@@ -150,6 +154,14 @@ final class Candidate extends ReplicaPart
         return workCount;
     }
 
+    /** How long a campaign may go without progress. */
+    private long timeoutNs()
+    {
+        final boolean isFetching = campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() < fetchLimit;
+        return config.timing().leaderTimeoutNs() + times.longestRoundTripNs(links.goodVoters(step.nowNs())) +
+            (isFetching ? times.deliveryNs(lastHolder, step.nowNs()) : 0);
+    }
+
     /** Above every ballot that this member knows of, its own earlier ones included. */
     private long nextBallot()
     {
@@ -161,11 +173,10 @@ final class Candidate extends ReplicaPart
     private int prepare()
     {
         int workCount = takeOwnPromise();
-        final long intervalNs = config.timing().retransmitIntervalNs();
         final long others = MemberSet.without(group.voters(), memberId);
         for (int peer = MemberSet.first(others); peer != MemberSet.NOBODY; peer = MemberSet.next(others, peer))
         {
-            if (campaign.takePrepareTurn(peer, step.nowNs(), intervalNs) &&
+            if (campaign.takePrepareTurn(peer, step.nowNs(), times.retransmitNs(peer)) &&
                 outbox.sendPrepare(peer, campaign.ballot(), campaign.wantedFrom(peer)))
             {
                 workCount++;
@@ -228,20 +239,21 @@ final class Candidate extends ReplicaPart
     {
         final long holders = MemberSet.without(campaign.holders(campaign.nextSlot()), memberId);
         final boolean isAnswered = campaign.nextSlot() >= fetchLimit;
-        final boolean isAwaited = !isAnswered && step.nowNs() - fetchedNs < config.timing().retransmitIntervalNs();
+        final boolean isAwaited = !isAnswered && !fetchTimer.isLost(step.nowNs());
         if (holders == MemberSet.EMPTY || isAwaited)
         {
             return 0;
         }
         final long linked = holders & links.good(step.nowNs());
         lastHolder = chooseHolder(linked != MemberSet.EMPTY ? linked : holders, isAnswered);
-        final long slotLimit = Math.min(campaign.fence() + 1, campaign.nextSlot() + config.limits().fetchSlots());
+        final long slots = (long)config.limits().fetchSlots() * times.fetchFactor(lastHolder);
+        final long slotLimit = Math.min(campaign.fence() + 1, campaign.nextSlot() + slots);
         if (!outbox.sendFetch(lastHolder, campaign.nextSlot(), slotLimit))
         {
             return 0;
         }
         fetchLimit = slotLimit;
-        fetchedNs = step.nowNs();
+        fetchTimer.onAsked(lastHolder, holders, !isAnswered, step.nowNs());
         return 1;
     }
 

@@ -4,6 +4,7 @@ package io.synod.replica;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Slot;
 import io.synod.role.Acceptor;
 import io.synod.role.CatchUp;
 
@@ -23,7 +24,7 @@ final class Follower extends ReplicaPart
     {
         super(replica);
         this.acceptor = log.acceptor;
-        this.catchUp = new CatchUp(outbox, config.limits(), config.timing());
+        this.catchUp = new CatchUp(outbox, config.limits(), times);
     }
 
     /** Whether a ballot is below the promise: then its sender is told so, and its message is void. */
@@ -46,7 +47,7 @@ final class Follower extends ReplicaPart
         {
             if (log.promise(ballot, fromSlot))
             {
-                elector.deferToCandidate(step.nowNs());
+                deferTo(Ballot.memberId(ballot));
             }
         }
         else if (acceptor.chainBallot() != ballot)
@@ -55,7 +56,7 @@ final class Follower extends ReplicaPart
             if (MemberSet.contains(links.good(step.nowNs()), Ballot.memberId(ballot)))
             {
                 // A candidate that does not hear this member asks for ever: waiting for it would help nobody.
-                elector.deferToCandidate(step.nowNs());
+                deferTo(Ballot.memberId(ballot));
             }
         }
     }
@@ -79,7 +80,15 @@ final class Follower extends ReplicaPart
                 onStored(ballot, log.accept(streamFrom, fence, entry));
             }
         }
-        log.learnFrom(ballot, leaderDecided);
+        log.learnFrom(ballot, Math.max(leaderDecided, decidedByHeartbeat(ballot)));
+    }
+
+    /** Heartbeats overtake accepts on a busy link, unless the leader is too old to measure round trips. */
+    private long decidedByHeartbeat(final long ballot)
+    {
+        final int leader = Ballot.memberId(ballot);
+        return times.isMeasured(leader) && links.leaderBallot(leader) == ballot ?
+            links.decidedThrough(leader) : Slot.NONE;
     }
 
     /** Phase 2b for a value that this member should hold already. */
@@ -125,12 +134,17 @@ final class Follower extends ReplicaPart
         }
         if (log.gate.isFull())
         {
+            catchUp.onDropped();
             step.ignore(Ignored.GATE_FULL);
             return;
         }
         if (log.storeDecided(entry))
         {
             catchUp.onFilled(entry.slot(), step.nowNs());
+        }
+        else
+        {
+            catchUp.onDropped();
         }
     }
 
@@ -142,8 +156,14 @@ final class Follower extends ReplicaPart
         if (isPromised && links.saysLeaderAlive(from))
         {
             // A candidate says so while it campaigns. One that has given up does not, and only fills its hole.
-            elector.deferToCandidate(step.nowNs());
+            deferTo(from);
         }
+    }
+
+    /** The candidate's next message cannot arrive before a round trip has passed. */
+    private void deferTo(final int candidate)
+    {
+        elector.deferToCandidate(step.nowNs() + times.roundTripNs(candidate));
     }
 
     /** Tells the leader which slot this member expects, if that is due. */
@@ -175,7 +195,7 @@ final class Follower extends ReplicaPart
         final long ahead = links.ahead(decidedThrough, step.nowNs());
         final long followed = elector.followedBallot();
         final long leader = followed == Ballot.NONE ? MemberSet.EMPTY : MemberSet.of(Ballot.memberId(followed));
-        return catchUp.work(decidedThrough, log.hasHole(), ahead, leader, step.nowNs());
+        return catchUp.work(decidedThrough, log.hasHole(), acceptor.chainFrom(), ahead, leader, step.nowNs());
     }
 
     private boolean follows(final long ballot)

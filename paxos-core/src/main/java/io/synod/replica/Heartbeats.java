@@ -6,6 +6,7 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.role.Acceptor;
+import io.synod.role.FillSource;
 import io.synod.role.ReadRounds;
 
 /**
@@ -16,6 +17,7 @@ final class Heartbeats extends ReplicaPart
 {
     private final MemberRole memberRole;
     private final Leader leader;
+    private final FillSource fills;
     private final long intervalNs;
     private final ReadRounds reads;
     private final Heartbeat heartbeat = new Heartbeat();
@@ -26,15 +28,27 @@ final class Heartbeats extends ReplicaPart
     private long decidedThrough;
     private boolean wasHelping;
     private boolean hadLost;
+    private boolean isHostReady = true;
     private Role lastRole = Role.FOLLOWER;
 
-    Heartbeats(final ReplicaPart replica, final MemberRole memberRole, final Leader leader, final ReadRounds reads)
+    Heartbeats(
+        final ReplicaPart replica,
+        final MemberRole memberRole,
+        final Leader leader,
+        final ReadRounds reads,
+        final FillSource fills)
     {
         super(replica);
         this.reads = reads;
+        this.fills = fills;
         this.memberRole = memberRole;
         this.leader = leader;
         this.intervalNs = config.timing().heartbeatIntervalNs();
+    }
+
+    void hostReady(final boolean isReady)
+    {
+        isHostReady = isReady;
     }
 
     /** Returns 0 if nothing was sent, and nothing is left for the next step. */
@@ -52,6 +66,7 @@ final class Heartbeats extends ReplicaPart
             due = group.peersOf(memberId);
         }
         hadLost = hasLost;
+        due |= fills.takeUninformed() & group.peersOf(memberId);
         if (memberRole.role() == Role.LEADER)
         {
             addUntold();
@@ -101,6 +116,7 @@ final class Heartbeats extends ReplicaPart
         int sent = 0;
         for (int peer = MemberSet.first(due); peer != MemberSet.NOBODY; peer = MemberSet.next(due, peer))
         {
+            heartbeat.link(step.nowNs(), times.echoNs(peer, step.nowNs()), sendingLength(peer));
             if (outbox.sendHeartbeat(peer, heartbeat))
             {
                 due = MemberSet.without(due, peer);
@@ -112,6 +128,19 @@ final class Heartbeats extends ReplicaPart
             }
         }
         return sent;
+    }
+
+    private int sendingLength(final int peer)
+    {
+        return Math.max(
+            fills.sendingLength(peer, links.decidedThrough(peer)),
+            memberRole.isLeader() ? leader.sendingLength(peer) : 0);
+    }
+
+    private int priority()
+    {
+        final boolean isReady = isHostReady && !log.hasHole() && !memberRole.isDiskStalled();
+        return isReady ? group.priority(memberId, config.priority()) : Heartbeat.NOT_READY;
     }
 
     private void fill()
@@ -132,6 +161,7 @@ final class Heartbeats extends ReplicaPart
             acceptor.chainBallot(), acceptor.acceptedThrough(), log.decidedThrough());
         heartbeat.reads(isLeader ? reads.current() : 0, isLeader ? 0 : answeredRound)
             .holdsBack(lease.durationNs())
+            .priority(priority())
             .lacksRoom(room.isLacking());
     }
 }

@@ -28,6 +28,7 @@ final class Leader extends ReplicaPart
     private final PositionRules positions;
     private final HandOver handOver;
     private final Successor successor;
+    final Preference preference;
     /** The first slot behind the backup that the cluster was restored from. */
     private final long restoredSlot;
     /** Whether this ballot still lacks its first own entry. */
@@ -46,10 +47,11 @@ final class Leader extends ReplicaPart
         rules = new MembershipRules(config, group, step, links);
         positions = new PositionRules(log.positions, pipeline, this::proposePosition);
         successor = new Successor(this);
+        preference = new Preference(this);
     }
 
     /** Begins to lead at the ballot of the campaign that was won. The stream to each peer starts at its first slot. */
-    void start()
+    void start(final RoleCause cause)
     {
         final long ballot = campaign.ballot();
         final long fromSlot = campaign.fromSlot();
@@ -63,6 +65,7 @@ final class Leader extends ReplicaPart
         pipeline.start(ballot, fromSlot, fence, recoveredBytes);
         handOver.end();
         successor.start();
+        preference.start(cause == RoleCause.HANDED_OVER || cause == RoleCause.ORDERED);
         positions.start();
         lease.onElected(step.nowNs());
         isDecisionHeldBack = false;
@@ -73,6 +76,11 @@ final class Leader extends ReplicaPart
 
     void end()
     {
+        if (handOver.isActive() && times.isMeasured(handOver.to()))
+        {
+            // A nack from a near peer may arrive long before the prepare of a distant successor.
+            elector.deferToCandidate(step.nowNs() + times.roundTripNs(handOver.to()));
+        }
         proposer.stop();
         handOver.end();
     }
@@ -85,6 +93,11 @@ final class Leader extends ReplicaPart
     boolean isUntold(final int peer, final long decidedThrough)
     {
         return streams.isOpen(peer) && streams.to(peer).isDecidedUntold(decidedThrough, step.nowNs());
+    }
+
+    int sendingLength(final int peer)
+    {
+        return streams.isOpen(peer) ? streams.to(peer).sendingLength() : 0;
     }
 
     void toldDecided(final int peer)
@@ -304,6 +317,11 @@ final class Leader extends ReplicaPart
             proposeFirst();
         }
         workCount += streams.send(pipeline, campaign);
+        final int preferred = preference.review(streams, pipeline);
+        if (preferred != MemberSet.NOBODY && !handOver.isActive())
+        {
+            handOver.start(preferred, step.nowNs());
+        }
         return workCount + (handOver.isActive() ? workHandOver() : leaveIfFull());
     }
 
@@ -326,7 +344,7 @@ final class Leader extends ReplicaPart
 
     private int workHandOver()
     {
-        if (handOver.isLate(step.nowNs()))
+        if (handOver.isLate(step.nowNs() - 2 * times.roundTripNs(handOver.to())))
         {
             handOver.end();
             if (pipeline.decidedThrough() < pipeline.proposedThrough())

@@ -53,6 +53,11 @@ final class MemberRole extends ReplicaPart
         return role == Role.LEADER;
     }
 
+    boolean isDiskStalled()
+    {
+        return diskWatch.isStalled(step.nowNs());
+    }
+
     /**
      * Begins a campaign. Returns false if this member is no follower, if its journal is full, or if its log lacks the
      * entry that made the membership: the quorums of that one would not know what earlier ones have decided.
@@ -184,7 +189,7 @@ final class MemberRole extends ReplicaPart
         candidate.end();
         role = Role.LEADER;
         elector.follow(candidate.ballot());
-        leader.start();
+        leader.start(cause);
     }
 
     private void failCampaign()

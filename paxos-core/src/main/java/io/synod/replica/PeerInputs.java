@@ -137,6 +137,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         if (!ignoresStranger(from))
         {
             links.onHeartbeat(from, heartbeat, step.nowNs());
+            times.onHeartbeat(from, heartbeat);
             final long ballot = heartbeat.leaderBallot();
             if (ballot != Ballot.NONE && Ballot.memberId(ballot) == from && !follower.nacks(from, ballot))
             {

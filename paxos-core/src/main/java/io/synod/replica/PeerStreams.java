@@ -52,7 +52,7 @@ final class PeerStreams extends ReplicaPart
         int i = 0;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            cursorOf[peer] = new PeerCursor(peer, journal, outbox, config.limits(), config.timing());
+            cursorOf[peer] = new PeerCursor(peer, journal, outbox, config.limits(), times);
             cursors[i++] = cursorOf[peer];
         }
     }

@@ -7,6 +7,7 @@ import io.synod.port.Inbox;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
@@ -84,7 +85,7 @@ public final class Replica extends ReplicaPart
             this, follower, candidate, leader, new DiskWatch(config.timing().diskStallLimitNs()));
         final ReadRounds rounds =
             new ReadRounds(memberId, group, links, lease, config.timing().heartbeatIntervalNs());
-        heartbeats = new Heartbeats(this, memberRole, leader, rounds);
+        heartbeats = new Heartbeats(this, memberRole, leader, rounds, fillSource);
         reads = new ReplicaReads(memberRole, leader, rounds, lease);
         peerInputs = new PeerInputs(this, fillSource, memberRole, follower, candidate, leader);
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
@@ -94,6 +95,27 @@ public final class Replica extends ReplicaPart
     public Inbox inbox()
     {
         return peerInputs;
+    }
+
+    /**
+     * Data has arrived from a peer, if only part of a message. That counts as a sign of life, so that a peer is not
+     * considered down because its heartbeats are queued behind its entries. Does not end the open batch.
+     */
+    public void onTraffic(final int from)
+    {
+        if (MemberSet.contains(group.peersOf(memberId), from))
+        {
+            links.onTraffic(from, step.nowNs());
+        }
+    }
+
+    /**
+     * Sets whether the host could serve clients if this member led; true at first. While it is false, leadership does
+     * not return to this member because of its priority. Elections and transfers are not affected.
+     */
+    public void hostReady(final boolean isReady)
+    {
+        heartbeats.hostReady(isReady);
     }
 
     /** The disk has the journal up to a position, which never falls: answers that waited for it may leave. */
@@ -237,6 +259,7 @@ public final class Replica extends ReplicaPart
             room.onPause(pauseNs);
         }
         room.watch(nowNs);
+        times.work(nowNs);
         step.time(nowNs, replicatedClock.timeNs(nowNs, wallNs, log.learner.lastTimeNs()));
         int workCount = log.sendDurable();
         workCount += follower.sendGap();

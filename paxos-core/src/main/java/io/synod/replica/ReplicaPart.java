@@ -8,6 +8,7 @@ import io.synod.role.Campaign;
 import io.synod.role.Elector;
 import io.synod.role.Jitter;
 import io.synod.role.JournalRoom;
+import io.synod.role.LinkTimes;
 import io.synod.role.Links;
 import io.synod.role.ReadLease;
 import io.synod.session.LogState;
@@ -20,6 +21,7 @@ abstract class ReplicaPart
     final Group group;
     final Step step;
     final Links links;
+    final LinkTimes times;
     final Farewell farewell;
     final Journal journal;
     final Outbox outbox;
@@ -44,11 +46,12 @@ abstract class ReplicaPart
         memberId = config.memberId();
         step = new Step();
         links = new Links(memberId, group, config.timing().leaderTimeoutNs());
+        times = new LinkTimes(links, config.timing());
         farewell = new Farewell(config, group, step, links);
         log = new LocalLog(config, step, journal, outbox, snapshot, group);
         room = new JournalRoom(journal, config.limits().maxBatchLength());
         elector = new Elector(
-            memberId, group, config.timing(), config.priority(), links, room, new Jitter(config.seed()));
+            memberId, group, config.timing(), config.priority(), links, times, room, new Jitter(config.seed()));
         campaign = new Campaign(group, 2 * config.limits().windowSlots());
         lease = new ReadLease(memberId, group, links);
     }
@@ -61,6 +64,7 @@ abstract class ReplicaPart
         group = other.group;
         step = other.step;
         links = other.links;
+        times = other.times;
         farewell = other.farewell;
         journal = other.journal;
         outbox = other.outbox;

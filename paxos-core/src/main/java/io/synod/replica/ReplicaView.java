@@ -147,6 +147,18 @@ public final class ReplicaView extends ReplicaPart
         return links.silenceNs(peer, step.nowNs());
     }
 
+    /** The round trip to a peer as heartbeats measure it; 0 if it is unknown, or the peer runs an older release. */
+    public long roundTripNs(final int peer)
+    {
+        return times.roundTripNs(peer);
+    }
+
+    /** The priority of a voter that is ready to lead; {@code Heartbeat.NOT_READY} for any other peer. */
+    public int priorityOf(final int peer)
+    {
+        return leader.preference.priorityOf(peer);
+    }
+
     /** The {@link io.synod.protocol.MemberSet} that a peer hears, by its last heartbeat. */
     public long heardBy(final int peer)
     {

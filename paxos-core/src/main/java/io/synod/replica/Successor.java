@@ -89,6 +89,7 @@ final class Successor extends ReplicaPart
 
     private int rank(final int peer)
     {
-        return group.priority(peer, 0) + (tries > 0 && peer == lastTried ? LAST_CHOICE : 0);
+        final int priority = group.priority(peer, Math.max(0, links.priority(peer)));
+        return priority + (tries > 0 && peer == lastTried ? LAST_CHOICE : 0);
     }
 }

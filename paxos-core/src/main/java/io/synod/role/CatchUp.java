@@ -15,31 +15,37 @@ public final class CatchUp
 
     private final Outbox outbox;
     private final int fetchSlots;
-    private final long patienceNs;
-    private int lastPeer = MemberSet.NOBODY;
+    private final LinkTimes times;
+    private final FetchTimer timer;
     private long requestLimit = Slot.NONE;
     private long missedSlot = -1;
-    private long requestedNs = NEVER;
     private long behindSinceNs = NEVER;
     private long seenDecided = Slot.NONE;
 
-    public CatchUp(final Outbox outbox, final Limits limits, final Timing timing)
+    public CatchUp(final Outbox outbox, final Limits limits, final LinkTimes times)
     {
         this.outbox = outbox;
         this.fetchSlots = limits.fetchSlots();
-        this.patienceNs = timing.retransmitIntervalNs();
+        this.times = times;
+        this.timer = new FetchTimer(times);
     }
 
     /**
      * Sends a fetch, if one is due. Without a hole that is only after a while, since the leader's stream usually brings
      * the slots.
      *
-     * @param hasHole whether the leader's stream will not bring the next slot.
-     * @param ahead   peers that hold more decided slots.
-     * @param leader  the leader followed: it is asked only if the others lack the slots or do not answer.
+     * @param hasHole   whether the leader's stream will not bring the next slot.
+     * @param chainFrom the first slot of this member's chain.
+     * @param ahead     peers that hold more decided slots.
+     * @param leader    the leader followed: it is asked only if the others lack the slots or do not answer.
      */
     public int work(
-        final long decidedThrough, final boolean hasHole, final long ahead, final long leader, final long nowNs)
+        final long decidedThrough,
+        final boolean hasHole,
+        final long chainFrom,
+        final long ahead,
+        final long leader,
+        final long nowNs)
     {
         if (ahead == MemberSet.EMPTY)
         {
@@ -51,15 +57,19 @@ public final class CatchUp
             behindSinceNs = nowNs;
         }
         seenDecided = decidedThrough;
-        final boolean isStreamLate = nowNs - behindSinceNs >= 2 * patienceNs;
+        final boolean isStreamLate = nowNs - behindSinceNs >= streamTimeoutNs(MemberSet.first(leader), nowNs);
         final boolean isAnswered = decidedThrough + 1 >= requestLimit;
-        final boolean isLost = nowNs - requestedNs >= patienceNs;
-        if (!(hasHole || isStreamLate) || !isAnswered && !isLost)
+        if (!(hasHole || isStreamLate) || !isAnswered && !timer.isLost(nowNs))
         {
             return 0;
         }
         final long others = isAnswered ? ahead & ~leader : ahead;
-        return ask(others != MemberSet.EMPTY ? others : ahead, decidedThrough + 1, nowNs);
+        return ask(others != MemberSet.EMPTY ? others : ahead, decidedThrough + 1, chainFrom, nowNs);
+    }
+
+    private long streamTimeoutNs(final int leader, final long nowNs)
+    {
+        return 2 * times.retransmitNs(leader) + times.deliveryNs(leader, nowNs);
     }
 
     /**
@@ -68,7 +78,13 @@ public final class CatchUp
     public void onFilled(final long decidedThrough, final long nowNs)
     {
         seenDecided = decidedThrough;
-        requestedNs = nowNs;
+        timer.onStored(nowNs);
+    }
+
+    /** The next slot has come, but this member could not store it. */
+    public void onDropped()
+    {
+        timer.onDropped();
     }
 
     /**
@@ -77,23 +93,31 @@ public final class CatchUp
      */
     public void onOther(final long slot, final long decidedThrough)
     {
-        if (slot > decidedThrough && missedSlot != decidedThrough)
+        if (slot > decidedThrough && missedSlot != decidedThrough && timer.isOvertakingLoss())
         {
             missedSlot = decidedThrough;
             requestLimit = Slot.NONE;
         }
     }
 
-    private int ask(final long peers, final long fromSlot, final long nowNs)
+    private int ask(final long peers, final long fromSlot, final long chainFrom, final long nowNs)
     {
-        final int peer = MemberSet.nextInTurn(peers, lastPeer);
-        if (!outbox.sendFetch(peer, fromSlot, fromSlot + fetchSlots))
+        final int peer = MemberSet.nextInTurn(peers, timer.peer());
+        final long slotLimit = times.isMeasured(peer) ? slotLimit(peer, fromSlot, chainFrom) : fromSlot + fetchSlots;
+        if (!outbox.sendFetch(peer, fromSlot, slotLimit))
         {
             return 0;
         }
-        lastPeer = peer;
-        requestLimit = fromSlot + fetchSlots;
-        requestedNs = nowNs;
+        timer.onAsked(peer, peers, fromSlot < requestLimit, nowNs);
+        requestLimit = slotLimit;
         return 1;
+    }
+
+    /** More slots from a distant peer, but none that it has not decided, and none that the chain already holds. */
+    private long slotLimit(final int peer, final long fromSlot, final long chainFrom)
+    {
+        final long limit =
+            Math.min(fromSlot + (long)fetchSlots * times.fetchFactor(peer), times.decidedThrough(peer) + 1);
+        return fromSlot < chainFrom ? Math.min(limit, chainFrom) : limit;
     }
 }

@@ -30,6 +30,7 @@ public final class Elector
     private final long leaderTimeoutNs;
     private final int priority;
     private final Links links;
+    private final LinkTimes times;
     private final JournalRoom room;
     private final Jitter jitter;
 
@@ -50,6 +51,7 @@ public final class Elector
         final Timing timing,
         final int priority,
         final Links links,
+        final LinkTimes times,
         final JournalRoom room,
         final Jitter jitter)
     {
@@ -58,6 +60,7 @@ public final class Elector
         this.leaderTimeoutNs = timing.leaderTimeoutNs();
         this.priority = priority;
         this.links = links;
+        this.times = times;
         this.room = room;
         this.jitter = jitter;
     }
@@ -241,6 +244,8 @@ public final class Elector
         {
             final int lag = (hasHole ? 1 : 0) + (links.anyBetterLog(good, chainBallot, acceptedThrough) ? 1 : 0);
             dueNs = nowNs + waitNs(lag) + (leavesItToOthers(nowNs) ? TIMEOUTS_WITHOUT_ROOM * leaderTimeoutNs : 0);
+            // Time for the prepare of a better candidate to arrive.
+            dueNs += lag * times.longestRoundTripNs(good);
         }
         if (nowNs < dueNs)
         {

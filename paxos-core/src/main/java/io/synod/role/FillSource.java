@@ -18,32 +18,36 @@ public final class FillSource
 
     private final Journal journal;
     private final Outbox outbox;
-    private final int fetchSlots;
+    private final int maxSlots;
     private final long[] nextSlots = new long[Ballot.MAX_MEMBER_ID + 1];
     private final long[] slotLimits = new long[Ballot.MAX_MEMBER_ID + 1];
+    /** For each peer, the longest entry sent since its last fetch; short ones count as 1. */
+    private final int[] sentLengths = new int[Ballot.MAX_MEMBER_ID + 1];
     private final Entry scratch = new Entry();
     private long waiting;
+    private long uninformed;
 
     public FillSource(final Journal journal, final Outbox outbox, final Limits limits)
     {
         this.journal = journal;
         this.outbox = outbox;
-        this.fetchSlots = limits.fetchSlots();
+        this.maxSlots = limits.fetchSlots() * LinkTimes.MAX_FETCH_FACTOR;
     }
 
     /**
-     * A peer fetches the entries in {@code [fromSlot, slotLimit)}, of which at most {@code fetchSlots} are sent. If the
+     * A peer fetches the entries in {@code [fromSlot, slotLimit)}, of which a limited number is sent. If the
      * first one is truncated here, the others are of no use to it: it then tries other members, or gets a snapshot.
      */
     public void onFetch(final int from, final long fromSlot, final long slotLimit)
     {
+        sentLengths[from] = 0;
         if (fromSlot < journal.firstSlotKept())
         {
             waiting = MemberSet.without(waiting, from);
             return;
         }
         nextSlots[from] = Math.max(fromSlot, Slot.FIRST);
-        slotLimits[from] = Math.min(slotLimit, fromSlot + fetchSlots);
+        slotLimits[from] = Math.min(slotLimit, fromSlot + maxSlots);
         waiting = MemberSet.with(waiting, from);
     }
 
@@ -56,6 +60,29 @@ public final class FillSource
             sent += serve(peer, decidedThrough);
         }
         return sent;
+    }
+
+    /** The {@link io.synod.protocol.Heartbeat#sendingLength} for a peer that has the decided slots up to one. */
+    public int sendingLength(final int peer, final long peerDecidedThrough)
+    {
+        return peerDecidedThrough + 1 < slotLimits[peer] ? sentLengths[peer] : 0;
+    }
+
+    /** Returns the peers that need a heartbeat now, because they would not wait long enough for their entries. */
+    public long takeUninformed()
+    {
+        final long peers = uninformed;
+        uninformed = MemberSet.EMPTY;
+        return peers;
+    }
+
+    private void onSent(final int peer, final int length)
+    {
+        if (length > LinkTimes.SHORT_LENGTH && length / 2 > sentLengths[peer])
+        {
+            uninformed = MemberSet.with(uninformed, peer);
+        }
+        sentLengths[peer] = Math.max(sentLengths[peer], length > LinkTimes.SHORT_LENGTH ? length : 1);
     }
 
     private int serve(final int peer, final long decidedThrough)
@@ -73,7 +100,12 @@ public final class FillSource
                 {
                     return sent;
                 }
+                onSent(peer, scratch.length());
                 sent++;
+            }
+            else
+            {
+                sentLengths[peer] = 0;
             }
             nextSlots[peer]++;
         }

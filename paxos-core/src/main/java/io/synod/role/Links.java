@@ -31,6 +31,7 @@ public final class Links
     private final long[] readRounds = new long[LIMIT];
     private final long[] answeredRounds = new long[LIMIT];
     private final long[] holdsBackNs = new long[LIMIT];
+    private final int[] priorities = new int[LIMIT];
     private long leaderAlive;
     private long excused;
     private long quorumConnected;
@@ -42,6 +43,7 @@ public final class Links
         this.group = group;
         this.leaderTimeoutNs = leaderTimeoutNs;
         Arrays.fill(heardNs, NEVER);
+        Arrays.fill(priorities, Heartbeat.NOT_READY);
     }
 
     public void onHeartbeat(final int from, final Heartbeat heartbeat, final long nowNs)
@@ -58,11 +60,25 @@ public final class Links
         readRounds[from] = heartbeat.readRound();
         answeredRounds[from] = heartbeat.answeredRound();
         holdsBackNs[from] = heartbeat.holdsBackNs();
+        priorities[from] = heartbeat.priority();
         leaderAlive = heartbeat.leaderAlive() ?
             MemberSet.with(leaderAlive, from) : MemberSet.without(leaderAlive, from);
         quorumConnected = heartbeat.quorumConnected() ?
             MemberSet.with(quorumConnected, from) : MemberSet.without(quorumConnected, from);
         lackRoom = heartbeat.lacksRoom() ? MemberSet.with(lackRoom, from) : MemberSet.without(lackRoom, from);
+    }
+
+    /**
+     * Other data has arrived from a peer, and its heartbeats may be queued behind more. That keeps the peer alive, but
+     * does not revive it: after a silence, its last heartbeat may be out of date.
+     */
+    public void onTraffic(final int from, final long nowNs)
+    {
+        if (isHeard(from, nowNs))
+        {
+            heardNs[from] = Math.max(heardNs[from], nowNs);
+            excused = MemberSet.without(excused, from);
+        }
     }
 
     /**
@@ -108,6 +124,18 @@ public final class Links
             }
         }
         return good;
+    }
+
+    /** Whether a peer is among {@link #good}. */
+    public boolean isGood(final int peer, final long nowNs)
+    {
+        return isHeard(peer, nowNs) && MemberSet.contains(heardBy[peer], memberId);
+    }
+
+    /** The priority in a peer's last heartbeat, or {@link Heartbeat#NOT_READY}. */
+    public int priority(final int peer)
+    {
+        return priorities[peer];
     }
 
     /** The voters among {@link #good}. */

@@ -12,6 +12,9 @@ import io.synod.protocol.Verify;
  * A leader's position in its own journal for one peer: what was sent to it, and what it has accepted. If the outbox has
  * no room, the position stays. A peer that is more than a window behind gets the newest slots at once, so that its
  * votes count again; it fetches the older ones itself ({@link CatchUp}).
+ * <p>
+ * A silence may only mean that the link is slow. So unless little is in flight, the leader sends no entry again until
+ * the peer reports it missing in response to a probe: a {@code reAccept}, which has no body and arrives after the rest.
  */
 public final class PeerCursor
 {
@@ -21,11 +24,14 @@ public final class PeerCursor
     /** After this many nanoseconds without an accept, a heartbeat tells the peer how far the leader has decided. */
     private static final long LONE_DECIDED_NS = 100_000;
 
+    /** About the bytes that an accept takes on a link without its body. */
+    private static final int ACCEPT_LENGTH = 160;
+
     private final int peer;
     private final Journal journal;
     private final Outbox outbox;
     private final int windowSlots;
-    private final long retransmitIntervalNs;
+    private final LinkTimes times;
     private final Entry scratch = new Entry();
 
     /** First slot of the stream to this peer; never below the first slot of the leader's chain. */
@@ -41,16 +47,21 @@ public final class PeerCursor
     private long rewoundNs;
     /** After a silence only one accept is sent until the peer answers, so that a dead link costs little. */
     private boolean isProbing;
+    /** Probes without a body since the last progress, and whether the last one may still be answered with a gap. */
+    private int probes;
+    private boolean isProbeOpen;
+    /** The longest entry sent since the peer last had them all; 0 if all were short. */
+    private int sendingLength;
 
     /** A cursor without a stream. */
     public PeerCursor(
-        final int peer, final Journal journal, final Outbox outbox, final Limits limits, final Timing timing)
+        final int peer, final Journal journal, final Outbox outbox, final Limits limits, final LinkTimes times)
     {
         this.peer = peer;
         this.journal = journal;
         this.outbox = outbox;
         this.windowSlots = limits.windowSlots();
-        this.retransmitIntervalNs = timing.retransmitIntervalNs();
+        this.times = times;
     }
 
     /** Begins a leadership: the stream starts at the first slot of the chain. */
@@ -61,6 +72,7 @@ public final class PeerCursor
         sentNs = nowNs;
         rewoundNs = Long.MIN_VALUE / 2;
         isProbing = false;
+        sendingLength = 0;
         startStream(firstUndecided, nowNs);
     }
 
@@ -89,7 +101,13 @@ public final class PeerCursor
         {
             onExpected(wanted, nowNs);
         }
-        else if (wanted == expectedSlot && ++gapCount >= GAPS_TO_REWIND && nowNs - rewoundNs >= retransmitIntervalNs)
+        else if (isProbeOpen)
+        {
+            rewoundNs = nowNs;
+            rewind(Math.max(wanted, firstUnvouched()), nowNs);
+        }
+        else if (wanted == expectedSlot && ++gapCount >= GAPS_TO_REWIND &&
+            nowNs - rewoundNs >= times.retransmitNs(peer))
         {
             // At most once in the interval, because gaps come twice where messages do.
             rewoundNs = nowNs;
@@ -108,9 +126,9 @@ public final class PeerCursor
     {
         final long decidedThrough = pipeline.decidedThrough();
         final boolean isAwaited = Math.min(firstUnvouched(), expectedSlot) < nextSlot;
-        if (isAwaited && nowNs - progressNs >= retransmitIntervalNs)
+        if (isAwaited && nowNs - progressNs >= times.backedOffNs(peer, times.retransmitNs(peer), probes, nowNs))
         {
-            rewind(nowNs);
+            onSilence(pipeline, nowNs);
         }
         if (nextSlot <= decidedThrough - windowSlots || nextSlot < journal.firstSlotKept())
         {
@@ -123,6 +141,10 @@ public final class PeerCursor
             if (nextSlot == expectedSlot)
             {
                 progressNs = nowNs;
+            }
+            if (scratch.length() > LinkTimes.SHORT_LENGTH)
+            {
+                sendingLength = Math.max(sendingLength, scratch.length());
             }
             toldDecided = decidedThrough;
             sentNs = nowNs;
@@ -157,6 +179,12 @@ public final class PeerCursor
         return ackedThrough;
     }
 
+    /** The {@link io.synod.protocol.Heartbeat#sendingLength} for the peer. */
+    public int sendingLength()
+    {
+        return sendingLength;
+    }
+
     private void startStream(final long fromSlot, final long nowNs)
     {
         chainFrom = fromSlot;
@@ -164,6 +192,8 @@ public final class PeerCursor
         expectedSlot = fromSlot;
         progressNs = nowNs;
         gapCount = 0;
+        probes = 0;
+        isProbeOpen = false;
     }
 
     private void onExpected(final long slot, final long nowNs)
@@ -175,6 +205,9 @@ public final class PeerCursor
             progressNs = nowNs;
             gapCount = 0;
             isProbing = false;
+            probes = 0;
+            isProbeOpen = false;
+            sendingLength = slot == nextSlot ? 0 : sendingLength;
         }
     }
 
@@ -184,10 +217,42 @@ public final class PeerCursor
         return Math.max(ackedThrough + 1, chainFrom);
     }
 
-    /** Sends again from the first slot that the peer has not acknowledged. */
-    private void rewind(final long nowNs)
+    private void onSilence(final Pipeline pipeline, final long nowNs)
     {
-        nextSlot = firstUnvouched();
+        if (!isMuchInFlight() || !journal.read(firstUnvouched(), scratch))
+        {
+            rewind(firstUnvouched(), nowNs);
+            return;
+        }
+        progressNs = nowNs;
+        isProbing = true;
+        if (outbox.sendReAccept(
+            peer, pipeline.ballot(), chainFrom, pipeline.fence(), pipeline.decidedThrough(), scratch))
+        {
+            probes = Math.min(probes + 1, LinkTimes.MAX_BACKOFF);
+            isProbeOpen = true;
+        }
+    }
+
+    private boolean isMuchInFlight()
+    {
+        long bytes = 0;
+        for (long slot = firstUnvouched(); slot < nextSlot && journal.read(slot, scratch); slot++)
+        {
+            bytes += ACCEPT_LENGTH + scratch.length();
+            if (bytes > LinkTimes.SHORT_LENGTH)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Sends again from a slot that the peer has not acknowledged. */
+    private void rewind(final long slot, final long nowNs)
+    {
+        nextSlot = slot;
+        isProbeOpen = false;
         expectedSlot = nextSlot;
         progressNs = nowNs;
         gapCount = 0;

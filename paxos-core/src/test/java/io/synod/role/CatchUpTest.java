@@ -16,7 +16,7 @@ final class CatchUpTest
     private static final Timing TIMING = new Timing(10, 50, PATIENCE, 100, 200);
 
     private final RecordingOutbox outbox = new RecordingOutbox();
-    private final CatchUp catchUp = new CatchUp(outbox, LIMITS, TIMING);
+    private final CatchUp catchUp = new CatchUp(outbox, LIMITS, new MeasuredLinks(TIMING).times);
 
     @Test
     void asksAtOnceForWhatOnlyBackFillCanBring()
@@ -114,11 +114,11 @@ final class CatchUpTest
 
     private int withHole(final long decidedThrough, final long ahead, final long leader, final long nowNs)
     {
-        return catchUp.work(decidedThrough, true, ahead, leader, nowNs);
+        return catchUp.work(decidedThrough, true, 0, ahead, leader, nowNs);
     }
 
     private int withoutHole(final long decidedThrough, final long ahead, final long nowNs)
     {
-        return catchUp.work(decidedThrough, false, ahead, 0, nowNs);
+        return catchUp.work(decidedThrough, false, 0, ahead, 0, nowNs);
     }
 }

@@ -391,7 +391,8 @@ final class ElectorTest
             membership = group.membership();
             links = new Links(0, group, TIMEOUT);
             room = new JournalRoom(journal, 1);
-            elector = new Elector(0, group, TIMING, priority, links, room, new Jitter(seed));
+            elector = new Elector(
+                0, group, TIMING, priority, links, new LinkTimes(links, TIMING), room, new Jitter(seed));
         }
 
         void fillJournal()

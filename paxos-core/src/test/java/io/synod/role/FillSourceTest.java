@@ -34,12 +34,30 @@ final class FillSourceTest
     @Test
     void servesAFewAStepAndNoMoreThanItsLimitAtOnce()
     {
-        store(40);
-        fills.onFetch(2, 1, 40);
-        assertEquals(8, fills.work(40));
-        assertEquals(4, fills.work(40));
-        assertEquals(0, fills.work(40));
-        assertEquals("fill -> 2 12@1.0 decided 40", outbox.take().get(11));
+        final int limit = LIMITS.fetchSlots() * LinkTimes.MAX_FETCH_FACTOR;
+        store(1000);
+        fills.onFetch(2, 1, 1000);
+        for (int sent = 0; sent < limit; sent += 8)
+        {
+            assertEquals(8, fills.work(1000));
+        }
+        assertEquals(0, fills.work(1000));
+        assertEquals("fill -> 2 " + limit + "@1.0 decided 1000", outbox.take().get(limit - 1));
+    }
+
+    @Test
+    void reportsEntriesInFlightUntilThePeerHasThem()
+    {
+        store(4);
+        fills.onFetch(2, 1, 5);
+        assertEquals(0, fills.sendingLength(2, 0));
+
+        fills.work(4);
+
+        assertEquals(1, fills.sendingLength(2, 3));
+        assertEquals(0, fills.sendingLength(2, 4));
+        assertEquals(0, fills.sendingLength(1, 0));
+        assertEquals(0, fills.takeUninformed(), "short entries need no heartbeat");
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -37,7 +38,8 @@ final class PeerCursorTest
     private final RecordingOutbox outbox = new RecordingOutbox();
     private final Pipeline pipeline = new Pipeline(new Group(membership), LIMITS);
     private final Campaign campaign = new Campaign(new Group(membership), 16);
-    private final PeerCursor cursor = new PeerCursor(1, journal, outbox, LIMITS, TIMING);
+    private final MeasuredLinks links = new MeasuredLinks(TIMING);
+    private final PeerCursor cursor = new PeerCursor(1, journal, outbox, LIMITS, links.times);
 
     @BeforeEach
     void leadFromTheFirstSlot()
@@ -89,6 +91,69 @@ final class PeerCursorTest
         cursor.onAccepted(1, 2 * LATE + 1);
         assertEquals(4, send(2 * LATE + 1));
         assertEquals(slots(2, 3, 4, 5), slotsOf(outbox.take()));
+    }
+
+    @Test
+    void aLongEntryIsSentAgainOnlyWhenAProbeShowsThatItWasLost()
+    {
+        proposeLong();
+        send(0);
+        assertTrue(cursor.sendingLength() > LinkTimes.SHORT_LENGTH);
+        outbox.take();
+
+        send(LATE);
+        assertEquals(List.of("reAccept -> 1 3.0 slot 1 chain from 1 fence 0 decided 0"), outbox.take());
+
+        gaps(1, 1);
+        send(LATE);
+        assertEquals(List.of("accept -> 1 3.0 slot 1 chain from 1 fence 0 decided 0"), outbox.take());
+        cursor.onAccepted(1, LATE);
+        assertEquals(0, cursor.sendingLength());
+    }
+
+    @Test
+    void entriesThatWereOnlySlowAreNotSentAgain()
+    {
+        proposeLong();
+        proposeLong();
+        send(0);
+        send(LATE);
+        outbox.take();
+
+        cursor.onAccepted(1, LATE + 1);
+
+        assertEquals(0, send(LATE + 1));
+    }
+
+    @Test
+    void probesBackOffWhileTheLinkIsGood()
+    {
+        proposeLong();
+        send(0);
+        outbox.take();
+        final List<Long> probedAt = new ArrayList<>();
+        for (long nowNs = 1; nowNs <= 47 * LATE; nowNs++)
+        {
+            links.hear(1, 1, 0, nowNs);
+            send(nowNs);
+            if (!outbox.take().isEmpty())
+            {
+                probedAt.add(nowNs / LATE);
+            }
+        }
+
+        assertEquals(List.of(1L, 3L, 7L, 15L, 31L, 47L), probedAt);
+    }
+
+    @Test
+    void nothingIsLateWithinTwoRoundTrips()
+    {
+        links.hear(1, 3 * LATE, 0, 0);
+        propose(1);
+        send(0);
+
+        assertEquals(0, send(6 * LATE - 1));
+        assertEquals(1, send(6 * LATE));
     }
 
     @Test
@@ -334,6 +399,14 @@ final class PeerCursorTest
             store(pipeline.nextSlot(), BALLOT);
             pipeline.onProposed(0);
         }
+    }
+
+    private void proposeLong()
+    {
+        final long slot = pipeline.nextSlot();
+        journal.appendAccept(1, 0, Entries.batch(slot, BALLOT, slot, 1, new long[500]));
+        journal.place(slot);
+        pipeline.onProposed(0);
     }
 
     private void store(final long slot, final long ballot)

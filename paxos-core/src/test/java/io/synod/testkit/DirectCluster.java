@@ -38,6 +38,7 @@ public final class DirectCluster
     private final long restoredSlot;
     private long nowNs;
     private long clockOffsetNs;
+    private long measuredNs = -1;
 
     /** Members that start with empty journals, one for each config, in the order of their ids. */
     public DirectCluster(final List<ReplicaConfig> configs)
@@ -82,6 +83,12 @@ public final class DirectCluster
     public void clock(final long offsetNs)
     {
         clockOffsetNs = offsetNs;
+    }
+
+    /** From now on heartbeats carry timestamps and priorities, and round trips appear longer by a time. */
+    public void measure(final long roundTripNs)
+    {
+        measuredNs = roundTripNs;
     }
 
     public long nowNs()
@@ -254,6 +261,11 @@ public final class DirectCluster
         public boolean sendHeartbeat(final int to, final Heartbeat heartbeat)
         {
             final Heartbeat copy = Copies.of(heartbeat);
+            if (measuredNs >= 0)
+            {
+                final long echoNs = heartbeat.echoNs() == 0 ? 0 : heartbeat.echoNs() - measuredNs;
+                copy.link(heartbeat.sentNs(), echoNs, heartbeat.sendingLength()).priority(heartbeat.priority());
+            }
             return post(to, inbox -> inbox.onHeartbeat(from, copy));
         }
 

@@ -18,9 +18,8 @@ public final class FrameFormat
     final int headerLength;
     final boolean isBodyUnderChecksum;
     private final int[] blockLengths = new int[TEMPLATE_LIMIT];
-    /** For each block that has grown: the first version with the present length, and the length before. */
-    private final int[] grownAt = new int[TEMPLATE_LIMIT];
-    private final int[] formerBlockLengths = new int[TEMPLATE_LIMIT];
+    /** For each block that has grown: its length in each version before the last growth. */
+    private final int[][] formerBlockLengths = new int[TEMPLATE_LIMIT][0];
     private final int[] groupEntryLengths = new int[TEMPLATE_LIMIT];
     private final int[] groupLimits = new int[TEMPLATE_LIMIT];
     private long templatesWithBody;
@@ -72,12 +71,13 @@ public final class FrameFormat
 
     /**
      * Tells how long the block of a message that was added before was until it grew in a version. Blocks for which this
-     * is not called have not grown.
+     * is not called have not grown. If a block has grown several times, call this for the earliest version first.
      */
     public FrameFormat grownAt(final int templateId, final int version, final int blockLength)
     {
-        grownAt[templateId] = version;
-        formerBlockLengths[templateId] = blockLength;
+        final int known = formerBlockLengths[templateId].length;
+        formerBlockLengths[templateId] = Arrays.copyOf(formerBlockLengths[templateId], version);
+        Arrays.fill(formerBlockLengths[templateId], known, version, blockLength);
         return this;
     }
 
@@ -91,7 +91,8 @@ public final class FrameFormat
         {
             return UNKNOWN;
         }
-        return version < grownAt[templateId] ? formerBlockLengths[templateId] : blockLengths[templateId];
+        final int[] former = formerBlockLengths[templateId];
+        return version < former.length ? former[version] : blockLengths[templateId];
     }
 
     boolean hasBody(final int templateId)

@@ -19,6 +19,7 @@ import io.synod.port.Inbox;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MembershipDescriptor;
 
 /**
  * Reads the message of a frame that has passed {@link FrameCheck}. Checks each field, and then calls the inbox once.
@@ -250,8 +251,22 @@ final class MessageReader
             .reads(readRound, answeredRound)
             .holdsBack(holdsBackNs)
             .lacksRoom(heartbeat.flags().lacksRoom());
+        readLink(layout.version());
         inbox.onHeartbeat(from, heartbeatRecord);
         return FrameError.NONE;
+    }
+
+    private void readLink(final int version)
+    {
+        if (version < HeartbeatDecoder.sentNsSinceVersion())
+        {
+            heartbeatRecord.withoutLink();
+            return;
+        }
+        final int priority = heartbeat.priority();
+        heartbeatRecord
+            .link(heartbeat.sentNs(), heartbeat.echoNs(), Math.max(0, heartbeat.sendingLength()))
+            .priority(priority >= 0 && priority <= MembershipDescriptor.MAX_PRIORITY ? priority : Heartbeat.NOT_READY);
     }
 
     private FrameError onFetch(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)

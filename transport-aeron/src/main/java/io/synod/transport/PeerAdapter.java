@@ -67,6 +67,12 @@ public final class PeerAdapter extends CountedFrames
         return counted(refusal);
     }
 
+    /** The sender of the frame that {@link #onFrame} has just accepted. */
+    public int senderId()
+    {
+        return check.senderId();
+    }
+
     /**
      * The {@link MemberSet} that was heard to speak version 0 of the schema: those members know no entry that saves the
      * position of a subscription.

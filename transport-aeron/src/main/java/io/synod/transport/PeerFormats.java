@@ -38,6 +38,8 @@ final class PeerFormats
         .with(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.BLOCK_LENGTH)
         .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.readRoundSinceVersion(),
             HeartbeatDecoder.readRoundEncodingOffset())
+        .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.sentNsSinceVersion(),
+            HeartbeatDecoder.sentNsEncodingOffset())
         .with(FetchDecoder.TEMPLATE_ID, FetchDecoder.BLOCK_LENGTH)
         .withBody(FillDecoder.TEMPLATE_ID, FillDecoder.BLOCK_LENGTH)
         .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH);

@@ -29,6 +29,7 @@ enum Message
     HEARTBEAT,
     HEARTBEAT_ANSWERING,
     HEARTBEAT_LACKING_ROOM,
+    HEARTBEAT_MEASURING,
     FETCH,
     FILL,
     HAND_OVER;
@@ -50,6 +51,7 @@ enum Message
             case HEARTBEAT -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat());
             case HEARTBEAT_ANSWERING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().reads(0, 12));
             case HEARTBEAT_LACKING_ROOM -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().lacksRoom(true));
+            case HEARTBEAT_MEASURING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().link(7, -5, 900).priority(2));
             case FETCH -> outbox.sendFetch(Frames.RECEIVER, 3, 9);
             case FILL -> outbox.sendFill(Frames.RECEIVER, 30, batch());
             case HAND_OVER -> outbox.sendHandOver(Frames.RECEIVER, theirs(5));

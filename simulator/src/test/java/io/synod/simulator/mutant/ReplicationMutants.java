@@ -60,7 +60,7 @@ final class ReplicationMutants
             "if (!isProbing && nextSlot <= fence && MemberSet.contains(campaign.holders(nextSlot), peer))",
             "if (nextSlot <= fence)"),
         Mutant.of("Nothing is sent twice", "11 V2; history 20", "role/PeerCursor.java",
-            "if (isAwaited && nowNs - progressNs >= retransmitIntervalNs)",
+            "if (isAwaited && nowNs - progressNs >= times.backedOffNs(peer, times.retransmitNs(peer), probes, nowNs))",
             "if (firstUnvouched() > nextSlot)"),
         Mutant.of("A restarted member does not vouch again for what it had", "4.4, 11 V2; history 20",
             "replica/LocalLog.java",
@@ -79,11 +79,11 @@ final class ReplicationMutants
             "else if (memberRole.role() == Role.FOLLOWER && entry.slot() <= decidedThrough)",
             "else if (memberRole.role() == Role.FOLLOWER)"),
         Mutant.of("A fetch that was lost is never repeated", "4.6, 11 V2; history 20", "role/CatchUp.java",
-            "final boolean isLost = nowNs - requestedNs >= patienceNs;",
-            "final boolean isLost = false;"),
+            "!timer.isLost(nowNs)",
+            "requestLimit != Slot.NONE"),
         Mutant.of("A hole is never filled", "4.6, 11 V2; history 20", "role/CatchUp.java",
-            "final boolean isStreamLate = nowNs - behindSinceNs >= 2 * patienceNs;",
-            "final boolean isStreamLate = false;")
+            "nowNs - behindSinceNs >= streamTimeoutNs(MemberSet.first(leader), nowNs);",
+            "false;")
             .and("if (!(hasHole || isStreamLate)", "if (!isStreamLate"));
 
     private ReplicationMutants()

@@ -95,7 +95,7 @@ public final class MemberCommand extends CommandGroup
     @Command(
         name = "priority",
         description = {
-            "Sets a member's election priority. This overrides the member's own option, from the next election.",
+            "Sets a member's priority, overriding its own option. The lowest number takes over within seconds.",
             "Use 'synod member transfer' to move leadership immediately."
         })
     int priority(

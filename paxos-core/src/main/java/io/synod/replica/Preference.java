@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.replica;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MemberSet;
+import io.synod.role.Pipeline;
+
+/**
+ * Decides when a leader returns leadership to a voter with a better priority
+ * ({@code docs/internals/protocol-timers.md}). The leader reviews its peers about once per leader timeout, and the
+ * preferred one must be ready and keep up with the log in several reviews in a row.
+ * <p>
+ * A leader that was chosen by a transfer does not undo it: it passes over the peers that were ready at that time, each
+ * until it has been away or a priority has changed.
+ */
+final class Preference extends ReplicaPart
+{
+    static final int REVIEWS = 10;
+
+    /** The number of reviews doubles with each attempt, so often at most. */
+    private static final int MAX_BACKOFF = 6;
+    /** Attempts are forgotten after so many leader timeouts without one: ten minutes by default. */
+    private static final int TIMEOUTS_TO_FORGET = 2000;
+
+    private final int[] passedPriorities = new int[Ballot.MAX_MEMBER_ID + 1];
+    private long passedOver;
+    private long nextReviewNs;
+    /** The end of the log at the last review. */
+    private long reviewedSlot;
+    private int favorite = MemberSet.NOBODY;
+    private int goodReviews;
+    /** Kept from one leadership to the next, because a member that fails whenever it leads causes an election. */
+    private int attempts;
+    private long attemptedNs;
+
+    Preference(final ReplicaPart replica)
+    {
+        super(replica);
+    }
+
+    /** Called when this member begins to lead. */
+    void start(final boolean isByTransfer)
+    {
+        passedOver = MemberSet.EMPTY;
+        passedPriorities[memberId] = ownPriority();
+        final long peers = isByTransfer ? MemberSet.without(group.voters(), memberId) : MemberSet.EMPTY;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            if (isPresent(peer) && links.priority(peer) != Heartbeat.NOT_READY)
+            {
+                passedOver = MemberSet.with(passedOver, peer);
+                passedPriorities[peer] = links.priority(peer);
+            }
+        }
+        nextReviewNs = step.nowNs();
+        favorite = MemberSet.NOBODY;
+    }
+
+    /** Returns the peer to hand over to now, or {@link MemberSet#NOBODY}. */
+    int review(final PeerStreams streams, final Pipeline pipeline)
+    {
+        final long nowNs = step.nowNs();
+        if (nowNs - nextReviewNs < 0)
+        {
+            return MemberSet.NOBODY;
+        }
+        reconsiderPassedOver();
+        final int best = best();
+        // If the log does not drain within one review, a transfer would time out.
+        final boolean keepsUp = best != MemberSet.NOBODY && best == favorite &&
+            Math.min(streams.ackedThrough(best), pipeline.decidedThrough()) >= reviewedSlot;
+        goodReviews = keepsUp ? goodReviews + 1 : 0;
+        favorite = best;
+        reviewedSlot = pipeline.proposedThrough();
+        nextReviewNs = nowNs + config.timing().leaderTimeoutNs() + times.roundTripNs(best);
+        if ((nowNs - attemptedNs) / TIMEOUTS_TO_FORGET >= config.timing().leaderTimeoutNs())
+        {
+            attempts = 0;
+        }
+        if (goodReviews < REVIEWS << attempts)
+        {
+            return MemberSet.NOBODY;
+        }
+        goodReviews = 0;
+        attempts = Math.min(attempts + 1, MAX_BACKOFF);
+        attemptedNs = nowNs;
+        return best;
+    }
+
+    /** The priority of a voter that could take over now; {@link Heartbeat#NOT_READY} for any other peer. */
+    int priorityOf(final int peer)
+    {
+        return group.isVoter(peer) && isPresent(peer) && links.saysQuorumConnected(peer) ?
+            links.priority(peer) : Heartbeat.NOT_READY;
+    }
+
+    private void reconsiderPassedOver()
+    {
+        final long peers = passedOver;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            final int priority = links.priority(peer);
+            final boolean hasChanged = priority != Heartbeat.NOT_READY && priority != passedPriorities[peer];
+            if (!isPresent(peer) || hasChanged || ownPriority() != passedPriorities[memberId])
+            {
+                passedOver = MemberSet.without(passedOver, peer);
+            }
+        }
+    }
+
+    /** The operator has also chosen this leader over peers that are no better than one that was passed over. */
+    private int best()
+    {
+        int best = MemberSet.NOBODY;
+        int bestPriority = ownPriority();
+        final long peers = MemberSet.without(group.voters(), memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            final int priority = priorityOf(peer);
+            final boolean isPassedOver = MemberSet.contains(passedOver, peer);
+            if (priority != Heartbeat.NOT_READY &&
+                (priority < bestPriority || priority == bestPriority && isPassedOver))
+            {
+                best = isPassedOver ? MemberSet.NOBODY : peer;
+                bestPriority = priority;
+            }
+        }
+        return best;
+    }
+
+    private boolean isPresent(final int peer)
+    {
+        return links.isGood(peer, step.nowNs()) && !MemberSet.contains(links.lackRoom(), peer);
+    }
+
+    private int ownPriority()
+    {
+        return group.priority(memberId, config.priority());
+    }
+}

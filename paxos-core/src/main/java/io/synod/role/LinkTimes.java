@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.role;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MemberSet;
+
+/**
+ * The round trip to each peer, and the timeouts that follow from it ({@code docs/internals/protocol-timers.md}).
+ * Heartbeats carry timestamps and echo them, as TCP segments do (RFC 7323), so no sample is ambiguous.
+ * <p>
+ * The estimate is the smallest sample of the last one or two leader timeouts. Unlike the average of RFC 6298 it
+ * forgets a paused process with the first good sample, so that a pause does not slow the failover after it. Peers
+ * that send no timestamps have no estimate, and get the configured intervals. Methods that return a time or a factor
+ * also accept {@link MemberSet#NOBODY}.
+ */
+public final class LinkTimes
+{
+    /** So many bytes take less than a heartbeat interval on the slowest link that is planned for. */
+    public static final int SHORT_LENGTH = 4096;
+
+    /** The time that a byte takes on that link, which has 1 Mbit/s. On slower ones, backoff takes over. */
+    public static final long NS_PER_BYTE = 8_000;
+
+    /** Timeouts double at most so often. */
+    public static final int MAX_BACKOFF = 4;
+
+    /** The upper limit of {@link #fetchFactor}. */
+    public static final int MAX_FETCH_FACTOR = 64;
+
+    private static final long ROUND_TRIP_PER_FETCH_NS = 4_000_000L;
+    /** A longer sample is the echo of another clock, from before a reboot. */
+    private static final int MAX_SAMPLE_TIMEOUTS = 16;
+    private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
+
+    private final Links links;
+    private final Timing timing;
+    private final long[] sentNs = new long[LIMIT];
+    private final long[] echoNs = new long[LIMIT];
+    private final long[] arrivedNs = new long[LIMIT];
+    private final int[] sendingLengths = new int[LIMIT];
+    private final long[] periodFromNs = new long[LIMIT];
+    private final long[] leastOfPeriodNs = new long[LIMIT];
+    private final long[] roundTripsNs = new long[LIMIT];
+    /** The peers whose last heartbeat has no time of arrival yet. */
+    private long fresh;
+
+    public LinkTimes(final Links links, final Timing timing)
+    {
+        this.links = links;
+        this.timing = timing;
+    }
+
+    public void onHeartbeat(final int from, final Heartbeat heartbeat)
+    {
+        sentNs[from] = heartbeat.sentNs();
+        echoNs[from] = heartbeat.echoNs();
+        sendingLengths[from] = heartbeat.sendingLength();
+        if (heartbeat.sentNs() == 0)
+        {
+            roundTripsNs[from] = 0;
+        }
+        else
+        {
+            fresh = MemberSet.with(fresh, from);
+        }
+    }
+
+    /** Takes the samples of the heartbeats since the last call. The core has no current time when they arrive. */
+    public void work(final long nowNs)
+    {
+        for (int peer = MemberSet.first(fresh); peer != MemberSet.NOBODY; peer = MemberSet.next(fresh, peer))
+        {
+            arrivedNs[peer] = nowNs;
+            final long sampleNs = nowNs - echoNs[peer];
+            // Slightly below 0 on a short link if the peer's clock is faster.
+            if (echoNs[peer] != 0 && sampleNs > -timing.leaderTimeoutNs() &&
+                sampleNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs())
+            {
+                onSample(peer, Math.max(1, sampleNs), nowNs);
+            }
+        }
+        fresh = MemberSet.EMPTY;
+    }
+
+    private void onSample(final int peer, final long sampleNs, final long nowNs)
+    {
+        final boolean isFirst = roundTripsNs[peer] == 0;
+        if (isFirst || nowNs - periodFromNs[peer] >= timing.leaderTimeoutNs())
+        {
+            roundTripsNs[peer] = isFirst ? sampleNs : leastOfPeriodNs[peer];
+            leastOfPeriodNs[peer] = sampleNs;
+            periodFromNs[peer] = nowNs;
+        }
+        leastOfPeriodNs[peer] = Math.min(leastOfPeriodNs[peer], sampleNs);
+        roundTripsNs[peer] = Math.min(roundTripsNs[peer], sampleNs);
+    }
+
+    /** The {@link Heartbeat#echoNs} for a peer. */
+    public long echoNs(final int peer, final long nowNs)
+    {
+        return sentNs[peer] != 0 && links.isHeard(peer, nowNs) ? sentNs[peer] + (nowNs - arrivedNs[peer]) : 0;
+    }
+
+    /** The estimated round trip; 0 if there is none. */
+    public long roundTripNs(final int peer)
+    {
+        return peer == MemberSet.NOBODY ? 0 : roundTripsNs[peer];
+    }
+
+    /** The longest round trip to the peers in a {@link MemberSet}. */
+    public long longestRoundTripNs(final long peers)
+    {
+        long longestNs = 0;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            longestNs = Math.max(longestNs, roundTripsNs[peer]);
+        }
+        return longestNs;
+    }
+
+    /** Whether there is an estimate. If so, the peer speaks at least version 3 of the wire format. */
+    public boolean isMeasured(final int peer)
+    {
+        return roundTripNs(peer) != 0;
+    }
+
+    /** How long to wait for the response to a short message. */
+    public long retransmitNs(final int peer)
+    {
+        return Math.max(timing.retransmitIntervalNs(), 2 * roundTripNs(peer));
+    }
+
+    /**
+     * A timeout, doubled for each time that it has expired in a row (RFC 6298, 5.5). It is not doubled while the link
+     * is down, so that a peer that returns is served at once.
+     */
+    public long backedOffNs(final int peer, final long timeoutNs, final int expiries, final long nowNs)
+    {
+        return expiries > 0 && links.isGood(peer, nowNs) ? timeoutNs << Math.min(expiries, MAX_BACKOFF) : timeoutNs;
+    }
+
+    /**
+     * How much longer to wait for the next entry from a peer that reports entries in flight: the time to repair a loss,
+     * and the time that the longest entry takes on a slow link. 0 if it reports none, or if the link is down.
+     */
+    public long deliveryNs(final int peer, final long nowNs)
+    {
+        if (peer == MemberSet.NOBODY || sendingLengths[peer] == 0 || !links.isGood(peer, nowNs))
+        {
+            return 0;
+        }
+        return timing.leaderTimeoutNs() + 2 * roundTripsNs[peer] + sendingLengths[peer] * NS_PER_BYTE;
+    }
+
+    /** How many times {@link Limits#fetchSlots} to fetch at once, so that distance does not limit the rate. */
+    public int fetchFactor(final int peer)
+    {
+        return (int)Math.min(MAX_FETCH_FACTOR, 1 + roundTripNs(peer) / ROUND_TRIP_PER_FETCH_NS);
+    }
+
+    /** The last slot that a peer can send as decided, by its last heartbeat. */
+    long decidedThrough(final int peer)
+    {
+        return links.decidedThrough(peer);
+    }
+}
