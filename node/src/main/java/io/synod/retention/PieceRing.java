@@ -3,6 +3,7 @@ package io.synod.retention;
 
 import java.nio.ByteBuffer;
 
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
@@ -23,10 +24,26 @@ final class PieceRing
         boolean onPiece(int peer, SnapshotPart part, DirectBuffer buffer, int index, int length);
     }
 
-    private static final int CAPACITY = 1 << 20;
+    private static final int MIN_CAPACITY = 1 << 20;
     private static final int HEAD_LENGTH = 9 * Long.BYTES;
 
     private volatile OneToOneRingBuffer ring;
+    private int capacity = MIN_CAPACITY;
+
+    /** Makes room for so many bytes, unless the memory is already allocated. For the thread that writes. */
+    void expect(final int length)
+    {
+        if (ring == null)
+        {
+            capacity = Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(length));
+        }
+    }
+
+    /** In bytes. For the thread that writes. */
+    int capacity()
+    {
+        return capacity;
+    }
 
     /** Returns false if there is no room now. */
     boolean write(
@@ -35,7 +52,7 @@ final class PieceRing
         if (ring == null)
         {
             ring = new OneToOneRingBuffer(
-                new UnsafeBuffer(ByteBuffer.allocateDirect(CAPACITY + RingBufferDescriptor.TRAILER_LENGTH)));
+                new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
         }
         // The type of a message in the ring must be at least 1.
         final int claim = ring.tryClaim(peer + 1, HEAD_LENGTH + length);

@@ -104,8 +104,10 @@ public final class SnapshotCourier implements AutoCloseable
         if (sending != null)
         {
             final boolean isContinued = sending.reader.info().digest() == asked.digest();
-            sending.offset = isContinued ? asked.offset() : 0;
-            sending.limit = Math.min(sending.reader.info().length(), sending.offset + SnapshotFetch.WINDOW_LENGTH);
+            final long from = isContinued ? asked.offset() : 0;
+            // A distant peer asks for the next window before it has the last one.
+            sending.offset = from == sending.limit ? sending.offset : from;
+            sending.limit = Math.min(sending.reader.info().length(), from + SnapshotFetch.WINDOW_LENGTH);
             sending.askedNs = nowNs;
         }
     }

@@ -28,6 +28,9 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     /** At most a window in this time, so that nobody else on the way is slowed down: 50 MB/s. */
     private static final long WINDOW_NS = 10_000_000L;
 
+    /** At most so many windows are in flight: 50 MB/s at a round trip of 150 ms. */
+    private static final int MAX_WINDOWS = 15;
+
     private final ReplicaView view;
     private final SnapshotEncoder wire;
     private final ReleasedCommands released;
@@ -44,6 +47,9 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     private long askedDigest;
     private long askedOffset = -WINDOW_LENGTH;
     private boolean isRepeated;
+    /** Whether the snapshot has grown since the last request that was sent after a timeout. */
+    private boolean isFlowing;
+    private boolean hasPieceArrived;
 
     /** First slot for which a snapshot is of use, though this member lacks nothing; {@link Slot#NONE} if none is. */
     private long copyFrom = Slot.NONE;
@@ -132,39 +138,59 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         final SnapshotMailbox.Progress progress = mailbox.progress;
         if (needed != seenPlace || progress.nextOffset() != seenOffset)
         {
+            isFlowing = progress.nextOffset() > seenOffset;
             seenPlace = needed;
             seenOffset = progress.nextOffset();
             movedNs = nowNs;
             isRepeated = false;
         }
+        // Pieces that were sent twice, or after a lost one, hold up the useful ones: asking again would add more.
+        movedNs = hasPieceArrived ? nowNs : movedNs;
+        hasPieceArrived = false;
         // A peer that does not have the snapshot that was asked for sends another one from its beginning.
         final long windowStart = progress.digest() == askedDigest ? askedOffset : 0;
-        final boolean isWindowHere = progress.nextOffset() >= windowStart + WINDOW_LENGTH &&
-            nowNs - askedNs >= WINDOW_NS && progress.nextOffset() < progress.length();
-        final boolean isLate = isCopyDue || nowNs - movedNs >= patienceNs && nowNs - askedNs >= patienceNs;
-        if (!isWindowHere && !isLate)
+        final long nextWindow = Math.max(progress.nextOffset(), windowStart + WINDOW_LENGTH);
+        final boolean isWindowDue = nextWindow < progress.length() && nowNs - askedNs >= WINDOW_NS &&
+            nextWindow - progress.nextOffset() <= (windowsInFlight(progress) - 1L) * WINDOW_LENGTH;
+        final long timeoutNs = patienceNs + 2 * view.roundTripNs(peer);
+        final boolean isLate = isCopyDue || nowNs - movedNs >= timeoutNs && nowNs - askedNs >= timeoutNs;
+        if (!isWindowDue && !isLate)
         {
             return 0;
         }
         if (isLate)
         {
+            isFlowing = false;
             turnTo(ahead(needed), progress.nextOffset() > 0);
             if (peer == MemberSet.NOBODY)
             {
                 movedNs = nowNs;
             }
         }
+        final long offset = isLate ? progress.nextOffset() : nextWindow;
         if (peer == MemberSet.NOBODY ||
-            !wire.sendSnapshotRequest(
-                peer, needed, progress.digest(), progress.nextOffset(), !isLogOfUse(needed)))
+            !wire.sendSnapshotRequest(peer, needed, progress.digest(), offset, !isLogOfUse(needed)))
         {
             return 0;
         }
         isCopyDue = false;
         askedNs = nowNs;
         askedDigest = progress.digest();
-        askedOffset = progress.nextOffset();
+        askedOffset = offset;
         return 1;
+    }
+
+    /** More than one only while the peer sends the snapshot that was asked for, and all of them fit in the mailbox. */
+    private int windowsInFlight(final SnapshotMailbox.Progress progress)
+    {
+        return isFlowing && progress.digest() == askedDigest ?
+            Math.min(windowsFor(peer), mailbox.received.capacity() / WINDOW_LENGTH - 1) : 1;
+    }
+
+    /** Enough to fill the round trip. An older release has none measured, and would drop a window for the next one. */
+    private int windowsFor(final int sender)
+    {
+        return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);
     }
 
     /** Whether it helps if the peer sends what its log still has, instead of a snapshot. */
@@ -237,6 +263,8 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     {
         if (part.slot() >= neededSlot())
         {
+            hasPieceArrived |= from == peer && view.roundTripNs(from) != 0;
+            mailbox.received.expect((windowsFor(from) + 1) * WINDOW_LENGTH);
             // A piece without room is lost, and asked for again.
             mailbox.received.write(from, part, buffer, index, length);
         }

@@ -92,8 +92,15 @@ final class SnapshotFetchTest
     @BeforeEach
     void copyToALeader()
     {
+        copyToALeader(-1);
+    }
+
+    private void copyToALeader(final long roundTripNs)
+    {
+        asked.clear();
         final DirectCluster cluster = new DirectCluster(
             IntStream.range(0, 3).mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3))).toList());
+        cluster.measure(roundTripNs);
         cluster.run(SECOND_NS);
         final Replica leader = cluster.replica(cluster.leader());
         final int memberId = cluster.leader();
@@ -138,6 +145,39 @@ final class SnapshotFetchTest
         arrives(77, 2);
 
         assertEquals(List.of("first 0 0", "first 77 1", "first 77 2"), asked);
+    }
+
+    @Test
+    void keepsSeveralWindowsInFlightOnALongLink()
+    {
+        copyToALeader(35_000_000L);
+        mailbox.received.expect(8 * WINDOW);
+        arrives(77, 1);
+        for (int i = 0; i < 6; i++)
+        {
+            work(PATIENCE_NS / 50);
+        }
+        assertEquals(List.of("first 0 0", "first 77 1", "first 77 2", "first 77 3", "first 77 4"), asked);
+
+        asked.clear();
+        arrives(77, 2);
+        work(PATIENCE_NS / 50);
+        assertEquals(List.of("first 77 5"), asked);
+
+        asked.clear();
+        work(2 * PATIENCE_NS);
+        work(PATIENCE_NS / 50);
+        assertEquals(List.of("first 77 2"), asked, "after a timeout only one, until the peer responds");
+    }
+
+    @Test
+    void asksAnOlderReleaseForOneWindowAtATime()
+    {
+        mailbox.received.expect(8 * WINDOW);
+        arrives(77, 1);
+        work(PATIENCE_NS / 50);
+
+        assertEquals(List.of("first 0 0", "first 77 1"), asked);
     }
 
     /** It was asked for the rest of another snapshot, which it does not have. */
