@@ -14,6 +14,7 @@ final class RequestSender
     private final Members members;
     private final MemberLinks links;
     private final long retryIntervalNs;
+    private final RetryAllowance allowance;
     private long sessionId;
     private long sessionBase;
     private long nextToSend = 1;
@@ -32,6 +33,7 @@ final class RequestSender
         this.members = members;
         this.links = links;
         this.retryIntervalNs = retryIntervalNs;
+        allowance = new RetryAllowance(retryIntervalNs);
     }
 
     /** Sends the waiting requests in a new session, from the oldest on. */
@@ -47,6 +49,7 @@ final class RequestSender
     void end()
     {
         sessionId = 0;
+        allowance.onResend();
     }
 
     /** 0 if there is no session. */
@@ -92,6 +95,7 @@ final class RequestSender
     /** Called when the oldest request was acknowledged and removed. */
     void onAnswered(final long nowNs)
     {
+        allowance.onAcknowledged(window.firstRequestId() - 1, nowNs);
         nextToSend = Math.max(nextToSend, window.firstRequestId());
         progressNs = nowNs;
     }
@@ -107,17 +111,29 @@ final class RequestSender
     /** Goes on sending from this request. */
     void rewind(final long requestId, final long nowNs)
     {
+        allowance.onResend();
         nextToSend = requestId;
         progressNs = nowNs;
     }
 
-    /** Goes back to the oldest request if none was acknowledged for the retry interval. */
+    /** Goes back to the oldest request if none was acknowledged for the retry interval and the allowance. */
     void retry(final long nowNs)
     {
         if (nextToSend > window.firstRequestId() && nowNs - progressNs >= retryIntervalNs)
         {
-            rewind(window.firstRequestId(), nowNs);
+            // A leader with a full journal has dropped the requests, so they are not in flight.
+            final int bytes = members.isJournalFull() ? 0 : bytesInFlight();
+            if (nowNs - progressNs - retryIntervalNs >= allowance.allowanceNs(bytes))
+            {
+                allowance.onTimeout(bytes);
+                rewind(window.firstRequestId(), nowNs);
+            }
         }
+    }
+
+    private int bytesInFlight()
+    {
+        return window.batchLength(window.firstRequestId(), (int)(nextToSend - window.firstRequestId()));
     }
 
     /** The leader lacks the request with this number in the session: goes back to it if later ones were sent. */
@@ -189,6 +205,10 @@ final class RequestSender
             progressNs = nowNs;
         }
         nextToSend += size;
+        if (nextToSend - 1 > sentThrough)
+        {
+            allowance.onSent(nextToSend - 1, bytesInFlight(), nowNs);
+        }
         sentThrough = Math.max(sentThrough, nextToSend - 1);
         return true;
     }
