@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AckHandler;
@@ -30,6 +31,8 @@ final class SimClient extends SimPolled implements AckHandler
 
     private static final int MIN_COMMAND_LENGTH = 8;
     private static final int WINDOW_REQUESTS = 8;
+    /** With commands up to this length, the window is so small that it is often full. */
+    private static final int MAX_SHORT_LENGTH = 60;
 
     private final int clientId;
     private final Deque<Request> requests = new ArrayDeque<>();
@@ -52,8 +55,11 @@ final class SimClient extends SimPolled implements AckHandler
     private void appear()
     {
         links = clients.newLinks(random);
-        core = new ClientCore(links, clients.times(), Members.NOBODY, WINDOW_REQUESTS, random.pick(64, 256),
-            options.limits().maxCommandLength(), random.nextLong());
+        final int maxLength = options.limits().maxCommandLength();
+        final int windowBytes = maxLength > MAX_SHORT_LENGTH ?
+            BitUtil.findNextPositivePowerOfTwo(WINDOW_REQUESTS * maxLength) : random.pick(64, 256);
+        core = new ClientCore(
+            links, clients.times(), Members.NOBODY, WINDOW_REQUESTS, windowBytes, maxLength, random.nextLong());
         core.wantSession();
         answers = links.answersTo(core);
         sessionBefore = 0;
@@ -144,6 +150,7 @@ final class SimClient extends SimPolled implements AckHandler
         if (requestId > 0)
         {
             requests.add(new Request(requestId, command));
+            clients.offeredBytes += bytes.length;
         }
         else
         {

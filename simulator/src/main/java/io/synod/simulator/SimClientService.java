@@ -54,6 +54,8 @@ final class SimClientService implements ResponseLinks, Feeds
     private final int maxWholeReply;
     /** Null without a state machine. */
     private SimHost host;
+    /** The bytes in the bodies of all requests that clients have sent to this member. */
+    long requestBytes;
 
     /**
      * A member that has not started yet. It hosts the state machine of the application, unless that is null.

@@ -25,6 +25,8 @@ final class SimClients
     private final SimOwners owners;
     private final SimReleases releases;
     private long connections;
+    /** The bytes of all commands that appenders have offered. */
+    long offeredBytes;
 
     SimClients(
         final SimOptions options, final EventQueue events, final List<SimMember> members, final OrderChecker order)

@@ -84,6 +84,7 @@ final class SimLink extends SimPart
         final long arrivesNs = send(requests, head, headLength, body, bodyOffset, length);
         if (length > 0)
         {
+            member.requestBytes += length;
             noteAppends(head, headLength, body, bodyOffset, length);
         }
         if (isConnected && random.chance(WAKES_MEMBER))

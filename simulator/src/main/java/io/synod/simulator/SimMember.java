@@ -79,7 +79,7 @@ final class SimMember extends SimPart
         config = ReplicaConfig.defaults(memberId, options.membership())
             .withTiming(options.timing())
             .withLimits(options.limits())
-            .withPriority(options.seed() % 4 == 0 ? memberId % 3 : 0)
+            .withPriority(options.priorityOf(memberId))
             .withSeed(random.nextLong());
         disk = new SimDisk(memberId, options, events, checker, crashPoint, this::forced,
             () -> crash(random.exponential(options.timing().leaderTimeoutNs())));
@@ -167,7 +167,7 @@ final class SimMember extends SimPart
             group = birth.newGroup();
             final PeerIdentity identity = birth.identityIn(group);
             final Outbox encoder = new PeerEncoder(identity, wire);
-            final Outbox outbox = new SpyOutbox(memberId, encoder, journal, crashPoint, checker, trace);
+            final Outbox outbox = new SpyOutbox(memberId, encoder, journal, crashPoint, checker, wire.network(), trace);
             replica = new Replica(config, group, journal, outbox, snapshot, restoredSlot);
             replica.reads().leases(options.leaseNs());
             clientSide.onStart(replica, journal, snapshots.store(), new SimPeers(identity, wire, group), clock);
@@ -318,7 +318,15 @@ final class SimMember extends SimPart
         }
         else
         {
-            input(() -> adapter.onFrame(frame, 0, length));
+            input(() -> onPeerFrame(frame, length));
+        }
+    }
+
+    private void onPeerFrame(final DirectBuffer frame, final int length)
+    {
+        if (adapter.onFrame(frame, 0, length) && wire.network().isMeasured())
+        {
+            replica.onTraffic(adapter.senderId());
         }
     }
 

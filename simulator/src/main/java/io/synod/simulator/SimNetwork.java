@@ -29,6 +29,9 @@ public final class SimNetwork extends SimPart
     private final boolean[][] isUp;
     /** Null if frames travel as they are. */
     private SimKeys keys;
+    /** Null if links have unlimited bandwidth. */
+    private SimPipes pipes;
+    private boolean isMeasured;
     private boolean isCalm;
     private long calmBits;
     private long sent;
@@ -47,6 +50,11 @@ public final class SimNetwork extends SimPart
     /** Takes a frame, or returns false if the outbox has no room now. */
     boolean send(final int from, final int to, final byte[] frame)
     {
+        if (pipes != null)
+        {
+            sent++;
+            return pipes.send(from, to, frame);
+        }
         if (!isCalm(from, to) && random.chance(options.backPressure()))
         {
             return false;
@@ -89,12 +97,38 @@ public final class SimNetwork extends SimPart
         keys = new SimKeys(options, events, this);
     }
 
+    /**
+     * Lets members measure round trips, report priorities and count all traffic as a sign of life. Without this call
+     * they behave toward each other as toward members of older releases.
+     */
+    void measure()
+    {
+        isMeasured = true;
+    }
+
+    boolean isMeasured()
+    {
+        return isMeasured;
+    }
+
+    /** Replaces all links by ordered streams of limited bandwidth. To be called before the first frame is sent. */
+    SimPipes usePipes()
+    {
+        measure();
+        pipes = new SimPipes(options, events, receiver);
+        return pipes;
+    }
+
     /** A member has started or died: either way its process knows no session. */
     void onLife(final int memberId, final boolean isAlive)
     {
         if (keys != null)
         {
             keys.onLife(memberId, isAlive);
+        }
+        if (pipes != null)
+        {
+            pipes.onLife(memberId, isAlive);
         }
     }
 

@@ -108,6 +108,12 @@ public record SimOptions(
             crashes, linkChanges, otherFaults, campaigns, maxClockRate, crashInside, newDisks, hasTimeServer);
     }
 
+    /** Members differ in priority in every fourth seed. */
+    int priorityOf(final int memberId)
+    {
+        return seed % 4 == 0 ? memberId % 3 : 0;
+    }
+
     public int memberCount()
     {
         return MemberSet.size(membership.voters() | membership.learners());

@@ -52,27 +52,33 @@ public final class SimRun
     /** Runs with given options and the planned faults that are kept, by number. {@code lines} may be null. */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
-        return run(options, isKept, lines, false);
+        return run(options, isKept, lines, network -> {});
     }
 
     /** Runs a seed with members that seal what they send. */
     static SimReport runWithKeys(final long seed)
     {
-        return run(SimOptions.draw(seed), number -> true, null, true);
+        return run(SimOptions.draw(seed), number -> true, null, SimNetwork::useKeys);
+    }
+
+    /** Runs a seed with members that measure their links. */
+    static SimReport runMeasured(final long seed)
+    {
+        return run(SimOptions.draw(seed), number -> true, null, SimNetwork::measure);
     }
 
     private static SimReport run(
-        final SimOptions options, final IntPredicate isKept, final Consumer<String> lines, final boolean hasKeys)
+        final SimOptions options,
+        final IntPredicate isKept,
+        final Consumer<String> lines,
+        final Consumer<SimNetwork> setUp)
     {
         SimRun simulation = null;
         String failure = null;
         try
         {
             simulation = new SimRun(options, isKept, lines);
-            if (hasKeys)
-            {
-                simulation.cluster.network.useKeys();
-            }
+            setUp.accept(simulation.cluster.network);
             simulation.run();
         }
         catch (final Violation found)
@@ -87,7 +93,7 @@ public final class SimRun
         {
             failure = "Exception: " + found + at(found);
         }
-        return simulation != null ? simulation.report(failure) :
+        return simulation != null ? report(simulation.cluster, failure, simulation.isLeaderLate) :
             new SimReport(options.seed(), failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
     }
 
@@ -300,10 +306,10 @@ public final class SimRun
             .count() == 1;
     }
 
-    private SimReport report(final String failure)
+    static SimReport report(final SimCluster cluster, final String failure, final boolean isLeaderLate)
     {
         return new SimReport(
-            options.seed(),
+            cluster.options.seed(),
             failure,
             cluster.trace.digest(),
             cluster.events.nowNs(),

@@ -15,6 +15,7 @@ record SpyOutbox(
     Journal journal,
     CrashPoint crashPoint,
     MemberChecker checker,
+    SimNetwork network,
     Trace trace) implements Outbox
 {
     @Override
@@ -90,7 +91,7 @@ record SpyOutbox(
     public boolean sendHeartbeat(final int to, final Heartbeat heartbeat)
     {
         crashPoint.onCall();
-        return outbox.sendHeartbeat(to, heartbeat);
+        return outbox.sendHeartbeat(to, network.isMeasured() ? heartbeat : heartbeat.withoutLink());
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.simulation.HostedLeases;
 import io.synod.simulation.HostedSeeds;
 import io.synod.simulator.SimRun;
+import io.synod.simulator.WideAreaRun;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -103,6 +104,13 @@ class MutantTest
             List.of(ReadMutants.EARLY_LEADER), new MutantRunner(HostedLeases.class), MEMBERSHIP_MEDIAN_LIMIT * 5);
     }
 
+    @Test
+    void findsEveryMistakeOnSlowLinks() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        assertAllFound(WideAreaMutants.ALL, new MutantRunner(WideAreaRun.class), MEDIAN_LIMIT);
+    }
+
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
         throws InterruptedException
     {
@@ -124,7 +132,7 @@ class MutantTest
     void everyMutantCompiles()
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
-            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL).flatMap(List::stream)
+            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL).flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }
 

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.HashSet;
+import java.util.Set;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.codecs.peer.AcceptDecoder;
+import io.synod.codecs.peer.FillDecoder;
+import io.synod.codecs.peer.FrameHeaderDecoder;
+import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.transport.PeerAdapter;
+
+/**
+ * Links between members as the transport provides them on a wide-area network. Each direction is a reliable, ordered
+ * stream with a bandwidth, a delay and a bounded queue. A lost packet is repaired after a round trip and a half, and
+ * holds up all later frames meanwhile. Frames are only lost when a member dies.
+ * <p>
+ * Heartbeats bypass the stream, and are not repaired. If commands are short and nothing is lost, some seeds queue
+ * heartbeats in the stream instead, as older releases do.
+ */
+final class SimPipes extends SimPart
+{
+    private static final long MS = 1_000_000L;
+    private static final int PACKET_LENGTH = 1400;
+    private static final int QUEUE_LENGTH = 1 << 20;
+    /** Even a batch of such commands passes the slowest link within a fraction of the leader timeout. */
+    private static final int MAX_LENGTH_WITHOUT_BYPASS = 8192;
+
+    private final SimNetwork.Receiver receiver;
+    private final Pipe[][] pipes;
+    private final int[] lives;
+    private final boolean[] isDown;
+    private final long[] streamBytes;
+    private final long[] repeatedBytes;
+    private final Set<Copy> copies = new HashSet<>();
+    private final double loss;
+    private final boolean hasBypass;
+
+    /** An entry that was sent to one life of a member: in an accept of a ballot, or in a fill, with ballot 0. */
+    private record Copy(int to, int life, long ballot, long slot)
+    {
+    }
+
+    /** One direction of a link. */
+    private static final class Pipe
+    {
+        private final long oneWayNs;
+        private final long nsPerByte;
+        /** When the last frame in the stream has left the sender, and when it arrives. */
+        private long sentNs;
+        private long arrivesNs;
+
+        Pipe(final long oneWayNs, final long nsPerByte)
+        {
+            this.oneWayNs = oneWayNs;
+            this.nsPerByte = nsPerByte;
+        }
+    }
+
+    SimPipes(final SimOptions options, final EventQueue events, final SimNetwork.Receiver receiver)
+    {
+        super(options, events, new SimRandom(options.seed(), "pipes"));
+        this.receiver = receiver;
+        final int n = options.memberCount();
+        pipes = new Pipe[n][n];
+        lives = new int[n];
+        isDown = new boolean[n];
+        streamBytes = new long[n];
+        repeatedBytes = new long[n];
+        hasBypass = options.limits().maxCommandLength() > MAX_LENGTH_WITHOUT_BYPASS || random.chance(0.5);
+        loss = hasBypass && random.chance(0.4) ? 0.01 : 0;
+        final boolean isUniform = random.chance(0.5);
+        Pipe drawn = null;
+        for (int i = 0; i < n; i++)
+        {
+            for (int j = 0; j < i; j++)
+            {
+                if (drawn == null || !isUniform)
+                {
+                    // Round trips of 2 to 320 ms, and 2 to 8 Mbit/s.
+                    drawn = new Pipe(random.pick(1, 10, 40, 75, 75, 160) * MS, random.pick(4000, 4000, 2000, 1000));
+                }
+                pipes[i][j] = new Pipe(drawn.oneWayNs, drawn.nsPerByte);
+                pipes[j][i] = new Pipe(drawn.oneWayNs, drawn.nsPerByte);
+            }
+        }
+    }
+
+    /** Takes a frame, or returns false if the queue is full or the receiver is down. */
+    boolean send(final int from, final int to, final byte[] frame)
+    {
+        final Pipe pipe = pipes[from][to];
+        final long nowNs = events.nowNs();
+        final boolean isHeartbeat =
+            PeerAdapter.templateId(new UnsafeBuffer(frame), 0, frame.length) == HeartbeatDecoder.TEMPLATE_ID;
+        final boolean isBypassing = isHeartbeat && hasBypass;
+        if (isDown[to] || !isBypassing && pipe.sentNs - nowNs > QUEUE_LENGTH * pipe.nsPerByte)
+        {
+            return false;
+        }
+        final boolean isLost = random.chance(1 - Math.pow(1 - loss, Math.ceil((double)frame.length / PACKET_LENGTH)));
+        final boolean isBusy = pipe.sentNs > nowNs;
+        pipe.sentNs = Math.max(pipe.sentNs, nowNs) + frame.length * pipe.nsPerByte;
+        if (!isBypassing)
+        {
+            count(to, new UnsafeBuffer(frame));
+            pipe.arrivesNs = Math.max(pipe.arrivesNs, pipe.sentNs + (isLost ? 4 : 1) * pipe.oneWayNs);
+            deliver(from, to, frame, pipe.arrivesNs);
+        }
+        else if (!isLost)
+        {
+            deliver(from, to, frame, nowNs + (isBusy ? PACKET_LENGTH : frame.length) * pipe.nsPerByte + pipe.oneWayNs);
+        }
+        return true;
+    }
+
+    private void count(final int to, final UnsafeBuffer frame)
+    {
+        final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
+        final int block = FrameHeaderDecoder.ENCODED_LENGTH;
+        final int version = FrameHeaderDecoder.SCHEMA_VERSION;
+        Copy copy = null;
+        if (templateId == AcceptDecoder.TEMPLATE_ID)
+        {
+            final AcceptDecoder accept = new AcceptDecoder().wrap(frame, block, AcceptDecoder.BLOCK_LENGTH, version);
+            copy = new Copy(to, lives[to], accept.ballot(), accept.entry().slot());
+        }
+        else if (templateId == FillDecoder.TEMPLATE_ID)
+        {
+            final FillDecoder fill = new FillDecoder().wrap(frame, block, FillDecoder.BLOCK_LENGTH, version);
+            copy = new Copy(to, lives[to], 0, fill.entry().slot());
+        }
+        repeatedBytes[to] += copy == null || copies.add(copy) ? 0 : frame.capacity();
+        streamBytes[to] += templateId == HeartbeatDecoder.TEMPLATE_ID ? 0 : frame.capacity();
+    }
+
+    private void deliver(final int from, final int to, final byte[] frame, final long arrivesNs)
+    {
+        final int life = lives[from] + lives[to];
+        events.after(arrivesNs - events.nowNs(), () ->
+        {
+            if (lives[from] + lives[to] == life)
+            {
+                receiver.onFrame(to, new UnsafeBuffer(frame), frame.length);
+            }
+        });
+    }
+
+    /** A member has started or died: its streams begin again. */
+    void onLife(final int memberId, final boolean isAlive)
+    {
+        lives[memberId]++;
+        isDown[memberId] = !isAlive;
+        for (int peer = 0; peer < pipes.length; peer++)
+        {
+            if (peer != memberId)
+            {
+                for (final Pipe pipe : new Pipe[]{ pipes[memberId][peer], pipes[peer][memberId] })
+                {
+                    pipe.sentNs = 0;
+                    pipe.arrivesNs = 0;
+                }
+            }
+        }
+    }
+
+    /** The bytes of all frames but heartbeats that were sent to a member. */
+    long bytesTo(final int memberId)
+    {
+        return streamBytes[memberId];
+    }
+
+    /** The bytes of accepts and fills that repeated an earlier one to the same member. */
+    long repeatedBytesTo(final int memberId)
+    {
+        return repeatedBytes[memberId];
+    }
+}

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.Comparator;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import io.synod.journal.Durability;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.InvariantViolation;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
+import io.synod.role.Limits;
+import io.synod.role.Timing;
+import io.synod.simulator.check.Violation;
+
+/**
+ * A run with the default timing on slow, distant links ({@link SimPipes}), and with more load than they can carry. The
+ * links never fail. One member is restarted, and at the end an operator transfers leadership. Beyond the safety checks
+ * of every run:
+ * <ul>
+ * <li>V7: a leader on working links stays leader under any load, unless it hands over to a better priority.
+ * <li>V8: leadership returns to the best priority, but not against an operator's transfer.
+ * <li>V9: a member catches up in little more time than the links need.
+ * <li>B4: members and clients send little more than the bytes of the commands.
+ * </ul>
+ */
+public final class WideAreaRun
+{
+    private static final long MS = 1_000_000L;
+    private static final long SECOND = 1000 * MS;
+    private static final Timing TIMING = Timing.defaults();
+    /** The headers of an accept and a probe, and the responses that reach a leader from four peers. */
+    private static final int BYTES_PER_SLOT = 512;
+    private static final double MAX_MEMBER_RATIO = 1.2;
+    private static final double MAX_CLIENT_RATIO = 1.5;
+    /** Twice the time per byte of the slowest link. */
+    private static final long CATCH_UP_NS_PER_BYTE = 8000;
+
+    private final SimOptions options;
+    private final SimCluster cluster;
+    private final SimPipes pipes;
+    private final SimRandom random;
+    private final long everybody;
+    private long ballot;
+    /** Members that were a window behind. They fetch entries that an abandoned stream has already sent them. */
+    private long lagged;
+
+    private WideAreaRun(final long seed, final Consumer<String> lines)
+    {
+        options = options(seed);
+        cluster = new SimCluster(options, lines);
+        pipes = cluster.network.usePipes();
+        random = new SimRandom(seed, "wide area");
+        everybody = options.membership().members();
+    }
+
+    /** Runs a seed. */
+    public static SimReport run(final long seed)
+    {
+        return run(seed, null);
+    }
+
+    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    static SimReport run(final long seed, final Consumer<String> lines)
+    {
+        final WideAreaRun run = new WideAreaRun(seed, lines);
+        String failure = null;
+        try
+        {
+            run.runPhases();
+        }
+        catch (final Violation found)
+        {
+            failure = found.getMessage();
+        }
+        catch (final InvariantViolation found)
+        {
+            failure = "Verify: " + found.getMessage();
+        }
+        return SimRun.report(run.cluster, failure, false);
+    }
+
+    private static SimOptions options(final long seed)
+    {
+        final SimRandom random = new SimRandom(seed, "options");
+        final int maxCommandLength = random.pick(100, 2000, 8000, 30_000, 100_000);
+        final int maxBatchLength = Math.max(8192, maxCommandLength + 1024);
+        final Limits limits = new Limits(
+            random.pick(16, 64), 16L * maxBatchLength, maxBatchLength, maxCommandLength, 16, 16, 4, 32);
+        final ClientOptions clients =
+            new ClientOptions(random.between(1, 3), 20 * MS, random.pick(1, 8, 8), 0, 60 * SECOND, 64, 1024, 64, 0, 0);
+        final DiskOptions disks =
+            new DiskOptions(1 << 19, Durability.FLUSHED, 0, 0, Long.MAX_VALUE, 1L << 40, Long.MAX_VALUE);
+        return new SimOptions(seed, Membership.ofVoters(random.pick(3, 3, 3, 5)), TIMING, limits, 0, 0, 0, 0, MS, 0,
+            MS / 2, clients, 0, 0, 0, 0, 1, 0, disks, false);
+    }
+
+    private void runPhases()
+    {
+        awaitLeader();
+        keepLeader(5 * SECOND);
+        checkBytes(0);
+        restartOne();
+        checkBytes(options.limits().windowBytes());
+        cluster.clients.checkEnd();
+
+        keepLeaderUntil("V8", 60 * SECOND, () -> options.priorityOf(Ballot.memberId(ballot)) == 0);
+        keepLeader(SECOND);
+        final SimMember leader = cluster.member(Ballot.memberId(ballot));
+        final int chosen = (leader.memberId + 1) % options.memberCount();
+        leader.input(() -> leader.replica().transferLeadership(chosen));
+        pass(15 * SECOND);
+        Violation.check(cluster.member(chosen).leads(), "V8", "an operator's transfer is undone", chosen);
+    }
+
+    /** The load goes on while the member is away, and while it begins to catch up. */
+    private void restartOne()
+    {
+        final SimMember away = cluster.member(random.between(0, options.memberCount() - 1));
+        away.crash(3 * SECOND);
+        if (away.memberId == Ballot.memberId(ballot))
+        {
+            awaitLeader();
+        }
+        keepLeader(4 * SECOND);
+        cluster.clients.finish();
+        final long missingBytes = cluster.clients.offeredBytes + BYTES_PER_SLOT * cluster.order.slotCount();
+        keepLeaderUntil("V9", 5 * SECOND + missingBytes * CATCH_UP_NS_PER_BYTE, () ->
+            cluster.clients.isSatisfied() &&
+            cluster.members.stream().mapToLong(member -> member.replica().decidedThrough()).distinct().count() == 1);
+    }
+
+    /** Waits until all follow one leader: on long links, a second candidate may start before it hears of the first. */
+    private void awaitLeader()
+    {
+        final long limitNs = cluster.events.nowNs() + 20 * SECOND;
+        do
+        {
+            Violation.check(cluster.events.nowNs() < limitNs, "V1", cluster.describe(everybody));
+            pass(TIMING.heartbeatIntervalNs());
+            ballot = cluster.leader().map(member -> member.replica().leaderBallot()).orElse(Ballot.NONE);
+        }
+        while (ballot == Ballot.NONE || !cluster.members.stream().filter(SimMember::isAlive).allMatch(this::follows));
+    }
+
+    private boolean follows(final SimMember member)
+    {
+        return member.replica().leaderBallot() == ballot && member.replica().view().promisedBallot() <= ballot &&
+            member.isLeaderAlive();
+    }
+
+    private void keepLeader(final long durationNs)
+    {
+        final long endNs = cluster.events.nowNs() + durationNs;
+        keepLeaderUntil("V7", Long.MAX_VALUE / 2, () -> cluster.events.nowNs() >= endNs);
+    }
+
+    private void keepLeaderUntil(final String rule, final long maxNs, final BooleanSupplier isDone)
+    {
+        final long limitNs = cluster.events.nowNs() + maxNs;
+        while (!isDone.getAsBoolean())
+        {
+            if (cluster.events.nowNs() >= limitNs)
+            {
+                throw new Violation(rule, cluster.describe(everybody));
+            }
+            pass(TIMING.heartbeatIntervalNs());
+            final long promised = cluster.members.stream().map(member -> member.replica().view().promisedBallot())
+                .max(Comparator.naturalOrder()).orElseThrow();
+            final int leader = Ballot.memberId(ballot);
+            if (promised > ballot && options.priorityOf(Ballot.memberId(promised)) < options.priorityOf(leader))
+            {
+                awaitLeader();
+            }
+            else if (promised > ballot || !cluster.member(leader).leads())
+            {
+                throw new Violation("V7", "a leader on working links is deposed; " + cluster.describe(everybody));
+            }
+        }
+    }
+
+    /** The allowance is for what a restart loses in flight, and what a new leader sends again. */
+    private void checkBytes(final long allowance)
+    {
+        final long offered = cluster.clients.offeredBytes;
+        final long slack = 2L * options.limits().maxBatchLength();
+        final long slots = cluster.order.slotCount() + options.limits().windowSlots();
+        long requestBytes = 0;
+        for (final SimMember member : cluster.members)
+        {
+            final long sent = pipes.bytesTo(member.memberId);
+            final int copies = MemberSet.contains(lagged, member.memberId) ? 2 : 1;
+            Violation.check(sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance,
+                "B4", "bytes sent to a member, and bytes of commands", sent, offered);
+            final long repeated = pipes.repeatedBytesTo(member.memberId);
+            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack + allowance,
+                "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
+            requestBytes += member.clientSide.requestBytes;
+        }
+        // Clients resend their windows to each new leader, and until they have measured the delay.
+        final long windows = (long)options.clients().appenders() * options.clients().window() *
+            options.limits().maxCommandLength() * (1 + cluster.trace.elections());
+        final boolean areLong = options.limits().maxCommandLength() >= 30_000;
+        Violation.check(!areLong || requestBytes <= MAX_CLIENT_RATIO * offered + windows,
+            "B4", "bytes sent by clients, and bytes of commands", requestBytes, offered);
+    }
+
+    private void pass(final long durationNs)
+    {
+        cluster.runUntil(cluster.events.nowNs() + durationNs);
+        lagged |= cluster.setOf(member -> member.replica().view().hasHole());
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+/** Mistakes that only show on slow or long links: {@code docs/internals/protocol-timers.md}. */
+final class WideAreaMutants
+{
+    private static final String TIMES = "role/LinkTimes.java";
+    private static final String PREFERENCE = "replica/Preference.java";
+
+    static final List<Mutant> ALL = List.of(
+        Mutant.of("Entries in flight are sent again after a silence", "13, B4", "role/PeerCursor.java",
+            "if (!isMuchInFlight() || !journal",
+            "if (isMuchInFlight() || !journal"),
+        Mutant.of("Only heartbeats are a sign of life", "13, V7", "role/Links.java",
+            "heardNs[from] = Math.max(heardNs[from], nowNs);",
+            ""),
+        Mutant.of("Entries are fetched again while they are in flight", "13, B4", TIMES,
+            "return timing.leaderTimeoutNs() + 2 * roundTripsNs[peer] + sendingLengths[peer] * NS_PER_BYTE;",
+            "return 0;"),
+        Mutant.of("A campaign does not wait for a long round trip", "13, V1", "replica/Candidate.java",
+            " + times.longestRoundTripNs(links.goodVoters(step.nowNs())) +",
+            " +"),
+        Mutant.of("A distant member fetches as few slots at a time as a near one", "13, V9", TIMES,
+            "(int)Math.min(MAX_FETCH_FACTOR, 1 + roundTripNs(peer) / ROUND_TRIP_PER_FETCH_NS)",
+            "1"),
+        Mutant.of("A client waits no longer for long commands than for short ones", "13, B4",
+            "client/RequestSender.java",
+            "members.isJournalFull() ? 0 : bytesInFlight();",
+            "0;"),
+        Mutant.of("Leadership never returns to a preferred member", "13, V8", PREFERENCE,
+            "keepsUp ? goodReviews + 1 : 0;",
+            "0;"),
+        Mutant.of("Leadership moves between equal priorities", "13, V7", PREFERENCE,
+            "priority == bestPriority && isPassedOver",
+            "priority == bestPriority"),
+        Mutant.of("A leader campaigns against its distant successor", "13, V8", "replica/Leader.java",
+            "elector.deferToCandidate(step.nowNs() + times.roundTripNs(handOver.to()));",
+            ""),
+        Mutant.of("Priorities undo an operator's transfer", "13, V8", PREFERENCE,
+            "passedOver = MemberSet.with(passedOver, peer);",
+            ""));
+
+    private WideAreaMutants()
+    {
+    }
+}
