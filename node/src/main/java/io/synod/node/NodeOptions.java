@@ -230,7 +230,7 @@ final class NodeOptions
         .range("512", "1g");
     static final Option<Integer> RECEIVER_WINDOW_LENGTH = transport(TransportConfig::receiverWindowLength,
         "transport.receiverWindowLength", SIZE,
-        "How far a sender can be ahead of its receiver.")
+        "How far a sender can be ahead of its receiver, per 5 ms of round trip.")
         .constraint("at least both MTUs, at most `transport.socketBufferLength` and `transport.peerTermLength` / 2");
 
     static final Option<String> RESPONSE_HOST = client(Option.of("responseHost", OptionType.text("`host`"),

@@ -46,8 +46,8 @@ import io.synod.protocol.ConfigException;
  * @param socketBufferLength   the kernel's socket buffer size in bytes. The system may grant less
  *                             ({@code net.core.rmem_max}). Ignored with {@link DriverMode#EXTERNAL}.
  * @param receiverWindowLength how many bytes a sender may be ahead of its receiver. It is capped at half the granted
- *                             socket buffer, so that two senders cannot overrun it. Ignored with
- *                             {@link DriverMode#EXTERNAL}.
+ *                             socket buffer, so that two senders cannot overrun it. A distant sender gets it once for
+ *                             each 5 ms of round trip, up to half a term. Ignored with {@link DriverMode#EXTERNAL}.
  * @param keys                 the key file that encrypts and authenticates every datagram. If empty, any host that can
  *                             reach a member has full access. Not supported with {@link DriverMode#EXTERNAL}.
  */

@@ -47,6 +47,8 @@ class WideAreaTest
     private TransportDriver receiverDriver;
     private PeerChannels sender;
     private PeerChannels receiver;
+    /** If not null, frames are sent as a client sends them. */
+    private ElasticStream requests;
     private int offered;
     private long receivedBytes;
     private long heartbeatDueNs;
@@ -86,7 +88,7 @@ class WideAreaTest
     @AfterEach
     void close()
     {
-        CloseHelper.closeAll(sender, receiver, senderDriver, receiverDriver, link);
+        CloseHelper.closeAll(requests, sender, receiver, senderDriver, receiverDriver, link);
         assertEquals(List.of(), errors);
     }
 
@@ -96,6 +98,10 @@ class WideAreaTest
         if (clock.nanoTime() >= heartbeatDueNs && sender.offer(1, heartbeat, HEARTBEAT_LENGTH, heartbeat, 0, 0))
         {
             heartbeatDueNs = clock.nanoTime() + HEARTBEAT_NS;
+        }
+        if (requests != null)
+        {
+            requests.advance();
         }
         int work = 1;
         for (int i = 0; work > 0 && i < 100; i++)
@@ -123,7 +129,8 @@ class WideAreaTest
     private boolean offer(final int length)
     {
         frame.putInt(NUMBER_OFFSET, offered);
-        final boolean isTaken = sender.offer(1, frame, length, frame, 0, 0);
+        final boolean isTaken = requests == null ?
+            sender.offer(1, frame, length, frame, 0, 0) : requests.offer(frame, length, frame, 0, 0);
         offered += isTaken ? 1 : 0;
         return isTaken;
     }
@@ -193,6 +200,26 @@ class WideAreaTest
         assertAliveAndInOrder();
         assertTrue(rate >= minMegabytesPerSecond, rate + " MB/s");
         assertTrue(overhead <= maxOverhead, overhead + " bytes on the link for each byte delivered");
+    }
+
+    @Test
+    void theTermsOfADistantClientGrowOnlyUnderLoad()
+    {
+        requests = new ElasticStream(
+            termLength -> new OutgoingStream(senderDriver.aeron(), HostNames.SYSTEM,
+                Channels.publication("127.0.0.1", link.port(), termLength, CONFIG), Channels.PEERS_STREAM_ID, "option"),
+            clock, 1 << 20, CONFIG.requestTermLength());
+        awaitStreams();
+        shape(80, 1, 250);
+        assertTrue(offer(16384));
+        run(1, 0);
+        assertEquals(1 << 20, requests.current().termLength());
+
+        Await.until("longer terms", () -> run(1, 16384), () -> requests.current().termLength() > 1 << 20);
+        run(1, 16384);
+        final double rate = run(1, 16384);
+        assertTrue(rate > 10, rate + " MB/s");
+        assertAliveAndInOrder();
     }
 
     @Test
