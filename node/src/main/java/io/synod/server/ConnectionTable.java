@@ -100,9 +100,9 @@ final class ConnectionTable
         final int version,
         final int maxConnections)
     {
-        final Connection previous = connecting(connectionId);
-        final boolean isServed = previous != null && previous.refusal == Refusals.NONE;
         final String client = repliesStreamId + " " + responseChannel;
+        final Connection previous = connecting(connectionId, client);
+        final boolean isServed = previous != null && previous.refusal == Refusals.NONE;
         final boolean hasRoom = isServed || makeRoom(client, maxConnections);
         // Look it up again: making room drops connections that were refused.
         final Connection known = heard(connectionId);
@@ -144,13 +144,13 @@ final class ConnectionTable
     }
 
     /**
-     * The connection of a client that connects; null if it is new, or if its response channel has failed and must be
-     * opened again.
+     * The connection of a client that connects; null if it is new, or if its response channel has failed or changed
+     * and must be opened again.
      */
-    private Connection connecting(final long connectionId)
+    private Connection connecting(final long connectionId, final String client)
     {
         final Connection known = heard(connectionId);
-        if (known != null && isLost(known))
+        if (known != null && (isLost(known) || !known.client.equals(client)))
         {
             forget(known);
             return null;

@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
 
 /**
  * Passes the datagrams for one address on to another one, and replies back, as NAT does: each sender has a port of its
- * own towards the inner address.
+ * own towards the inner address, at which only replies from there are accepted.
  */
 final class PortMapping implements AutoCloseable
 {
@@ -25,6 +25,7 @@ final class PortMapping implements AutoCloseable
     private final Map<SocketAddress, DatagramChannel> bySource = new HashMap<>();
     private final ByteBuffer datagram = ByteBuffer.allocateDirect(1 << 16);
     private volatile int passed;
+    private volatile boolean isChanging;
     private final Thread thread = new Thread(this::run, "port-mapping");
 
     PortMapping(final InetSocketAddress outer, final InetSocketAddress inner) throws IOException
@@ -50,6 +51,12 @@ final class PortMapping implements AutoCloseable
             while (!Thread.interrupted())
             {
                 selector.select(this::pass);
+                if (isChanging)
+                {
+                    CloseHelper.closeAll(bySource.values());
+                    bySource.clear();
+                    isChanging = false;
+                }
             }
         }
         catch (final IOException ex)
@@ -94,10 +101,19 @@ final class PortMapping implements AutoCloseable
         {
             channel = open();
             channel.bind(new InetSocketAddress(inner.getAddress(), 0));
+            channel.connect(inner);
             channel.register(selector, SelectionKey.OP_READ, source);
             bySource.put(source, channel);
         }
         return channel;
+    }
+
+    /** Forgets all mappings, so that each sender gets another port. */
+    void changeMappings()
+    {
+        isChanging = true;
+        selector.wakeup();
+        TestCluster.await("mappings forgotten", () -> !isChanging);
     }
 
     /** Bytes of the last datagram that came from outside; 0 if none has. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.agrona.CloseHelper;
@@ -165,9 +166,10 @@ final class OpenChannels
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
             links[id].tell(channels.isConnected(id) ? channels.maxWholeLength(id) : 0);
-            if (links[id].responseChannel() == null)
+            final String channel = channels.responseChannel(id);
+            if (!Objects.equals(channel, links[id].responseChannel()))
             {
-                links[id].replyAt(channels.responseChannel(id));
+                links[id].replyAt(channel);
             }
         }
     }

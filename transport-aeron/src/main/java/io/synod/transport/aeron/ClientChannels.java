@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import java.nio.channels.DatagramChannel;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -18,7 +19,7 @@ import io.synod.transport.client.LinkSink;
 /**
  * The streams of a client: two to each member for requests, which connect again by themselves when the member returns,
  * and those on which members answer. Members that share the client's media driver answer in shared memory, all others
- * at one port of the client's host.
+ * at one port of the client's host: directly, or on a return route (see {@link ResponsePath}).
  * <p>
  * The thread of the driver makes all calls. Only the sinks of {@link #link} and {@link #promptLink} may be used by
  * another one, and not during {@link #advance}, {@link #close} and {@link TransportDriver#workForClient}.
@@ -37,6 +38,9 @@ public final class ClientChannels implements AutoCloseable
     private final String responseHost;
     private final int repliesStreamId;
     private final Aeron aeron;
+    private final TransportDriver driver;
+    private final HostNames names;
+    private final MemberAddresses addresses;
 
     /** Null if all members share the driver. */
     private final String udpChannel;
@@ -47,6 +51,8 @@ public final class ClientChannels implements AutoCloseable
     private FrameHandler handler;
     /** Null while the port is unknown. */
     private String responseChannel;
+    /** Null while the port is unknown, and if the driver was not started here. */
+    private RouteRequests routes;
 
     /**
      * Binds a port for the answers. Does not wait for members.
@@ -100,6 +106,9 @@ public final class ClientChannels implements AutoCloseable
         final int... ipcMemberIds)
     {
         this.responseHost = responseHost;
+        this.driver = driver;
+        this.names = names;
+        this.addresses = addresses;
         ipcMembers = Arrays.stream(ipcMemberIds).mapToLong(id -> MemberSet.of(addresses.address(id).memberId()))
             .reduce(0, (left, right) -> left | right);
         // Random ids: a member may still be sending to a client that had the same port before.
@@ -230,7 +239,10 @@ public final class ClientChannels implements AutoCloseable
         return stream(memberId).count(result);
     }
 
-    /** The channel on which a member must send its answers and commands; null while the port is unknown. */
+    /**
+     * The channel on which a member must send its answers and commands; null while it is unknown. It changes if the
+     * member turns out not to reach this client directly.
+     */
     public String responseChannel(final int memberId)
     {
         stream(memberId);
@@ -244,10 +256,13 @@ public final class ClientChannels implements AutoCloseable
             if (endpoint != null)
             {
                 final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
-                responseChannel = Channels.udp(Endpoint.text(responseHost, port));
+                responseChannel = Channels.udp(
+                    Endpoint.text(OwnHost.ANY.equals(responseHost) ? "127.0.0.1" : responseHost, port));
+                final DatagramChannel socket = driver.routes.socketAt(port);
+                routes = socket == null ? null : new RouteRequests(driver, names, addresses, socket);
             }
         }
-        return responseChannel;
+        return routes == null ? responseChannel : routes.path(memberId).channel(responseChannel);
     }
 
     /** The id of the stream for answers, the same for all members. */
@@ -273,7 +288,12 @@ public final class ClientChannels implements AutoCloseable
         for (final int id : memberIds)
         {
             streams[id].advance();
-            promptStreams[id].advance();
+            final OutgoingStream prompt = promptStreams[id];
+            prompt.advance();
+            if (routes != null && !isIpc(id) && !routes.path(id).isDirect())
+            {
+                routes.path(id).advance(prompt.isConnected(), prompt.count(SendResult.SENT) > 0, System.nanoTime());
+            }
         }
     }
 
@@ -293,6 +313,7 @@ public final class ClientChannels implements AutoCloseable
     @Override
     public void close()
     {
+        CloseHelper.close(routes);
         CloseHelper.closeAll(streams);
         CloseHelper.closeAll(promptStreams);
         answers.close();

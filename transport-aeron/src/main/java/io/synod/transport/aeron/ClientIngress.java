@@ -27,6 +27,7 @@ public final class ClientIngress implements AutoCloseable
     private final TransportConfig config;
     private final Predicate<StreamTarget> toPeer;
     private final FrameSubscriptions requests;
+    private final ReturnRoutes routes;
     private int next;
 
     /**
@@ -67,6 +68,7 @@ public final class ClientIngress implements AutoCloseable
         aeron = driver.aeron();
         this.driver = driver;
         this.config = config;
+        routes = driver.routes.serve();
         requests = FrameSubscriptions.of(aeron, names, members, own, Channels.REQUESTS_STREAM_ID);
     }
 
@@ -131,12 +133,15 @@ public final class ClientIngress implements AutoCloseable
      * Begins to open a stream to a client, for the handler of its request. The channel and the stream id come from the
      * client and are not trusted: only the endpoint of the channel is used, and the stream must not be one that members
      * listen to or that is open for other credentials. Returns a link that is not connected yet, or null if they are
-     * refused. A channel is
-     * {@code aeron:udp?endpoint=host:port} or {@code aeron:ipc}, as in {@link ClientChannels#responseChannel}.
+     * refused. A channel is {@code aeron:udp?endpoint=host:port}, {@code aeron:ipc} or that of a confirmed return
+     * route, as in {@link ClientChannels#responseChannel}.
      */
     public ResponseLink openResponse(final String channel, final int streamId, final int termLength)
     {
-        final StreamTarget target = Channels.responsePublication(channel, termLength, config);
+        final ReturnRoute route = routes.ofChannel(channel, System.nanoTime());
+        final StreamTarget target = route == null ? Channels.responsePublication(channel, termLength, config) :
+            Channels.whole(Channels.publication(
+                route.alias.getAddress().getHostAddress(), route.alias.getPort(), termLength, config));
         if (target == null || !Channels.isClientsStreamId(streamId))
         {
             return null;

@@ -66,7 +66,8 @@ final class DriverContexts
         final ErrorHandler errorHandler,
         final SocketSleeper sleeper,
         final ProbeResponder probes,
-        final SealedSockets sealed)
+        final SealedSockets sealed,
+        final RouteSockets routes)
     {
         final MediaDriver.Context context = new MediaDriver.Context();
         // Ask only for what the system grants: otherwise the launch would fail, with a warning on System.err.
@@ -122,7 +123,7 @@ final class DriverContexts
             .reResolutionCheckIntervalNs(TimeUnit.SECONDS.toNanos(1))
             .counterValuesBufferLength(COUNTER_VALUES_LENGTH)
             .errorHandler(errorHandler);
-        setSockets(context, sleeper, probes, sealed);
+        setSockets(context, sleeper, probes, sealed, routes);
         setThreads(context, config.driverMode());
         return context;
     }
@@ -145,7 +146,8 @@ final class DriverContexts
         final MediaDriver.Context context,
         final SocketSleeper sleeper,
         final ProbeResponder probes,
-        final SealedSockets sealed)
+        final SealedSockets sealed,
+        final RouteSockets routes)
     {
         final SendChannelEndpointSupplier senders =
             System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null ?
@@ -156,7 +158,9 @@ final class DriverContexts
         context
             .sendChannelEndpointSupplier((channel, status, driver) ->
             {
-                final SendChannelEndpoint socket = senders.newInstance(channel, status, driver);
+                final ReturnRoute route = routes.routeOf(channel.remoteData());
+                final SendChannelEndpoint socket = route == null ?
+                    senders.newInstance(channel, status, driver) : new RoutedEndpoint(route, channel, status, driver);
                 if (socket instanceof SendEndpoint own)
                 {
                     own.use(sleeper, sealed);
@@ -172,7 +176,7 @@ final class DriverContexts
                 final ReceiveChannelEndpoint socket = receivers.newInstance(channel, dispatcher, status, driver);
                 if (socket instanceof ReceiveEndpoint own)
                 {
-                    own.use(sleeper, probes, sealed);
+                    own.use(sleeper, probes, sealed, routes);
                 }
                 else if (sealed != null)
                 {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
 
 /**
  * Finds where other machines reach this one. Debian and Ubuntu write its name into {@code /etc/hosts} as 127.0.1.1: so
@@ -22,6 +23,9 @@ import io.synod.protocol.ConfigException;
  */
 public final class OwnHost
 {
+    /** The wildcard address. */
+    static final String ANY = "0.0.0.0";
+
     private static final long LOOKUP_TIMEOUT_MS = 1_000;
 
     private final HostNames names;
@@ -71,7 +75,8 @@ public final class OwnHost
 
     /**
      * Replaces a client's loopback address, which is the default, if a member runs on another machine and could not
-     * respond to it. Waits at most a second for the members' names.
+     * respond to it. Waits at most a second for the members' names. Returns {@link #ANY} if none of them is known
+     * yet, so that return routes work once they are.
      */
     static String insteadOfLoopback(final HostNames names, final String loopback, final MemberAddresses members)
     {
@@ -93,7 +98,9 @@ public final class OwnHost
                 return own;
             }
         }
-        return loopback;
+        final boolean isUnknown = lookups.size() == MemberSet.size(members.members()) &&
+            lookups.stream().allMatch(lookup -> lookup.join() == null);
+        return isUnknown && loopback.equals("127.0.0.1") ? ANY : loopback;
     }
 
     private static boolean isOfThisMachine(final InetAddress address)

@@ -11,6 +11,7 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import org.agrona.concurrent.CachedNanoClock;
@@ -21,7 +22,7 @@ import io.synod.transport.keys.Session;
 
 /**
  * The socket of a receiver, whose datagrams wake the media driver's thread. It is read only if it has one. Also replies
- * to probes, which are not for Aeron.
+ * to probes and passes on the datagrams of return routes, which are not for Aeron.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
  * Aeron's invalid packets unless it may be an ordinary duplicate.
@@ -37,6 +38,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     /** Null if the driver has threads of its own. */
     private SocketSleeper sleeper;
     private ProbeResponder probes;
+    private RouteSockets routes;
     /** Null if there are no keys. */
     private SealedSockets sealed;
     private SocketSleeper.Ear ear;
@@ -60,8 +62,12 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
 
     /** What it needs of its media driver. Sleeper and keys may be null. */
     final void use(
-        final SocketSleeper newSleeper, final ProbeResponder newProbes, final SealedSockets newSealed)
+        final SocketSleeper newSleeper,
+        final ProbeResponder newProbes,
+        final SealedSockets newSealed,
+        final RouteSockets newRoutes)
     {
+        routes = newRoutes;
         sleeper = newSleeper;
         probes = newProbes;
         sealed = newSealed;
@@ -73,13 +79,18 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         super.openDatagramChannel(statusIndicator);
         ear = sleeper == null ? null : sleeper.hear(receiveDatagramChannel);
         probes.listen(receiveDatagramChannel);
+        routes.listen(receiveDatagramChannel);
     }
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
         final InetSocketAddress source = ear == null || ear.takeReady() ? super.receive(buffer) : null;
-        if (source != null && sealed != null)
+        if (source == null || routes.forward(buffer, source, receiveDatagramChannel))
+        {
+            return null;
+        }
+        if (sealed != null)
         {
             session = sealed.open(buffer, source, receiveDatagramChannel);
             if (session == null)
@@ -87,7 +98,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
                 return null;
             }
         }
-        return source != null && probes.take(buffer, source, receiveDatagramChannel) ? null : source;
+        return probes.take(buffer, source, receiveDatagramChannel) ||
+            routes.take(buffer, source, receiveDatagramChannel) ? null : source;
     }
 
     @Override
@@ -153,6 +165,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
         if (stream != null && (sealed == null || sealed.admit(session, header.streamId(), header.sessionId())))
         {
+            stream.source.onReceived(source, length);
             stream.feedback.onProbe(header.receptionDelta());
             super.onRttMeasurement(header, buffer, length, source, transportIndex);
         }
@@ -177,6 +190,20 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     @Override
     public int sendTo(final ByteBuffer buffer, final InetSocketAddress remoteAddress)
     {
+        // All frames that a receiver sends have the ids right after the common header.
+        final int streamId = SentStream.intAt(buffer, HeaderFlyweight.MIN_HEADER_LENGTH + Integer.BYTES);
+        final ReceivedStream stream =
+            streams.find(streamId, SentStream.intAt(buffer, HeaderFlyweight.MIN_HEADER_LENGTH));
+        if (stream != null && !stream.source.trySpend(buffer.remaining()))
+        {
+            return buffer.remaining();
+        }
+        final boolean followsClient = stream != null && streamId == Channels.REQUESTS_STREAM_ID;
+        return sealAndSend(buffer, followsClient ? stream.source.address() : remoteAddress);
+    }
+
+    private int sealAndSend(final ByteBuffer buffer, final InetSocketAddress remoteAddress)
+    {
         final int length = buffer.remaining();
         if (sealed == null)
         {
@@ -198,6 +225,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         if (isAdmitted && counted(streams.onSetup(
             header.streamId(), header.sessionId(), header.initialTermId(), header.termLength(), clock.nanoTime())))
         {
+            streams.find(header.streamId(), header.sessionId()).source.onReceived(source, length);
             super.onSetupMessage(header, buffer, length, source, transportIndex);
         }
     }
@@ -235,6 +263,11 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         {
             // Without an image Aeron only asks for a setup frame.
             return super.onDataPacket(header, buffer, length, source, transportIndex);
+        }
+        stream.source.onReceived(source, length);
+        if (stream.source.isFirstData())
+        {
+            routes.onStreamWorks(source, receiveDatagramChannel);
         }
         final int termId = header.termId();
         final int termOffset = header.termOffset();

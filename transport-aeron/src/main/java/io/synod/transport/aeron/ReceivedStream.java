@@ -14,6 +14,7 @@ final class ReceivedStream
     static final int MAX_RANGES = 128;
 
     final ReceiverFeedback feedback = new ReceiverFeedback(this);
+    final StreamSource source = new StreamSource();
 
     private final int initialTermId;
     private final int termLength;

@@ -30,6 +30,7 @@ final class SealedSockets
 
     private final Sessions sessions;
     private final ProbeResponder probes;
+    private final RouteSockets routes;
     /** For the thread that sends, and for the one that receives: they may be two. */
     private final ByteBuffer sent = ByteBuffer.allocateDirect(MAX_LENGTH);
     private final ByteBuffer replied = ByteBuffer.allocateDirect(MAX_LENGTH);
@@ -39,8 +40,9 @@ final class SealedSockets
     private final Map<Long, Supplier<Session>> answered = new ConcurrentHashMap<>();
     private int forgetAt = FEW_STREAMS;
 
-    SealedSockets(final Keys keys, final ProbeResponder probes)
+    SealedSockets(final Keys keys, final ProbeResponder probes, final RouteSockets routes)
     {
+        this.routes = routes;
         this.probes = probes;
         sessions = new Sessions(keys);
         probes.openWith(this);
@@ -90,7 +92,14 @@ final class SealedSockets
     Session open(final ByteBuffer datagram, final InetSocketAddress from, final DatagramChannel socket)
     {
         return sessions.open(
-            datagram, from, (own, to) -> send(own, to, socket), probes::replyTo, System.nanoTime());
+            datagram, from, (own, to) -> send(own, to, socket), plain -> replyTo(plain, from, socket),
+            System.nanoTime());
+    }
+
+    private ByteBuffer replyTo(final ByteBuffer plain, final InetSocketAddress from, final DatagramChannel socket)
+    {
+        final RouteMessage message = RouteMessage.decode(plain);
+        return message == null ? probes.replyTo(plain) : routes.answer(message, from, socket);
     }
 
     private static void send(final ByteBuffer datagram, final InetSocketAddress to, final DatagramChannel socket)

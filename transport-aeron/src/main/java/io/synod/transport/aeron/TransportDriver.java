@@ -49,6 +49,8 @@ public final class TransportDriver implements AutoCloseable
     private final ProbeResponder probes;
     /** Null if there are no keys. */
     final SealedSockets sealed;
+    /** Has no sockets if the driver is not started here. */
+    final RouteSockets routes;
     /** Null if the driver runs elsewhere. */
     private final InvokedAgent driverAgent;
     private final Aeron aeron;
@@ -64,11 +66,13 @@ public final class TransportDriver implements AutoCloseable
         final SocketSleeper sleeper,
         final ProbeResponder probes,
         final SealedSockets sealed,
+        final RouteSockets routes,
         final RunningClock clock,
         final ErrorHandler errorHandler)
     {
         this.probes = probes;
         this.sealed = sealed;
+        this.routes = routes;
         this.directory = directory;
         this.sleeper = sleeper;
         this.mediaDriver = mediaDriver;
@@ -107,8 +111,9 @@ public final class TransportDriver implements AutoCloseable
             return connect(config.driverDirectory(), clock, errorHandler);
         }
         final ProbeResponder probes = new ProbeResponder();
+        final RouteSockets routes = new RouteSockets();
         final SealedSockets sealed = config.keys().isEmpty() ? null :
-            new SealedSockets(KeyFile.readIfNamed(config.keys()), probes);
+            new SealedSockets(KeyFile.readIfNamed(config.keys()), probes, routes);
         final DriverDirectory directory = DriverDirectory.of(config.driverDirectory());
         final ErrorHandler errors = error -> errorHandler.onError(
             StorageSpaceException.isStorageSpaceError(error) ? new IllegalStateException(NO_ROOM) : error);
@@ -118,9 +123,9 @@ public final class TransportDriver implements AutoCloseable
         {
             sleeper = config.driverMode() == DriverMode.INVOKER ? new SocketSleeper() : null;
             mediaDriver = MediaDriver.launch(DriverContexts.driver(
-                config, directory, clock, errors, sleeper, probes, sealed));
+                config, directory, clock, errors, sleeper, probes, sealed, routes));
             final TransportDriver driver = new TransportDriver(
-                directory, mediaDriver, sleeper, probes, sealed, clock, errors);
+                directory, mediaDriver, sleeper, probes, sealed, routes, clock, errors);
             driver.files = DriverFilesKeeper.start(directory, errors);
             driver.keyWatch = sealed == null ? null : new KeyWatch(Path.of(config.keys()), sealed, errors);
             return driver;
@@ -155,8 +160,8 @@ public final class TransportDriver implements AutoCloseable
         }
         try
         {
-            return new TransportDriver(
-                DriverDirectory.existing(directory), null, null, new ProbeResponder(), null, clock, errorHandler);
+            return new TransportDriver(DriverDirectory.existing(directory), null, null, new ProbeResponder(), null,
+                new RouteSockets(), clock, errorHandler);
         }
         catch (final AeronException ex)
         {

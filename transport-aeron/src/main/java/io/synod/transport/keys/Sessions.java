@@ -358,6 +358,13 @@ public final class Sessions
         return letter == null || letter.content().get() != PLAIN ? null : letter.content().slice();
     }
 
+    /** Whether a datagram that ends at the buffer's position claims to be a greeting or from {@link #sealPlain}. */
+    public static boolean isOutsideSession(final ByteBuffer datagram)
+    {
+        return datagram.position() > Integer.BYTES && datagram.get(0) == (byte)(Letter.MAGIC >>> 24) &&
+            datagram.get(Integer.BYTES) == Letter.TYPE;
+    }
+
     private static ByteBuffer withKind(final ByteBuffer content)
     {
         return ByteBuffer.allocate(content.remaining() + 1).put(PLAIN).put(content).flip();

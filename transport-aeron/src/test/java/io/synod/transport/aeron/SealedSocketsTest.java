@@ -284,7 +284,7 @@ final class SealedSocketsTest
     @Test
     void aSenderWhoseSessionWasForgottenMayDoNothing()
     {
-        final SealedSockets sockets = new SealedSockets(Keys.create(), new ProbeResponder());
+        final SealedSockets sockets = new SealedSockets(Keys.create(), new ProbeResponder(), new RouteSockets());
         assertEquals(Set.of(), sockets.owner(Channels.REQUESTS_STREAM_ID, 1).party().rights());
     }
 

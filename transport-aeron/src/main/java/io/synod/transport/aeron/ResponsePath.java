@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Chooses how one member's responses reach a client: directly, at the address that the client names, or on a return
+ * route. The client takes the route if the member sees another address than the client has, or if no direct response
+ * arrives. Once a direct response has arrived, no more route requests are sent.
+ * <p>
+ * The client's thread makes all calls, except for {@link #onAnswer} and {@link #isAt}.
+ */
+final class ResponsePath
+{
+    /** A member before 0.1.0 never answers, so the first request waits only briefly. */
+    static final long FIRST_ANSWER_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    static final long CONFIRMATION_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A direct response takes two round trips. */
+    static final long DIRECT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Keeps the NAT mapping open, and lets the member follow a new one before the client gives up on the member. */
+    static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    /**
+     * Takes longer than the request stream needs to notice that a member has stopped. A member that is connected and
+     * still does not answer has been downgraded.
+     */
+    static final int MAX_UNANSWERED = 32;
+
+    /** While the client is not polled it reads no responses either, so such a pause counts only this long. */
+    private static final long MAX_STEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** The client's socket. */
+    interface Network
+    {
+        /** The attempt selects the credentials, and increases until the member answers. */
+        void send(RouteMessage request, InetSocketAddress member, int attempt);
+
+        /** Whether a direct response has arrived from a host. */
+        boolean isReachedBy(InetAddress host);
+    }
+
+    private record Answer(boolean isConfirmation, long cookie, boolean isTranslated)
+    {
+    }
+
+    private final MemberAddress member;
+    private final boolean isLoopback;
+    private final HostNames names;
+    private final long token;
+    private final String routeChannel;
+    private final Network network;
+    private final AtomicReference<Answer> answer = new AtomicReference<>();
+
+    /** Null until it has been looked up. */
+    private volatile InetSocketAddress address;
+    private CompletableFuture<InetAddress> lookup;
+    private boolean isDirect;
+    private boolean isRouted;
+    private boolean isTranslated;
+    private boolean wasConnected;
+    private boolean isUndecided;
+    /** 0 until the member has answered. */
+    private long cookie;
+    private int attempt;
+    private int unanswered;
+    private long decideAtNs;
+    private long requestAtNs;
+    private long advancedNs;
+    /** How long the client has waited for a direct response. */
+    private long silentNs;
+
+    ResponsePath(final MemberAddress member, final HostNames names, final long token, final Network network)
+    {
+        this.member = member;
+        this.names = names;
+        this.token = token;
+        this.network = network;
+        isLoopback = member.isLoopback();
+        routeChannel = ReturnRoutes.channelOf(token);
+    }
+
+    /** Whether the choice is final, and {@link #advance} need not be called again. */
+    boolean isDirect()
+    {
+        return isDirect;
+    }
+
+    /** The response channel to name to the member; null while an answer that decides it is due. */
+    String channel(final String directChannel)
+    {
+        return isRouted ? routeChannel : isUndecided && !isDirect ? null : directChannel;
+    }
+
+    boolean isAt(final InetSocketAddress source)
+    {
+        return source.equals(address);
+    }
+
+    /** Takes any member's answer, and ignores it unless it has this path's token. */
+    void onAnswer(final RouteMessage message, final boolean isOtherAddress)
+    {
+        if (message.token() == token)
+        {
+            answer.set(new Answer(message.kind() == RouteMessage.CONFIRMATION, message.cookie(), isOtherAddress));
+        }
+    }
+
+    /**
+     * @param isConnected whether the member receives the client's requests.
+     * @param hasAsked    whether the client has sent a request, to which a response is due.
+     */
+    void advance(final boolean isConnected, final boolean hasAsked, final long nowNs)
+    {
+        if (isConnected && !wasConnected)
+        {
+            onConnected(nowNs);
+        }
+        wasConnected = isConnected;
+        isUndecided &= isConnected && nowNs - decideAtNs < 0;
+        if (!isConnected || !hasAddress(nowNs))
+        {
+            return;
+        }
+        silentNs += hasAsked ? Math.min(nowNs - advancedNs, MAX_STEP_NS) : 0;
+        advancedNs = nowNs;
+        if (!isRouted && network.isReachedBy(address.getAddress()))
+        {
+            isDirect = true;
+            return;
+        }
+        if (answer.get() != null)
+        {
+            take(answer.getAndSet(null), nowNs);
+        }
+        // Only a member on another machine is asked in advance which address it sees.
+        final boolean isNeeded = isTranslated || silentNs >= DIRECT_WAIT_NS || !isLoopback && cookie == 0;
+        if (isNeeded && nowNs - requestAtNs >= 0)
+        {
+            request(nowNs);
+        }
+    }
+
+    /** The member's name may have another address by now. */
+    private void onConnected(final long nowNs)
+    {
+        lookup = names.find(member.host());
+        unanswered = 0;
+        isUndecided = !isLoopback && cookie == 0;
+        decideAtNs = nowNs + FIRST_ANSWER_WAIT_NS;
+        requestAtNs = nowNs;
+        advancedNs = nowNs;
+    }
+
+    private boolean hasAddress(final long nowNs)
+    {
+        if (lookup != null && lookup.isDone())
+        {
+            if (!lookup.isCompletedExceptionally())
+            {
+                address = new InetSocketAddress(lookup.join(), member.port());
+                lookup = null;
+            }
+            else if (nowNs - decideAtNs >= CONFIRMATION_WAIT_NS)
+            {
+                decideAtNs = nowNs;
+                lookup = names.find(member.host());
+            }
+        }
+        return address != null;
+    }
+
+    private void take(final Answer taken, final long nowNs)
+    {
+        unanswered = 0;
+        isTranslated |= taken.isTranslated();
+        if (taken.isConfirmation())
+        {
+            isRouted = true;
+            isUndecided = false;
+            requestAtNs = nowNs + KEEP_ALIVE_NS;
+        }
+        else if (taken.cookie() != cookie)
+        {
+            isUndecided &= isTranslated;
+            decideAtNs = nowNs + CONFIRMATION_WAIT_NS;
+            requestAtNs = nowNs;
+        }
+        cookie = taken.cookie();
+    }
+
+    private void request(final long nowNs)
+    {
+        if (unanswered > 0)
+        {
+            attempt = attempt + 1 & Integer.MAX_VALUE;
+        }
+        unanswered = Math.min(unanswered + 1, MAX_UNANSWERED);
+        isRouted &= unanswered < MAX_UNANSWERED;
+        requestAtNs = nowNs + RETRY_NS;
+        network.send(RouteMessage.request(token, cookie), address, attempt);
+    }
+}

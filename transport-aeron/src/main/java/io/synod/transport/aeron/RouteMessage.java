@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A datagram with which a client sets up a return route and keeps it open, or a member's answer to it.
+ * <pre>
+ *   0        4           8      12      20       28        44     48
+ *   +--------+-----------+------+-------+--------+---------+------+
+ *   | "SYNR" | 0 0 FF FF | kind | token | cookie | address | port |
+ *   +--------+-----------+------+-------+--------+---------+------+
+ * </pre>
+ * Numbers are big-endian. To Aeron it is an extension frame, which members before 0.1.0 ignore. An answer is as long as
+ * its request.
+ *
+ * @param token  the client's random name for the route.
+ * @param cookie from the member, for the address that it saw. A request that returns it proves that the client receives
+ *               datagrams there.
+ * @param seen   in an answer, the request's source address, as from {@link #bytesOf}.
+ */
+record RouteMessage(int kind, long token, long cookie, ByteBuffer seen)
+{
+    static final int LENGTH = 48;
+
+    static final int REQUEST = 1;
+    /** The request's cookie was not valid. */
+    static final int CHALLENGE = 2;
+    /** The route leads to the request's source address. */
+    static final int CONFIRMATION = 3;
+
+    private static final long MAGIC = 0x53594E52_0000FFFFL;
+    private static final int HOST_LENGTH = 16;
+    private static final int ADDRESS_LENGTH = HOST_LENGTH + Integer.BYTES;
+
+    static RouteMessage request(final long token, final long cookie)
+    {
+        return new RouteMessage(REQUEST, token, cookie, ByteBuffer.allocate(ADDRESS_LENGTH));
+    }
+
+    /** An IPv4 address is padded with zeros. */
+    static ByteBuffer bytesOf(final InetSocketAddress address)
+    {
+        return ByteBuffer.allocate(ADDRESS_LENGTH)
+            .put(Arrays.copyOf(address.getAddress().getAddress(), HOST_LENGTH)).putInt(address.getPort()).flip();
+    }
+
+    /** Whether a datagram that ends at the buffer's position may be a route message. Does not allocate. */
+    static boolean mayBe(final ByteBuffer datagram)
+    {
+        return datagram.position() == LENGTH && datagram.get(6) == -1 && datagram.get(7) == -1;
+    }
+
+    /** Reads a buffer's remaining bytes without moving its position. Returns null if they are no route message. */
+    static RouteMessage decode(final ByteBuffer content)
+    {
+        final ByteBuffer in = content.slice();
+        if (in.remaining() != LENGTH || in.getLong() != MAGIC)
+        {
+            return null;
+        }
+        return new RouteMessage(in.getInt(), in.getLong(), in.getLong(), in.slice());
+    }
+
+    ByteBuffer encode()
+    {
+        return ByteBuffer.allocate(LENGTH)
+            .putLong(MAGIC).putInt(kind).putLong(token).putLong(cookie).put(seen.duplicate()).flip();
+    }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.synod.transport.keys.Sessions;
+
+/**
+ * Takes the datagrams of return routes out of those that a media driver receives, and passes them to the member's
+ * {@link ReturnRoutes} or to the clients' {@link RouteRequests}. For all threads of the driver.
+ */
+final class RouteSockets
+{
+    private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
+    private final List<RouteRequests> clients = new CopyOnWriteArrayList<>();
+    /** Null unless a member runs this driver. A member that only connects to a driver cannot see its routes. */
+    private volatile ReturnRoutes served;
+
+    /** Starts to answer route requests. */
+    synchronized ReturnRoutes serve()
+    {
+        if (served == null)
+        {
+            served = new ReturnRoutes(System.nanoTime());
+        }
+        return served;
+    }
+
+    /** Adds a receiving socket of the media driver. */
+    void listen(final DatagramChannel socket)
+    {
+        sockets.removeIf(other -> !other.isOpen());
+        sockets.add(socket);
+    }
+
+    /** The receiving socket at a port; null if there is none. */
+    DatagramChannel socketAt(final int port)
+    {
+        return sockets.stream().filter(socket -> socket.socket().getLocalPort() == port).findAny().orElse(null);
+    }
+
+    void add(final RouteRequests client)
+    {
+        clients.add(client);
+    }
+
+    void remove(final RouteRequests client)
+    {
+        clients.remove(client);
+    }
+
+    /** The route whose streams have an endpoint; null if it is an ordinary address. */
+    ReturnRoute routeOf(final InetSocketAddress endpoint)
+    {
+        final ReturnRoutes routes = served;
+        return routes == null ? null : routes.ofAlias(endpoint);
+    }
+
+    /**
+     * Forwards what a client sends back on its route to the route's {@link RoutedEndpoint}. The datagram is unopened,
+     * and ends at the buffer's position. Returns false if it is for the socket that received it.
+     */
+    boolean forward(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
+    {
+        final ReturnRoutes routes = served;
+        final ReturnRoute route = routes == null ? null : routes.ofClient(source);
+        final InetSocketAddress endpoint = route == null || route.socket != socket ? null : route.endpoint;
+        if (endpoint == null || RouteMessage.mayBe(datagram) || Sessions.isOutsideSession(datagram))
+        {
+            return false;
+        }
+        send(datagram.flip(), endpoint, socket);
+        return true;
+    }
+
+    /** Handles an unencrypted datagram that ends at the buffer's position. Returns false if it is no route message. */
+    boolean take(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
+    {
+        final RouteMessage message =
+            RouteMessage.mayBe(datagram) ? RouteMessage.decode(datagram.duplicate().flip()) : null;
+        final ByteBuffer answer = message == null ? null : answer(message, source, socket);
+        if (answer != null)
+        {
+            send(answer, source, socket);
+        }
+        return message != null;
+    }
+
+    /** Handles a route message, and returns the answer to it or null. */
+    ByteBuffer answer(final RouteMessage message, final InetSocketAddress source, final DatagramChannel socket)
+    {
+        if (message.kind() != RouteMessage.REQUEST)
+        {
+            clients.forEach(client -> client.onAnswer(message));
+            return null;
+        }
+        final ReturnRoutes routes = served;
+        final RouteMessage answer = routes == null ? null : routes.answer(message, source, socket, System.nanoTime());
+        return answer == null ? null : answer.encode();
+    }
+
+    /** The first data of a stream has arrived, so its sender receives this driver's status messages. */
+    void onStreamWorks(final InetSocketAddress source, final DatagramChannel socket)
+    {
+        clients.forEach(client -> client.onStreamWorks(source, socket));
+    }
+
+    /** Drops the datagram if it cannot be sent, as the network might. All of them are repeated. */
+    static void send(final ByteBuffer datagram, final InetSocketAddress to, final DatagramChannel socket)
+    {
+        try
+        {
+            socket.send(datagram, to);
+        }
+        catch (final IOException | UnsupportedAddressTypeException ex)
+        {
+            datagram.clear();
+        }
+    }
+}

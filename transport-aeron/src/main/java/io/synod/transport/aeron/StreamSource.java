@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.net.InetSocketAddress;
+
+/**
+ * Where an incoming stream comes from, and how much its receiver may send there. A source address can be forged, and
+ * Aeron would answer a single setup frame with status messages and NAKs for ten seconds. Belongs to the driver's
+ * receiver thread.
+ */
+final class StreamSource
+{
+    /** Bytes sent per byte received, as in QUIC (RFC 9000, section 8). An idle sender's heartbeats earn enough. */
+    static final int MAX_AMPLIFICATION = 3;
+
+    /** Null until a datagram has arrived. */
+    private InetSocketAddress address;
+    private long credit;
+    private boolean hasData;
+
+    void onReceived(final InetSocketAddress source, final int length)
+    {
+        if (!source.equals(address))
+        {
+            address = source;
+            credit = 0;
+        }
+        credit += (long)MAX_AMPLIFICATION * length;
+    }
+
+    /** Returns true for the first call only. */
+    boolean isFirstData()
+    {
+        final boolean isFirst = !hasData;
+        hasData = true;
+        return isFirst;
+    }
+
+    /** The source of the latest datagram. Aeron knows only the first, which is lost when a NAT mapping changes. */
+    InetSocketAddress address()
+    {
+        return address;
+    }
+
+    /** Whether a datagram may be sent to the source. If so, it is counted. */
+    boolean trySpend(final int length)
+    {
+        final boolean isAllowed = credit >= length;
+        credit -= isAllowed ? length : 0;
+        return isAllowed;
+    }
+}
