@@ -149,6 +149,7 @@ final class DriverContexts
         final SealedSockets sealed,
         final RouteSockets routes)
     {
+        final SetupBudget budget = new SetupBudget();
         final SendChannelEndpointSupplier senders =
             System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null ?
                 SendEndpoint::new : Configuration.sendChannelEndpointSupplier();
@@ -163,7 +164,7 @@ final class DriverContexts
                     senders.newInstance(channel, status, driver) : new RoutedEndpoint(route, channel, status, driver);
                 if (socket instanceof SendEndpoint own)
                 {
-                    own.use(sleeper, sealed);
+                    own.use(sleeper, sealed, route == null ? budget : null);
                 }
                 else if (sealed != null)
                 {
@@ -176,7 +177,7 @@ final class DriverContexts
                 final ReceiveChannelEndpoint socket = receivers.newInstance(channel, dispatcher, status, driver);
                 if (socket instanceof ReceiveEndpoint own)
                 {
-                    own.use(sleeper, probes, sealed, routes);
+                    own.use(sleeper, probes, sealed, routes, budget);
                 }
                 else if (sealed != null)
                 {

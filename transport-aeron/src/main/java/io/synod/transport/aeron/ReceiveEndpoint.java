@@ -39,6 +39,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private SocketSleeper sleeper;
     private ProbeResponder probes;
     private RouteSockets routes;
+    private SetupBudget budget;
     /** Null if there are no keys. */
     private SealedSockets sealed;
     private SocketSleeper.Ear ear;
@@ -65,8 +66,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final SocketSleeper newSleeper,
         final ProbeResponder newProbes,
         final SealedSockets newSealed,
-        final RouteSockets newRoutes)
+        final RouteSockets newRoutes,
+        final SetupBudget newBudget)
     {
+        budget = newBudget;
         routes = newRoutes;
         sleeper = newSleeper;
         probes = newProbes;
@@ -265,6 +268,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             return super.onDataPacket(header, buffer, length, source, transportIndex);
         }
         stream.source.onReceived(source, length);
+        if (header.streamId() == Channels.REQUESTS_STREAM_ID)
+        {
+            budget.onRequests(source.getAddress(), length);
+        }
         if (stream.source.isFirstData())
         {
             routes.onStreamWorks(source, receiveDatagramChannel);

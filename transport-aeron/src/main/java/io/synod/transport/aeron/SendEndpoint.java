@@ -60,6 +60,8 @@ public class SendEndpoint extends SendChannelEndpoint
     /** Who sent the latest datagram; null if there are no keys. */
     private Session sender;
     private long nextReceiveNs;
+    /** Null if the receivers of its streams need no verification. */
+    private SetupBudget budget;
 
     /** A socket that is not open yet. */
     public SendEndpoint(
@@ -75,8 +77,9 @@ public class SendEndpoint extends SendChannelEndpoint
     }
 
     /** What it needs of its media driver. Each may be null. */
-    final void use(final SocketSleeper newSleeper, final SealedSockets newSealed)
+    final void use(final SocketSleeper newSleeper, final SealedSockets newSealed, final SetupBudget newBudget)
     {
+        budget = newBudget;
         sleeper = newSleeper;
         sealed = newSealed;
     }
@@ -89,6 +92,8 @@ public class SendEndpoint extends SendChannelEndpoint
         final StreamFlow flow = new StreamFlow(path == null ? new PathFlow(clock.nanoTime()) : path,
             new SentStream(session), publication, this::emit, probeBuffer, clock);
         final long key = SealedSockets.key(publication.streamId(), publication.sessionId());
+        flow.stream.isUnverified = budget != null && connectAddress != null && session == null &&
+            Channels.isClientsStreamId(publication.streamId());
         streams.put(key, flow);
         flow.path.streams.add(flow);
         StreamFlows.add(directory, key, flow);
@@ -149,6 +154,12 @@ public class SendEndpoint extends SendChannelEndpoint
         final StreamFlow flow = streams.get(SealedSockets.key(
             SentStream.intAt(buffer, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
             SentStream.intAt(buffer, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
+        // Until its first status message, a stream sends nothing but setup frames.
+        if (flow != null && flow.stream.isUnverified &&
+            !budget.trySpend(connectAddress.getAddress(), ++flow.stream.setups, buffer.remaining()))
+        {
+            return buffer.remaining();
+        }
         return flow == null ? emit(buffer, null, address) : flow.send(buffer, address);
     }
 
@@ -222,6 +233,7 @@ public class SendEndpoint extends SendChannelEndpoint
         else if (counted(flow.stream.allowsStatus(status.consumptionTermOffset(), status.receiverWindowLength())))
         {
             super.onStatusMessage(status, buffer, length, source, conductor);
+            flow.stream.isUnverified = false;
             flow.onStatus(status.consumptionTermId(), status.consumptionTermOffset());
         }
     }

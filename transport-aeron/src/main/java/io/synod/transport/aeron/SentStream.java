@@ -27,6 +27,11 @@ final class SentStream
     /** The session of the client that the stream is for; null if it is for a member, or there are no credentials. */
     final Session session;
 
+    /** Whether {@link SetupBudget} applies: the stream is for a client's address that has not answered yet. */
+    boolean isUnverified;
+    /** The setup frames that Aeron has offered while the stream was unverified. */
+    int setups;
+
     /** 0 until the setup frame was sent, which comes before any data. */
     private int termLength;
     private int initialTermId;

@@ -10,17 +10,22 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a member without credentials sends to an address from which it has only received a few datagrams. */
+@Tag("slow")
+@Tag("once")
 final class ForgedSourcesTest
 {
     private static final RawFrames REQUESTS = new RawFrames(Channels.REQUESTS_STREAM_ID, 77, 1000);
     private static final RawFrames OF_WITNESS = new RawFrames(Channels.REQUESTS_STREAM_ID, 78, 1000);
+    private static final RawFrames OF_PEER = new RawFrames(Channels.PEERS_STREAM_ID, 79, 1000);
     private static final long TOKEN = 5;
 
     private Member member;
@@ -58,12 +63,12 @@ final class ForgedSourcesTest
     /** Runs the member for as long as it takes to send status messages to a sender that is alive. */
     private void awaitStatusMessages(final int count)
     {
-        witness.send(OF_WITNESS.setup(), address);
+        witness.send(OF_PEER.setup(), address);
         for (int i = 0; i < count; i++)
         {
             final int before = witness.received.size();
             await("a status message", () -> witness.received.size() > before);
-            witness.send(OF_WITNESS.heartbeat(0), address);
+            witness.send(OF_PEER.heartbeat(0), address);
         }
     }
 
@@ -82,6 +87,37 @@ final class ForgedSourcesTest
         silent.send(afterGap, address);
         awaitStatusMessages(6);
         assertTrue(bytesReceived() <= 3 * (setup.length + afterGap.length), bytesReceived() + " bytes");
+    }
+
+    @Test
+    void aResponseAddressThatNeverAnswersGetsFewSetupFrames()
+    {
+        try (ResponseLink link = openResponseToSilent())
+        {
+            // Two seconds, in which Aeron offers twenty frames.
+            awaitStatusMessages(10);
+            assertFalse(link.isFailed());
+        }
+        final int setups = silent.receivedOfType(RawFrames.SETUP).size();
+        assertTrue(setups >= 1 && setups <= 4, setups + " setup frames");
+    }
+
+    @Test
+    void requestsFromTheSameHostPayForMoreSetupFrames()
+    {
+        try (ResponseLink link = openResponseToSilent())
+        {
+            witness.send(OF_WITNESS.setup(), address);
+            await("a status message", () -> !witness.received.isEmpty());
+            witness.send(OF_WITNESS.data(0, "x".repeat(800)), address);
+            // Fewer than ten are free within the time that the test waits.
+            await("setup frames", () -> !link.isFailed() && silent.receivedOfType(RawFrames.SETUP).size() >= 12);
+        }
+    }
+
+    private ResponseLink openResponseToSilent()
+    {
+        return member.ingress.openResponse(Channels.udp("127.0.0.1:" + silent.port()), 99, RawFrames.TERM_LENGTH);
     }
 
     @Test

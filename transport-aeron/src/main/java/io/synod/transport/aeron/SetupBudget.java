@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.net.InetAddress;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+
+/**
+ * Limits the setup frames that a member sends to a response address that has never answered. Without credentials anyone
+ * can name any address in a forged request, and Aeron would send ten frames a second there. A few frames are free, at
+ * growing intervals. The others are paid for by the bytes that request streams have brought from the same host, so a
+ * client that is running gets all of them. For the driver's sender and receiver threads.
+ */
+final class SetupBudget
+{
+    /** Hosts share counters by their hash, so that forged addresses take no memory. */
+    private static final int COUNTERS = 1 << 12;
+    private static final int MAX_CREDIT = 1024;
+    /** The bits that are set in powers of four. */
+    private static final int EVEN_BITS = 0x5555_5555;
+
+    private final AtomicIntegerArray credits = new AtomicIntegerArray(COUNTERS);
+
+    void onRequests(final InetAddress source, final int length)
+    {
+        final int index = indexOf(source);
+        if (credits.get(index) < MAX_CREDIT)
+        {
+            credits.addAndGet(index, Math.min(length, MAX_CREDIT));
+        }
+    }
+
+    /** Whether a stream's setup frame may be sent. Aeron offers one every 100 ms, and they are numbered from 1. */
+    boolean trySpend(final InetAddress target, final int number, final int length)
+    {
+        if (Integer.bitCount(number) == 1 && (number & EVEN_BITS) != 0)
+        {
+            return true;
+        }
+        final int index = indexOf(target);
+        if (credits.get(index) < length)
+        {
+            return false;
+        }
+        credits.addAndGet(index, -length);
+        return true;
+    }
+
+    private static int indexOf(final InetAddress host)
+    {
+        return host.hashCode() & COUNTERS - 1;
+    }
+}
