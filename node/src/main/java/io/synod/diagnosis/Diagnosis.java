@@ -83,8 +83,9 @@ public final class Diagnosis
             roster.present() + " of " + now.size() + " members are reachable, but none answers",
             "either they reject this client, or they are still waiting for each other: a new cluster needs all its " +
                 "members for the first election",
-            "compare --cluster-name, the ids in --members and the release with theirs, and check that they can reach " +
-                "--response-host; otherwise start all members: each logs which members it is waiting for");
+            "compare --cluster-name, the ids in --members and the release with theirs (members before 0.1.0 cannot " +
+                "respond through NAT or a firewall); otherwise start all members: each logs which members it is " +
+                "waiting for");
     }
 
     private void lookAtLeadership()
@@ -191,8 +192,8 @@ public final class Diagnosis
                 who + (answer.isThere() ? " is reachable, but sends no status" : " does not answer"),
                 "other members hear it, so it is running; either UDP from this machine is blocked, or it rejects " +
                     "this client",
-                "compare its id and address in --members with its own options, and check that it can reach " +
-                    "--response-host"));
+                "compare its id and address in --members with its own options; a member before 0.1.0 cannot " +
+                    "respond through NAT or a firewall"));
         }
         else if (probes.standsStill(answer))
         {
