@@ -23,6 +23,7 @@ import io.synod.journal.Durability;
 
 import static io.synod.testkit.JavaProcess.isDone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -82,7 +83,8 @@ final class StandingDiskTest
             CompletableFuture<?> append = null;
             Duration longest = Duration.ZERO;
             final Set<String> replies = new HashSet<>();
-            while (freezer.isAlive() && !replies.contains("the member is stalled\n"))
+            // The delayed mark of the first command may stall the member before the status page has polled it.
+            while (freezer.isAlive() && (append == null || !replies.contains("the member is stalled\n")))
             {
                 for (final String path : List.of("/livez", "/metrics", "/cluster.json", "/", "/readyz"))
                 {
@@ -108,6 +110,7 @@ final class StandingDiskTest
             assertEquals(0, freezer.waitFor());
             assertTrue(longest.compareTo(LONGEST_REPLY) < 0, "a reply has taken " + longest);
             assertTrue(replies.contains("the member is stalled\n"), "/readyz has not said so");
+            assertNotNull(append, "the status page has not listed the members");
             append.get(30, TimeUnit.SECONDS);
             assertNull(node.fault());
         }
