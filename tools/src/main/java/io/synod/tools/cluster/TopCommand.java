@@ -46,6 +46,8 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
 {
     /** Moves to the upper left corner, and removes what is behind. */
     private static final String CLEAR = "\u001b[H\u001b[J";
+    /** Independent of the interval: a short one must not make healthy members look unreachable. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -65,21 +67,20 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
     {
         // A client that does no work for longer is given up by its media driver.
         final long restNs = Math.min(intervalNs, TimeUnit.SECONDS.toNanos(5));
-        final Duration timeout = Duration.ofNanos(Math.min(restNs, TimeUnit.SECONDS.toNanos(1)));
         final ClientConfig config = cluster.toConfig();
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
-            List<Answer> before = admin.status(timeout);
+            List<Answer> before = admin.status(TIMEOUT);
             long beforeNs = System.nanoTime();
             for (long i = 0; i < count; i++)
             {
                 TimeUnit.NANOSECONDS.sleep(restNs);
-                final List<Answer> now = admin.status(timeout);
+                final List<Answer> now = admin.status(TIMEOUT);
                 final long nowNs = System.nanoTime();
                 if (now.size() == before.size())
                 {
                     final Probes probes = Probes.ask(
-                        config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, timeout.toNanos());
+                        config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
                     print(config.clusterName(),
                         ClusterLook.of((nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1), before, now, probes));
                 }
