@@ -45,6 +45,7 @@
                             <skip>false</skip>
                             <includes>
                                 <include>io/synod/testkit/**</include>
+                                <include>io/synod/fuzz/**</include>
                             </includes>
                         </configuration>
                     </execution>

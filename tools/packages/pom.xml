@@ -124,8 +124,8 @@
                         </goals>
                         <configuration>
                             <skip>${skipTests}</skip>
-                            <target>
-                                <exec executable="bash" failonerror="true">
+                            <target xmlns:unless="ant:unless">
+                                <exec executable="bash" failonerror="true" unless:true="${synod.quick}">
                                     <arg file="src/check"/>
                                     <arg file="${tree}.tar.gz"/>
                                     <arg file="${project.build.directory}/synod.deb"/>

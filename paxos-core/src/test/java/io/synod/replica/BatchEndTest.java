@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import io.synod.memory.Memberships;
 import io.synod.port.Inbox;
 import io.synod.quorum.Membership;
+import io.synod.session.Claimant;
 import io.synod.session.LogState;
 import io.synod.testkit.DirectCluster;
 
@@ -105,6 +106,10 @@ final class BatchEndTest
             if (type == int.class)
             {
                 return peer;
+            }
+            if (type == Claimant.class)
+            {
+                return Claimant.ANONYMOUS;
             }
             if (type == LogState.class || type == DirectBuffer.class)
             {

@@ -53,7 +53,7 @@ class LinearizabilityTest
         assertFalse(verdict.isLinearizable());
         assertEquals(List.of(history.get(1), history.get(3)), verdict.unexplained());
         assertEquals("""
-            Not linearizable: no order explains these 2 operations, whatever the other 2 did:
+            Not linearizable: no order explains these 2 operations, regardless of the other 2:
               client 2: write 2 -> null, from 2 to 3
               client 3: read -> 1, from 4 to 5
             The state before was 0""", verdict.description());
