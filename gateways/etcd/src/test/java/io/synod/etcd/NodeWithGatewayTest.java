@@ -113,7 +113,7 @@ class NodeWithGatewayTest
             process.toHandle().destroy();
             assertEquals(0, process.waitFor(), "exit code");
             final String logged = Files.readString(log);
-            assertTrue(logged.contains("ballot 1.0"), logged);
+            assertTrue(logged.contains("this member leads, ballot"), logged);
         }
         finally
         {
