@@ -92,7 +92,8 @@
         <!-- Tags of tests that are left out, separated by commas. -->
         <excludedGroups/>
         <!-- The quick tier leaves out classes with the tag "slow", and the checks of the packages and of the README's
-             project. The profile "full" runs them too. -->
+             project. The profile "full" runs them too: it names an unused tag, because with an empty list JUnit runs
+             no test at all. -->
         <synod.quick>true</synod.quick>
         <synod.tierExcludes>slow</synod.tierExcludes>
         <!-- One test, or what comes before it, hangs when it takes longer. Tests that may take longer say so. -->
@@ -643,7 +644,7 @@
             </activation>
             <properties>
                 <synod.quick>false</synod.quick>
-                <synod.tierExcludes/>
+                <synod.tierExcludes>none</synod.tierExcludes>
             </properties>
         </profile>
         <profile>
@@ -841,7 +842,7 @@
             </activation>
             <properties>
                 <synod.quick>false</synod.quick>
-                <synod.tierExcludes/>
+                <synod.tierExcludes>none</synod.tierExcludes>
                 <synod.testLimit>1 h</synod.testLimit>
                 <synod.testCompiler/>
             </properties>
@@ -856,7 +857,7 @@
             </activation>
             <properties>
                 <synod.quick>false</synod.quick>
-                <synod.tierExcludes/>
+                <synod.tierExcludes>none</synod.tierExcludes>
                 <synod.testLimit>30 d</synod.testLimit>
                 <synod.testCompiler/>
             </properties>

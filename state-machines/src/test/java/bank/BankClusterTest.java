@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
@@ -16,6 +17,7 @@ import io.synod.processes.ProcessCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+@Tag("slow")
 class BankClusterTest
 {
     private final long[] expected = new long[Bank.ACCOUNTS];

@@ -4,6 +4,7 @@ package bank;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import io.synod.simulation.Simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+@Tag("slow")
 class SeveralMachinesTest
 {
     @TempDir

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** After every crash all records reported durable are there, and none that was never appended. */
 @Tag("once")
+@Tag("slow")
 final class CrashTest
 {
     private static final long BALLOT = 1L << 8;

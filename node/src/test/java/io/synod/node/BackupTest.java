@@ -40,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Clusters that are backed up while they work, and new ones that are made of that. */
 @Timeout(value = 4, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 final class BackupTest
 {
     private static final int SEGMENT_LENGTH = 4 << 20;

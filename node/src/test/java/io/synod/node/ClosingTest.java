@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Ends that come at a bad time, and what is opened again after one. */
 @Timeout(value = 2, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 final class ClosingTest
 {
     private static final int WAITING = 1 << 12;

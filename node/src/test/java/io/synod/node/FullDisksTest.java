@@ -38,6 +38,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** Members on disks that are full: needs root, for file systems of their own. */
 @Tag("once")
 @Timeout(value = 2, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class FullDisksTest
 {
     private static final int MEMBERS = 3;

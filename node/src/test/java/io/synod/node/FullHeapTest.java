@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A state machine that keeps all commands, on a member of a process with little heap. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 final class FullHeapTest
 {
     private static final String HEAP = "-Xmx44m";

@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** A member whose media driver has little memory: needs root, for a file system of its own. */
 @Tag("once")
 @Timeout(value = 2, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class FullMemoryTest
 {
     private static final int MAX_CLIENTS = 40;

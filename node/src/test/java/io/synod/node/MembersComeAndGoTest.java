@@ -18,6 +18,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 /**
  * A cluster whose machines are replaced one after the other, while a client appends that was told of the first ones.
  */
+@Tag("slow")
 class MembersComeAndGoTest
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

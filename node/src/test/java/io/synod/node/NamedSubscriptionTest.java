@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Subscriptions whose positions live in the cluster, on three members with real files. */
 @Timeout(value = 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 final class NamedSubscriptionTest
 {
     private static final int SEGMENT_LENGTH = 4 << 20;

@@ -45,6 +45,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** What nodes write to {@link System.Logger}, which is that of the JDK here. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 final class NodeLogTest
 {
     private static final Logger LOGGER = Logger.getLogger("io.synod");

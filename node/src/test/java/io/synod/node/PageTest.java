@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** The page as a browser shows it, with pictures in {@code target/page}. Needs Chromium on the PATH. */
 @Tag("once")
 @Timeout(value = 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class PageTest
 {
     private static final Path PICTURES = Path.of("target", "page");

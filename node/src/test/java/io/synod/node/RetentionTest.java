@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A log that is cut while it is used, on three members with real files. */
 @Timeout(value = 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 final class RetentionTest
 {
     private static final int SEGMENT_LENGTH = 4 << 20;

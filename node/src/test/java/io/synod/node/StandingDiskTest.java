@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** A member whose disk stands still: needs root, for a file system that can be frozen. */
 @Tag("once")
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class StandingDiskTest
 {
     private static final long DISK_LENGTH = 64 << 20;

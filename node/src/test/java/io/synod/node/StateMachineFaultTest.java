@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A state machine that throws at commands of three bytes. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 final class StateMachineFaultTest
 {
     private static final long AT_ONCE_NS = 5_000_000_000L;

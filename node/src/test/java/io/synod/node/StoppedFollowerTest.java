@@ -23,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
 @Tag("alone")
+@Tag("slow")
 final class StoppedFollowerTest
 {
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");

@@ -32,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Three members, one of whose links are cut in each test. In long form until Aeron has given up its streams. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 class CutLinksTest
 {
     private static final int SIZE = 3;

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
@@ -21,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Client code in virtual time: right programs pass, wrong ones are found, and dead ones do nothing more. */
+@Tag("slow")
 class ProgramTest
 {
     private static final int SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 15;

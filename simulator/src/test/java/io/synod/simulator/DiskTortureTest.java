@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
  * as in {@link SimulatorTest}, for that long.
  */
 @Tag("once")
+@Tag("slow")
 class DiskTortureTest
 {
     private static final int SEEDS = Boolean.getBoolean("synod.short") ? 5_000 : 10_000;

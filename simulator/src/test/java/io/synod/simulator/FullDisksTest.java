@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** All members have full disks for good: they make room by themselves, and the cluster goes on. */
 @Tag("once")
+@Tag("slow")
 final class FullDisksTest
 {
     private static final int SEEDS = Boolean.getBoolean("synod.long") ? 1_000 : 50;

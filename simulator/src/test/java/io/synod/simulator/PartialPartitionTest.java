@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * those of "Omni-Paxos" (EuroSys 2023).
  */
 @Tag("once")
+@Tag("slow")
 final class PartialPartitionTest
 {
     private static final int SEEDS = Boolean.getBoolean("synod.long") ? 60 : 6;

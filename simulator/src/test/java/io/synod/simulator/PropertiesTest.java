@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * and does not on one that is made to break it.
  */
 @Tag("once")
+@Tag("slow")
 final class PropertiesTest
 {
     private static final int SEEDS = Boolean.getBoolean("synod.long") ? 24 : 6;

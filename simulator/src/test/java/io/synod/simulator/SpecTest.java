@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -27,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
  * {@code docs/internals/spec}, each in a JVM of its own. What a configuration must end in is said by its name:
  * {@code README.md} there.
  */
+@Tag("slow")
 class SpecTest
 {
     private static final int JVMS = 2;

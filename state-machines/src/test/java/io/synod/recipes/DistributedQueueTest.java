@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.UnknownOutcomeException;
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A queue that two programs share. */
+@Tag("slow")
 class DistributedQueueTest extends TwoPrograms
 {
     private static void put(final DistributedQueue queue, final String... elements) throws Exception

@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What recipes promise, while programs and members pause and die, and links are cut. */
 @Tag("once")
+@Tag("slow")
 class RecipesSimulationTest
 {
     private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2_000 : 4);

@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** A cluster of processes that is backed up, and new ones that are made of the file. */
 @Tag("once")
 @Timeout(value = 4, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class BackupCommandsTest
 {
     private static final int LINES = 3000;

@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The commands that use a cluster, against one of three processes. */
 @Tag("once")
+@Tag("slow")
 final class ClusterCommandsTest
 {
     private static final int LINES = 500;

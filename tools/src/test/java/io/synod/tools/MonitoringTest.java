@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The alerts and the dashboard ask for what members tell. */
 @Tag("once")
+@Tag("slow")
 final class MonitoringTest
 {
     private static final Path FILES = SourceTree.root().resolve("tools/monitoring");

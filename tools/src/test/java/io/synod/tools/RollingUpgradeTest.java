@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 /** A cluster of the released commit becomes one of today, member after member, while programs of both append. */
 @Tag("alone")
 @Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class RollingUpgradeTest
 {
     private static final int MEMBERS = 3;

@@ -56,6 +56,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("once")
+@Tag("slow")
 class LostMemberTest
 {
     private static final int FAULTS = Integer.getInteger("synod.events", Boolean.getBoolean("synod.long") ? 60 : 1);

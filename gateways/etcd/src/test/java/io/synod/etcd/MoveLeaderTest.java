@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** What {@code etcdctl move-leader} asks for, of three members with a gateway each. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 class MoveLeaderTest
 {
     private static final int MEMBERS = 3;

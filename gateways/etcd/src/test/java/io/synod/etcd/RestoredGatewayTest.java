@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A gateway stays up while its cluster is restored from a backup: its clients notice, and read anew. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 class RestoredGatewayTest
 {
     private static final long LEASE = 7;

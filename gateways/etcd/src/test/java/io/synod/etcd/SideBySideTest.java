@@ -43,6 +43,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("once")
+@Tag("slow")
 class SideBySideTest
 {
     private static final String DEBIAN_PYTHON = "/usr/bin/python3";

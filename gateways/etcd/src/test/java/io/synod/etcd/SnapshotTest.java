@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** An etcd restores what this gateway saves, and then answers as the gateway does. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 class SnapshotTest
 {
     private static final String ALL = "KV/Range key: \"\\000\" range_end: \"\\000\"";

@@ -130,7 +130,7 @@ class ZooKeeperLauncherTest
         {
             assertEquals(90_000, client.timeoutMs);
         }
-        awaitLine(err(), "ballot 1.0");
+        awaitLine(err(), "this member leads, ballot");
 
         final ClientConfig open = ClientConfig.defaults(members);
         try (ClusterAdmin admin = ClusterAdmin.connect(open.withTransport(open.transport().withKeys(keys.toString()))))

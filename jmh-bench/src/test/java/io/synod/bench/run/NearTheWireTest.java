@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * longer, in each of three. Only ratios count, so that a slower machine does not matter. Only in the long form.
  * {@code docs/reference/performance.md} has the figures of long runs.
  */
+@Tag("slow")
 final class NearTheWireTest
 {
     /** Of bare Aeron's, in such short runs in a slow hour; in others Synod is ahead. */

@@ -24,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * another sender than the one before ({@code docs/internals/benchmarks.md}).
  */
 @Tag("once")
+@Tag("slow")
 final class NoGarbageTest
 {
     private static final int WARM_UP_SECONDS = 5;

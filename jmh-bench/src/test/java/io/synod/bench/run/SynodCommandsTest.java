@@ -11,6 +11,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * The commands that ask Synod alone, each for a second or two: that they run to their end, not what they find. Not in
  * short form, which is for another JDK.
  */
+@Tag("slow")
 final class SynodCommandsTest
 {
     @TempDir

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * {@code -Dsynod.long=true}, {@code -Dsynod.states=N}.
  */
 @Tag("once")
+@Tag("slow")
 final class ExhaustiveTest
 {
     private static final long LIMIT = Long.getLong(

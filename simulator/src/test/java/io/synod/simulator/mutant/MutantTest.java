@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * form none.
  */
 @Tag("once")
+@Tag("slow")
 class MutantTest
 {
     private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 16;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulator.DiskTorture;
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the journal's lives on bad disks find: each mistake of {@link StorageMutants}. */
+@Tag("slow")
 class StorageMutantTest
 {
     /** All are tried with {@code -Dsynod.long=true}, else each so many-th. */

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * does not notice would make the story worth nothing.
  */
 @Tag("once")
+@Tag("slow")
 final class ScenarioMutantTest
 {
     /**

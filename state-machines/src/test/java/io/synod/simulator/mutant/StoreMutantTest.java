@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Programs with a store keep its promises in the simulator, and find mistakes that were made on purpose. */
 @Tag("once")
+@Tag("slow")
 class StoreMutantTest
 {
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");

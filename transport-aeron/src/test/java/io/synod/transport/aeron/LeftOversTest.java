@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a process leaves that is killed while its media driver starts or ends holds nobody up. */
 @Tag("once")
+@Tag("slow")
 class LeftOversTest
 {
     private static final TransportConfig CONFIG = TransportConfig.defaults();

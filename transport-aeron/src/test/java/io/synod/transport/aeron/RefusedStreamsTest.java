@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Streams for which a media driver had no room. */
 @Tag("once")
+@Tag("slow")
 class RefusedStreamsTest
 {
     private static final TransportConfig CONFIG = TransportConfig.defaults();

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DefaultSendChannelEndpointSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Members and clients with keys, over real sockets. */
+@Tag("slow")
 final class SealedSocketsTest
 {
     private static final Party BILLING = Party.client("billing", EnumSet.of(Right.APPEND));

@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Host names that are slow to look up, or change their address. No name service is asked: names are in a map. */
 @Tag("once")
+@Tag("slow")
 class SlowNamesTest
 {
     private static final TransportConfig CONFIG = TransportConfig.defaults();

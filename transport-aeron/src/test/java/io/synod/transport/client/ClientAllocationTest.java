@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import com.sun.management.ThreadMXBean;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.Entry;
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Encoding and decoding what flows all the time allocate nothing: not a byte in a million messages, once warm. */
+@Tag("slow")
 class ClientAllocationTest
 {
     private static final int MESSAGES_PER_ROUND = 7;

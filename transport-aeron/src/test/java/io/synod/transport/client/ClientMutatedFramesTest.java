@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.transport.FrameError;
@@ -18,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** Millions of spoilt frames: nothing is thrown, nothing gets through that client or member could stumble over. */
+@Tag("slow")
 class ClientMutatedFramesTest
 {
     private static final int FRAMES = 1_000_000;
