@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.journal.memory.BlockStorage;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * With arbitrary bytes in its files, a start either throws a fault that names the place, or finds only records that
  * were appended.
  */
+@Tag("slow")
 final class ArbitraryBytesTest
 {
     private static final int CASES =

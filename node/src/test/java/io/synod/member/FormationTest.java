@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Members meet for the first time, while hellos get lost and members start again. */
+@Tag("slow")
 final class FormationTest
 {
     private static final long STEP_NS = 25_000_000L;

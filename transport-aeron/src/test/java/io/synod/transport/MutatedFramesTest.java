@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.Entry;
@@ -17,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** Four million spoilt frames: nothing is thrown, nothing gets through that the core could stumble over. */
+@Tag("slow")
 class MutatedFramesTest
 {
     private static final int FRAMES = 4_000_000;

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** The messages with which members pass snapshots on: what arrives, and what is refused for which reason. */
+@Tag("slow")
 class SnapshotFramesTest
 {
     private static final int SPOILT_FRAMES = 1_000_000;

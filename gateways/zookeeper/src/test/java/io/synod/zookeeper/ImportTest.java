@@ -50,6 +50,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * {@code -Dsynod.long=true} there are 300,000 changes.
  */
 @Tag("once")
+@Tag("slow")
 class ImportTest
 {
     private static final int CHANGES = Boolean.getBoolean("synod.long") ? 300_000 : 2_000;

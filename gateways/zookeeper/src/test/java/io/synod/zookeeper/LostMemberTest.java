@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 class LostMemberTest
 {
     private static final int FAULTS = Integer.getInteger("synod.events", Boolean.getBoolean("synod.long") ? 40 : 1);

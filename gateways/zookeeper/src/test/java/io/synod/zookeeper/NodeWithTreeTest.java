@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** {@code synod node --zookeeper}, as the jar with the gateway runs it, alone and with {@code --etcd}. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
+@Tag("slow")
 class NodeWithTreeTest
 {
     private static final String LISTENING = "ZooKeeper's clients connect to 127.0.0.1:";

@@ -14,6 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Processes that start again at any time, on a network in virtual time that loses, doubles, delays and reorders
  * datagrams, and sends old ones again. Meanwhile their secret is changed. Each seed is another course of events.
  */
+@Tag("slow")
 final class SessionsUnderFaultsTest
 {
     private static final int PROCESSES = 4;

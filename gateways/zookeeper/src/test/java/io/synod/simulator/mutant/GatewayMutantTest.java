@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Clients in the simulator notice each mistake that was made on purpose in the tree or in a gateway. */
 @Tag("once")
+@Tag("slow")
 class GatewayMutantTest
 {
     private static final int MAX_SEEDS = 1_000;
