@@ -23,6 +23,7 @@ import io.synod.journal.Durability;
 
 import static io.synod.testkit.JavaProcess.isDone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -30,6 +31,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** A member whose disk stands still: needs root, for a file system that can be frozen. */
 @Tag("once")
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class StandingDiskTest
 {
     private static final long DISK_LENGTH = 64 << 20;
@@ -82,7 +84,8 @@ final class StandingDiskTest
             CompletableFuture<?> append = null;
             Duration longest = Duration.ZERO;
             final Set<String> replies = new HashSet<>();
-            while (freezer.isAlive() && !replies.contains("the member is stalled\n"))
+            // The delayed mark of the first command may stall the member before the status page has polled it.
+            while (freezer.isAlive() && (append == null || !replies.contains("the member is stalled\n")))
             {
                 for (final String path : List.of("/livez", "/metrics", "/cluster.json", "/", "/readyz"))
                 {
@@ -108,6 +111,7 @@ final class StandingDiskTest
             assertEquals(0, freezer.waitFor());
             assertTrue(longest.compareTo(LONGEST_REPLY) < 0, "a reply has taken " + longest);
             assertTrue(replies.contains("the member is stalled\n"), "/readyz has not said so");
+            assertNotNull(append, "the status page has not listed the members");
             append.get(30, TimeUnit.SECONDS);
             assertNull(node.fault());
         }
