@@ -30,6 +30,8 @@ class StateMachinesPageTest
     private static final Path SOURCES = Path.of("src", "test", "java", "bank");
     private static final Pattern PART = Pattern.compile("(?ms)^ *// begin (\\w+)\n(.*?)^ *// end \\1\n");
     private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
+    /** The test tier matters only to Synod's build, so the pages leave it out. */
+    private static final Pattern TIER = Pattern.compile("(?m)^(import [\\w.]+\\.Tag;|@Tag\\(.*\\))\n");
     /** Of these the page has only the parts. */
     private static final Set<String> NOT_WHOLE =
         Set.of("SeveralMachinesTest.java", "BankProgramsTest.java", "LargeTableTest.java");
@@ -47,7 +49,7 @@ class StateMachinesPageTest
 
     private static Set<String> codeIn(final Path file) throws IOException
     {
-        final String text = Files.readString(file);
+        final String text = TIER.matcher(Files.readString(file)).replaceAll("");
         final Set<String> code = new TreeSet<>();
         findAll(PART, 2, text).forEach(part -> code.add(part.stripTrailing().stripIndent().strip()));
         if (!NOT_WHOLE.contains(file.getFileName().toString()))
