@@ -10,7 +10,7 @@
     </parent>
     <artifactId>synod-log-store</artifactId>
     <name>Synod: log-store</name>
-    <description>The journal of Synod: memory-mapped segments, forced to disk in groups and recovered after any crash; snapshots</description>
+    <description>The journal of Synod: memory-mapped segments, synced to disk in groups and recovered after any crash; snapshots</description>
 
     <properties>
         <synod.moduleName>io.synod.journal</synod.moduleName>

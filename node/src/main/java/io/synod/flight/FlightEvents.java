@@ -87,7 +87,7 @@ public final class FlightEvents
     }
 
     @Name("synod.Stall")
-    @Label("Member Stands Still")
+    @Label("Member Stall")
     @Category("Synod")
     @StackTrace(false)
     private static final class Stall extends Event

@@ -277,7 +277,7 @@ public final class ApplierAgent implements Agent
         if (sequence != DigestJudge.NONE)
         {
             throw divergences.report(memberId, sequence, "this member is stopped: a majority has another state. " +
-                "See first whether it hosts the same state machines as the others");
+                "First check that it hosts the same state machines as the others");
         }
         if (judge.divergedMember() >= 0 && !isPeerReported)
         {

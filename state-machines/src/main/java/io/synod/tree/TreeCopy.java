@@ -179,7 +179,7 @@ public final class TreeCopy implements AutoCloseable
         }
         catch (final MalformedRecordException noTree)
         {
-            onFailure(new IllegalStateException("there is no tree for ZooKeeper's clients", noTree));
+            onFailure(new IllegalStateException("the members host no ZooKeeper tree", noTree));
             return;
         }
         leastSequence = copy.sequence();

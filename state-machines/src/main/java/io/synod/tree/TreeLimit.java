@@ -110,7 +110,7 @@ final class TreeLimit implements StateLimit
     @Override
     public String alarm()
     {
-        return share.isReached() ? HeapShare.text("the tree of ZooKeeper's clients", share.used(), share.limit()) +
+        return share.isReached() ? HeapShare.text("the ZooKeeper tree", share.used(), share.limit()) +
             ": delete nodes, or give all members more heap" : null;
     }
 }

@@ -78,8 +78,8 @@ class WrongMachineTest
     @Test
     void whoeverMeetsAnotherKindOfMachineIsToldWhichIsMissing()
     {
-        assertStoreIsTold("is a StoreMachine launched", new DirectLog(new MapMachine()));
-        assertStoreIsTold("is a StoreMachine launched", new DirectLog(new Bank()));
+        assertStoreIsTold("members host a StoreMachine", new DirectLog(new MapMachine()));
+        assertStoreIsTold("members host a StoreMachine", new DirectLog(new Bank()));
         assertMapIsTold("members host a MapMachine", new DirectLog(new StoreMachine()));
         assertMapIsTold("members host a MapMachine", new DirectLog(new Bank()));
     }

@@ -142,6 +142,6 @@ class ConfinedClientTest
     {
         assertThrows(ConfigException.class, log::newAppender);
         final ConfigException refusal = assertThrows(ConfigException.class, () -> log.subscribe(1, null));
-        assertTrue(refusal.getMessage().contains("that begin with 'billing/', and not the log"), refusal::getMessage);
+        assertTrue(refusal.getMessage().contains("with the prefix 'billing/', not the log"), refusal::getMessage);
     }
 }

@@ -12,6 +12,6 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver)
 {
     String describe()
     {
-        return load.describe() + (isForced ? ", forced" : "") + (failOver == FailOver.FAST ? ", fast" : "");
+        return load.describe() + (isForced ? ", fsync" : "") + (failOver == FailOver.FAST ? ", fast" : "");
     }
 }

@@ -111,7 +111,7 @@ final class ManyNodesCommand implements Callable<Integer>
         try (TreeLoad load = new TreeLoad(servers, WRITERS, payload))
         {
             final TreeLoad.Figures its = load.run(TreeLoad.Kind.SET, 1, seconds);
-            add(WRITERS + " clients write beside them: a second, p99, longest", String.format(Locale.ROOT,
+            add(WRITERS + " clients writing concurrently: per second, p99, longest", String.format(Locale.ROOT,
                 "%,.0f; %,.1f ms; %,.0f ms", its.rate(), its.p99Us() / MICROS_PER_MILLI,
                 its.longestUs() / MICROS_PER_MILLI));
         }

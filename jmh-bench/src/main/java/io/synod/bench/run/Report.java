@@ -80,7 +80,7 @@ final class Report
 
     static String machine()
     {
-        return Runtime.getRuntime().availableProcessors() + " processors, " + System.getProperty("os.name") + " " +
+        return Runtime.getRuntime().availableProcessors() + " CPUs, " + System.getProperty("os.name") + " " +
             System.getProperty("os.version") + ", JDK " + System.getProperty("java.vm.version");
     }
 }

@@ -67,7 +67,7 @@ final class WatchesCommand extends SynodCommand
             return String.format(
                 Locale.ROOT, "%s, %,d watches, one of them never read:%n%n| | |%n|---|---|%n" +
                     "| puts a second without them, before and after | %,.0f, %,.0f |%n| puts a second with them | " +
-                    "%,.0f |%n| changes that they were told | %,d |%n",
+                    "%,.0f |%n| changes delivered | %,d |%n",
                 load().describe(), watches, before, after, with,
                 Long.parseLong(told.substring(WatcherMain.TOLD.length())));
         }

@@ -169,7 +169,7 @@ final class ZooKeeperCommand implements Callable<Integer>
                     found.computeIfAbsent(key(cluster.name(), kind, count), key -> new ArrayList<>())
                         .add(new Measured(its, cpuUs));
                     out().printf(Locale.ROOT, "%s %s, %d clients: %,.0f a second, p50 %,.0f us, p99 %,.0f us, " +
-                        "processor time of a request %,.0f us%n", cluster.name(), kind, count, its.rate(),
+                        "CPU time per request %,.0f us%n", cluster.name(), kind, count, its.rate(),
                         its.medianUs(), its.p99Us(), cpuUs);
                     out().flush();
                 }
@@ -184,7 +184,7 @@ final class ZooKeeperCommand implements Callable<Integer>
 
     private String table()
     {
-        final StringBuilder text = new StringBuilder("\n| a second; p50, p99 in us; processor time of the members " +
+        final StringBuilder text = new StringBuilder("\n| per second; p50, p99 in us; CPU time of the members " +
             "for a request in us | Synod | ZooKeeper | times the rate: median of the turns, least and most |\n" +
             "|---|---|---|---|\n");
         for (final Kind kind : kinds)

@@ -34,8 +34,8 @@ final class TableTest
 
         assertEquals("| | a | b | of b |", lines[0]);
         assertEquals("| 100 B, one in flight: p50, us | 20.0 (10.0 to 60.0) | 40.0 | **0.50** |", lines[2]);
-        assertEquals("| 100 B, 64 in flight, forced: commands/s | 3,000 | 1,000 | **3.00** |", lines[4]);
-        assertEquals("| 100 B, 64 in flight, forced: CPU s a million | 100.00 | 300.00 | **0.33** |", lines[5]);
+        assertEquals("| 100 B, 64 in flight, fsync: commands/s | 3,000 | 1,000 | **3.00** |", lines[4]);
+        assertEquals("| 100 B, 64 in flight, fsync: CPU s a million | 100.00 | 300.00 | **0.33** |", lines[5]);
     }
 
     @Test
@@ -61,7 +61,7 @@ final class TableTest
 
         final String[] lines = new Table(List.of("synod", "aeron-cluster")).of(List.of(MANY), results).split("\n");
 
-        assertEquals("| 100 B, 64 in flight, forced: commands/s | 2,000 | 0 | | at least 2.50 |", lines[2]);
+        assertEquals("| 100 B, 64 in flight, fsync: commands/s | 2,000 | 0 | | at least 2.50 |", lines[2]);
     }
 
     @Test

@@ -139,7 +139,7 @@ public final class HeapShare
     /** What people are told when a state takes too much. */
     public static String text(final String state, final long used, final long limit)
     {
-        return state + " takes " + size(used) + " of heap, and the member with the least may give it " + size(limit);
+        return state + " uses " + size(used) + " of heap, and the smallest member allows it " + size(limit);
     }
 
     private static String size(final long bytes)

@@ -127,7 +127,7 @@ final class OrderCheck implements CommandHandler
                 if (ledger.sequence(requestId) != sequence || !isSame)
                 {
                     problem = "at sequence " + sequence + " is another command than was acknowledged: request " +
-                        requestId + " was told sequence " + ledger.sequence(requestId);
+                        requestId + " was acknowledged with sequence " + ledger.sequence(requestId);
                 }
                 return;
             }
