@@ -39,14 +39,13 @@ class LogExamplesTest
     {
         final int id = 0;
         final String members = FreePorts.members(1);
-        final String ownAddress = "127.0.0.1";
         // begin member
         final SynodNode node = SynodNode.builder(id, members, directory).retainAge(Duration.ofDays(7)).start();
         // end member
         try (node)
         {
             // begin client
-            final OrderedLog log = SynodClient.connect(ClientConfig.defaults(members).withResponseHost(ownAddress));
+            final OrderedLog log = SynodClient.connect(ClientConfig.defaults(members));
             // end client
             try (log)
             {
