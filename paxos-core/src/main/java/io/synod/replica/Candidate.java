@@ -95,12 +95,13 @@ final class Candidate extends ReplicaPart
     }
 
     /** A peer sends the entry of a slot: its body may be the one that the next recovered value lacks here. */
-    void onFill(final Entry entry)
+    void onFill(final int from, final Entry entry)
     {
         final boolean isRecovering = campaign.stage() == Campaign.Stage.RECOVERING &&
             campaign.nextSlot() <= campaign.fence();
         if (!isRecovering || entry.slot() != campaign.nextSlot())
         {
+            fetchTimer.onOther(from, step.nowNs());
             if (isRecovering && entry.slot() > campaign.nextSlot() && missedSlot != campaign.nextSlot() &&
                 fetchTimer.isOvertakingLoss())
             {

@@ -69,6 +69,7 @@ final class Follower extends ReplicaPart
         {
             return;
         }
+        catchUp.onAccept(Ballot.memberId(ballot), step.nowNs());
         switch (acceptor.fit(ballot, entry.slot(), streamFrom))
         {
             case DUPLICATE -> onDuplicate(ballot);
@@ -124,11 +125,11 @@ final class Follower extends ReplicaPart
     }
 
     /** A peer sends an entry that it knows decided. */
-    void onDecidedEntry(final Entry entry)
+    void onDecidedEntry(final int from, final Entry entry)
     {
         if (entry.slot() != log.decidedThrough() + 1 || log.isTruncated(entry.slot()))
         {
-            catchUp.onOther(entry.slot(), log.decidedThrough());
+            catchUp.onOther(from, entry.slot(), log.decidedThrough(), step.nowNs());
             step.ignore(Ignored.UNWANTED_FILL);
             return;
         }

@@ -168,11 +168,11 @@ final class PeerInputs extends ReplicaPart implements Inbox
         {
             if (memberRole.role() == Role.CANDIDATE)
             {
-                candidate.onFill(entry);
+                candidate.onFill(from, entry);
             }
             else if (memberRole.role() == Role.FOLLOWER && entry.slot() <= decidedThrough)
             {
-                follower.onDecidedEntry(entry);
+                follower.onDecidedEntry(from, entry);
             }
             else
             {

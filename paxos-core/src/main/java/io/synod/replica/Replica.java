@@ -263,6 +263,7 @@ public final class Replica extends ReplicaPart
         step.time(nowNs, replicatedClock.timeNs(nowNs, wallNs, log.learner.lastTimeNs()));
         int workCount = log.sendDurable();
         workCount += follower.sendGap();
+        fillSource.abandonLost(times, nowNs);
         workCount += fillSource.work(log.decidedThrough());
         workCount += role() == Role.FOLLOWER ? follower.fetchMissing() : 0;
         workCount += log.marks.work();

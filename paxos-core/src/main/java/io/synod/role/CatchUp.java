@@ -81,6 +81,12 @@ public final class CatchUp
         timer.onStored(nowNs);
     }
 
+    /** An accept has come from the leader. */
+    public void onAccept(final int from, final long nowNs)
+    {
+        timer.onAccept(from, nowNs);
+    }
+
     /** The next slot has come, but this member could not store it. */
     public void onDropped()
     {
@@ -91,8 +97,9 @@ public final class CatchUp
      * Another slot than the next one has come. If it is a later one, the next one was lost: it is fetched again at
      * once, but only once for each slot.
      */
-    public void onOther(final long slot, final long decidedThrough)
+    public void onOther(final int from, final long slot, final long decidedThrough, final long nowNs)
     {
+        timer.onOther(from, nowNs);
         if (slot > decidedThrough && missedSlot != decidedThrough && timer.isOvertakingLoss())
         {
             missedSlot = decidedThrough;

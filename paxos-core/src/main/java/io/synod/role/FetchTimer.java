@@ -6,9 +6,13 @@ import io.synod.protocol.MemberSet;
 /** Decides when a fetch of entries is considered lost. */
 public final class FetchTimer
 {
+    /** Accepts may go on for ever, so they prolong the wait only to so many timeouts. */
+    private static final int MAX_TIMEOUTS_BEHIND_ACCEPTS = 8;
+
     private final LinkTimes times;
     private int peer = MemberSet.NOBODY;
     private long progressNs = Long.MIN_VALUE / 2;
+    private long acceptNs = Long.MIN_VALUE / 2;
     /** Fetches that were lost since the last entry arrived, and how often that has doubled the timeout. */
     private int losses;
     private int expiries;
@@ -37,6 +41,24 @@ public final class FetchTimer
         expiries = 0;
     }
 
+    /** Another entry than the next one has arrived. The response may be queued behind the rest of an earlier one. */
+    public void onOther(final int from, final long nowNs)
+    {
+        if (from == peer && !isOvertakingLoss())
+        {
+            progressNs = nowNs;
+        }
+    }
+
+    /** An accept has arrived. The response may be queued behind more of them. */
+    public void onAccept(final int from, final long nowNs)
+    {
+        if (from == peer && times.isMeasured(peer))
+        {
+            acceptNs = nowNs;
+        }
+    }
+
     /** The next entry has arrived but was not stored: there is no point in waiting for its delivery. */
     public void onDropped()
     {
@@ -55,8 +77,15 @@ public final class FetchTimer
     public boolean isLost(final long nowNs)
     {
         final long timeoutNs = times.retransmitNs(peer);
-        final long patientNs = times.backedOffNs(peer, timeoutNs + times.deliveryNs(peer, nowNs), expiries, nowNs);
-        return nowNs - progressNs >= (isDropped ? timeoutNs : patientNs);
+        if (isDropped)
+        {
+            return nowNs - progressNs >= timeoutNs;
+        }
+        final long deliveryNs = times.deliveryNs(peer, nowNs);
+        final long patientNs = timeoutNs + deliveryNs;
+        final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < patientNs &&
+            nowNs - progressNs < MAX_TIMEOUTS_BEHIND_ACCEPTS * patientNs;
+        return !isQueued && nowNs - progressNs >= times.backedOffNs(peer, patientNs, expiries, nowNs);
     }
 
     /** The peer that was asked last; {@link MemberSet#NOBODY} before the first fetch. */

@@ -51,6 +51,19 @@ public final class FillSource
         waiting = MemberSet.with(waiting, from);
     }
 
+    /** Stops sending to peers whose link is down. The rest of a range would only delay their next fetch. */
+    public void abandonLost(final LinkTimes times, final long nowNs)
+    {
+        for (int peer = MemberSet.first(waiting); peer != MemberSet.NOBODY; peer = MemberSet.next(waiting, peer))
+        {
+            if (times.isDown(peer, nowNs))
+            {
+                waiting = MemberSet.without(waiting, peer);
+                sentLengths[peer] = 0;
+            }
+        }
+    }
+
     /** Sends the next few entries to each peer that waits for some. */
     public int work(final long decidedThrough)
     {

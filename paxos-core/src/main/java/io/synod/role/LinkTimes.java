@@ -159,6 +159,12 @@ public final class LinkTimes
         return (int)Math.min(MAX_FETCH_FACTOR, 1 + roundTripNs(peer) / ROUND_TRIP_PER_FETCH_NS);
     }
 
+    /** Never true of an older release, whose heartbeats may only be queued behind its entries. */
+    boolean isDown(final int peer, final long nowNs)
+    {
+        return isMeasured(peer) && !links.isGood(peer, nowNs);
+    }
+
     /** The last slot that a peer can send as decided, by its last heartbeat. */
     long decidedThrough(final int peer)
     {

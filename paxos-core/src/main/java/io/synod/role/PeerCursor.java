@@ -50,6 +50,10 @@ public final class PeerCursor
     /** Probes without a body since the last progress, and whether the last one may still be answered with a gap. */
     private int probes;
     private boolean isProbeOpen;
+    /** Much was in flight at the last silence. If it is lost, more would only queue ahead of its repair. */
+    private boolean isInDoubt;
+    /** The link was down at a silence: the peer's next progress may be a restart's report of what it had before. */
+    private boolean wasDown;
     /** The longest entry sent since the peer last had them all; 0 if all were short. */
     private int sendingLength;
 
@@ -80,7 +84,7 @@ public final class PeerCursor
     public void onAccepted(final long acceptedThrough, final long nowNs)
     {
         ackedThrough = Math.max(ackedThrough, acceptedThrough);
-        isProbing = false;
+        isProbing &= isInDoubt;
         onExpected(acceptedThrough + 1, nowNs);
     }
 
@@ -194,6 +198,8 @@ public final class PeerCursor
         gapCount = 0;
         probes = 0;
         isProbeOpen = false;
+        isInDoubt = false;
+        wasDown = false;
     }
 
     private void onExpected(final long slot, final long nowNs)
@@ -202,9 +208,12 @@ public final class PeerCursor
         {
             expectedSlot = slot;
             nextSlot = Math.max(nextSlot, slot);
-            progressNs = nowNs;
+            isInDoubt = wasDown && slot < nextSlot;
+            wasDown = false;
+            // If in doubt, the next probe is due at once.
+            progressNs = isInDoubt ? nowNs - times.retransmitNs(peer) : nowNs;
             gapCount = 0;
-            isProbing = false;
+            isProbing = isInDoubt;
             probes = 0;
             isProbeOpen = false;
             sendingLength = slot == nextSlot ? 0 : sendingLength;
@@ -226,10 +235,12 @@ public final class PeerCursor
         }
         progressNs = nowNs;
         isProbing = true;
+        isInDoubt = true;
+        wasDown |= times.isDown(peer, nowNs);
         if (outbox.sendReAccept(
             peer, pipeline.ballot(), chainFrom, pipeline.fence(), pipeline.decidedThrough(), scratch))
         {
-            probes = Math.min(probes + 1, LinkTimes.MAX_BACKOFF);
+            probes = times.isDown(peer, nowNs) ? 0 : Math.min(probes + 1, LinkTimes.MAX_BACKOFF);
             isProbeOpen = true;
         }
     }

@@ -46,6 +46,22 @@ final class FillSourceTest
     }
 
     @Test
+    void abandonsTheRangeOfAPeerWhoseLinkIsDown()
+    {
+        final Timing timing = Timing.defaults();
+        final MeasuredLinks links = new MeasuredLinks(timing);
+        links.hear(2, 1, 0, 0);
+        store(40);
+        fills.onFetch(2, 1, 40);
+        fills.abandonLost(links.times, timing.leaderTimeoutNs() - 1);
+        assertEquals(8, fills.work(40));
+
+        fills.abandonLost(links.times, timing.leaderTimeoutNs());
+
+        assertEquals(0, fills.work(40));
+    }
+
+    @Test
     void reportsEntriesInFlightUntilThePeerHasThem()
     {
         store(4);

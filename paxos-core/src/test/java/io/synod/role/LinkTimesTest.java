@@ -115,6 +115,22 @@ final class LinkTimesTest
     }
 
     @Test
+    void aFetchWaitsBehindEarlierFillsAndForALimitedTimeBehindAccepts()
+    {
+        links.hear(1, MS, 1, START);
+        timer.onAsked(1, 0b10, false, START);
+        timer.onOther(1, START + 1000 * MS);
+        links.hear(1, MS, 1, START + 1200 * MS);
+        assertFalse(timer.isLost(START + 1200 * MS));
+
+        links.hear(1, MS, 1, START + 3800 * MS);
+        assertTrue(timer.isLost(START + 3800 * MS));
+        timer.onAccept(1, START + 3800 * MS);
+        assertFalse(timer.isLost(START + 3800 * MS));
+        assertTrue(timer.isLost(START + 3900 * MS));
+    }
+
+    @Test
     void theTimeoutOfFetchesDoublesWhenEachPeerHasHadItsTurn()
     {
         links.hear(1, MS, 0, START);

@@ -126,6 +126,39 @@ final class PeerCursorTest
     }
 
     @Test
+    void aRestartedPeerGetsWhatItLostBeforeAnythingNewer()
+    {
+        propose(1);
+        proposeLong();
+        send(0);
+        cursor.onAccepted(1, 0);
+        send(LATE);
+        proposeLong();
+
+        cursor.onAccepted(1, LATE);
+
+        assertEquals(0, send(LATE));
+    }
+
+    @Test
+    void afterAnOutageTheFirstAcknowledgementIsFollowedByAProbe()
+    {
+        links.hear(1, 1, 0, 0);
+        proposeLong();
+        proposeLong();
+        send(0);
+        send(6 * LATE);
+        proposeLong();
+        outbox.take();
+
+        links.hear(1, 1, 0, 7 * LATE);
+        cursor.onAccepted(1, 7 * LATE);
+        send(7 * LATE);
+
+        assertEquals(List.of("reAccept -> 1 3.0 slot 2 chain from 1 fence 0 decided 0"), outbox.take());
+    }
+
+    @Test
     void probesBackOffWhileTheLinkIsGood()
     {
         proposeLong();
