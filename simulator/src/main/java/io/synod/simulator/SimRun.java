@@ -61,10 +61,10 @@ public final class SimRun
         return run(SimOptions.draw(seed), number -> true, null, SimNetwork::useKeys);
     }
 
-    /** Runs a seed with members that measure their links. */
-    static SimReport runMeasured(final long seed)
+    /** Runs with members that measure their links. */
+    static SimReport runMeasured(final SimOptions options)
     {
-        return run(SimOptions.draw(seed), number -> true, null, SimNetwork::measure);
+        return run(options, number -> true, null, SimNetwork::measure);
     }
 
     private static SimReport run(

@@ -8,6 +8,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.role.Limits;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Seeds in which members measure their links: from 1 or {@code -Dsynod.seed}, a few or {@code -Dsynod.seeds}. */
@@ -35,7 +37,20 @@ final class WideAreaTest
     {
         final LongStream seeds = seeds(100).filter(seed -> SimOptions.draw(seed).priorityOf(1) == 0);
 
-        assertEquals(List.of(), failures(seeds, SimRun::runMeasured));
+        assertEquals(List.of(), failures(seeds, seed -> SimRun.runMeasured(withLongCommands(seed))));
+    }
+
+    /** In two of three seeds, a few entries in flight are enough for the leader to probe instead of resending. */
+    static SimOptions withLongCommands(final long seed)
+    {
+        final SimOptions drawn = SimOptions.draw(seed);
+        final Limits limits = drawn.limits();
+        final DiskOptions disks = drawn.disks();
+        return seed % 3 == 0 ? drawn : drawn
+            .withLimits(new Limits(limits.windowSlots(), 1 << 15, 6000, 5000, limits.maxSessions(),
+                limits.rememberedRequests(), limits.fetchSlots(), limits.decidedMarkSlots()))
+            .withDisks(new DiskOptions(1 << 17, disks.durability(), disks.rotten(), disks.rots(), disks.keptLength(),
+                1 << 17, disks.heldLength()));
     }
 
     private static LongStream seeds(final long count)
