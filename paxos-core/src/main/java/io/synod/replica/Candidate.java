@@ -101,9 +101,8 @@ final class Candidate extends ReplicaPart
             campaign.nextSlot() <= campaign.fence();
         if (!isRecovering || entry.slot() != campaign.nextSlot())
         {
-            fetchTimer.onOther(from, step.nowNs());
-            if (isRecovering && entry.slot() > campaign.nextSlot() && missedSlot != campaign.nextSlot() &&
-                fetchTimer.isOvertakingLoss())
+            if (isRecovering && fetchTimer.onOther(from, entry.slot() - campaign.nextSlot(), step.nowNs()) &&
+                missedSlot != campaign.nextSlot())
             {
                 // The fill of the next slot was lost: fetch it again at once, but only once for each slot.
                 missedSlot = campaign.nextSlot();
@@ -131,7 +130,7 @@ final class Candidate extends ReplicaPart
         if (isStored)
         {
             campaign.onStored(step.nowNs());
-            fetchTimer.onStored(step.nowNs());
+            fetchTimer.onStored(from, step.nowNs());
         }
     }
 

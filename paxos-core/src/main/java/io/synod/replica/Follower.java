@@ -141,7 +141,7 @@ final class Follower extends ReplicaPart
         }
         if (log.storeDecided(entry))
         {
-            catchUp.onFilled(entry.slot(), step.nowNs());
+            catchUp.onFilled(from, entry.slot(), step.nowNs());
         }
         else
         {

@@ -75,10 +75,10 @@ public final class CatchUp
     /**
      * The next slot, now the last decided one, has come from a peer: it is still sending, so the next fetch can wait.
      */
-    public void onFilled(final long decidedThrough, final long nowNs)
+    public void onFilled(final int from, final long decidedThrough, final long nowNs)
     {
         seenDecided = decidedThrough;
-        timer.onStored(nowNs);
+        timer.onStored(from, nowNs);
     }
 
     /** An accept has come from the leader. */
@@ -99,8 +99,7 @@ public final class CatchUp
      */
     public void onOther(final int from, final long slot, final long decidedThrough, final long nowNs)
     {
-        timer.onOther(from, nowNs);
-        if (slot > decidedThrough && missedSlot != decidedThrough && timer.isOvertakingLoss())
+        if (timer.onOther(from, slot - decidedThrough - 1, nowNs) && missedSlot != decidedThrough)
         {
             missedSlot = decidedThrough;
             requestLimit = Slot.NONE;

@@ -17,6 +17,8 @@ public final class FetchTimer
     private int losses;
     private int expiries;
     private boolean isDropped;
+    /** Whether the peer has sent a wanted entry since it was asked. */
+    private boolean isResponding;
 
     public FetchTimer(final LinkTimes times)
     {
@@ -31,23 +33,34 @@ public final class FetchTimer
         peer = to;
         progressNs = nowNs;
         isDropped = false;
+        isResponding = false;
     }
 
     /** The next entry has arrived and is stored. */
-    public void onStored(final long nowNs)
+    public void onStored(final int from, final long nowNs)
     {
+        isResponding |= from == peer && times.isMeasured(peer);
         progressNs = nowNs;
         losses = 0;
         expiries = 0;
     }
 
-    /** Another entry than the next one has arrived. The response may be queued behind the rest of an earlier one. */
-    public void onOther(final int from, final long nowNs)
+    /**
+     * Another entry than the next one has arrived, so many slots after it. Returns whether that shows the next one to
+     * be lost. It does not if the entry may belong to an earlier fetch: the response is then queued behind the rest.
+     */
+    public boolean onOther(final int from, final long slotsAhead, final long nowNs)
     {
-        if (from == peer && !isOvertakingLoss())
+        if (isDropped || !times.isMeasured(peer))
         {
-            progressNs = nowNs;
+            return slotsAhead > 0;
         }
+        if (from != peer)
+        {
+            return false;
+        }
+        progressNs = nowNs;
+        return slotsAhead == 1 || slotsAhead > 0 && isResponding;
     }
 
     /** An accept has arrived. The response may be queued behind more of them. */
@@ -63,15 +76,6 @@ public final class FetchTimer
     public void onDropped()
     {
         isDropped = times.isMeasured(peer);
-    }
-
-    /**
-     * Whether the arrival of a later entry shows that the next one is lost. With a peer that may be sending a long
-     * range it does not, unless this member has dropped the entry: the later one may belong to an earlier fetch.
-     */
-    public boolean isOvertakingLoss()
-    {
-        return isDropped || !times.isMeasured(peer);
     }
 
     public boolean isLost(final long nowNs)

@@ -50,7 +50,7 @@ final class CatchUpTest
         withoutHole(4, 0b010, 2 * PATIENCE);
         for (long slot = 5; slot <= 12; slot++)
         {
-            catchUp.onFilled(slot, 2 * PATIENCE + 1);
+            catchUp.onFilled(1, slot, 2 * PATIENCE + 1);
         }
         assertEquals(1, withoutHole(12, 0b010, 2 * PATIENCE + 2));
         assertEquals(List.of("fetch -> 1 [5, 13)", "fetch -> 1 [13, 21)"), outbox.take());
@@ -60,7 +60,7 @@ final class CatchUpTest
     void hasOneRangeUnderWay()
     {
         withHole(4, 0b010, 0, 0);
-        catchUp.onFilled(5, 1);
+        catchUp.onFilled(1, 5, 1);
         assertEquals(0, withHole(5, 0b010, 0, 2));
         assertEquals(0, withHole(11, 0b010, 0, 2));
         assertEquals(1, withHole(12, 0b010, 0, 3));

@@ -103,15 +103,18 @@ final class LinkTimesTest
     }
 
     @Test
-    void aLaterEntryShowsALossOnlyAfterADropOrFromAnOlderRelease()
+    void aLaterEntryShowsALossUnlessItMayBelongToAnEarlierFetch()
     {
         timer.onAsked(1, 0b10, false, START);
-        assertTrue(timer.isOvertakingLoss());
+        assertTrue(timer.onOther(1, 5, START), "an older release sends short ranges");
 
         links.hear(1, MS, 1, START);
-        assertFalse(timer.isOvertakingLoss());
-        timer.onDropped();
-        assertTrue(timer.isOvertakingLoss());
+        assertFalse(timer.onOther(1, 5, START));
+        assertTrue(timer.onOther(1, 1, START));
+        timer.onStored(1, START);
+        assertTrue(timer.onOther(1, 5, START));
+        assertFalse(timer.onOther(2, 5, START));
+        assertFalse(timer.onOther(1, -1, START));
     }
 
     @Test
@@ -119,7 +122,7 @@ final class LinkTimesTest
     {
         links.hear(1, MS, 1, START);
         timer.onAsked(1, 0b10, false, START);
-        timer.onOther(1, START + 1000 * MS);
+        timer.onOther(1, 5, START + 1000 * MS);
         links.hear(1, MS, 1, START + 1200 * MS);
         assertFalse(timer.isLost(START + 1200 * MS));
 
@@ -143,7 +146,7 @@ final class LinkTimesTest
         assertFalse(timer.isLost(START + 119 * MS));
         assertTrue(timer.isLost(START + 120 * MS));
 
-        timer.onStored(START);
+        timer.onStored(1, START);
         assertTrue(timer.isLost(START + 60 * MS));
     }
 
