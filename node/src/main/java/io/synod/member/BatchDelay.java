@@ -11,13 +11,20 @@ import io.synod.protocol.Role;
 final class BatchDelay
 {
     /**
-     * Longest wait between two polls. It applies only while at least {@link #ENOUGH_UNDER_WAY} entries are under way.
+     * Usual wait between two polls. It applies only while at least {@link #ENOUGH_UNDER_WAY} entries are under way.
      */
     static final long GATHER_NS = 100_000L;
     static final int ENOUGH_UNDER_WAY = 4;
 
     /** With this many entries under way, more commands have probably arrived. A single one is never delayed. */
     static final int BUSY = 2;
+
+    /**
+     * The wait grows by {@link #GATHER_NS} for so many entries in flight, which only a long round trip or a slow disk
+     * causes. Otherwise entries of one command each would fill the window of slots and limit the throughput.
+     */
+    static final int SLOTS_PER_GATHER = 64;
+    private static final int MAX_GATHERS = 16;
 
     private long polledNs;
 
@@ -27,7 +34,8 @@ final class BatchDelay
      */
     boolean tryBegin(final long nowNs, final Role role, final long undecidedSlots)
     {
-        if (role == Role.LEADER && undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - polledNs < GATHER_NS)
+        final long gatherNs = GATHER_NS * Math.min(MAX_GATHERS, Math.max(1, undecidedSlots / SLOTS_PER_GATHER));
+        if (role == Role.LEADER && undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - polledNs < gatherNs)
         {
             return false;
         }

@@ -28,6 +28,14 @@ final class BatchDelayTest
         assertTrue(delay.tryBegin(POLLED_NS, LEADER, 0));
     }
 
+    @Test
+    void theWaitGrowsWithManyEntriesInFlight()
+    {
+        assertFalse(delay.tryBegin(after(4 * GATHER_NS - 1), LEADER, 4 * BatchDelay.SLOTS_PER_GATHER));
+        assertTrue(delay.tryBegin(after(4 * GATHER_NS), LEADER, 4 * BatchDelay.SLOTS_PER_GATHER));
+        assertTrue(delay.tryBegin(after(20 * GATHER_NS), LEADER, 65_536));
+    }
+
     private static long after(final long ns)
     {
         return POLLED_NS + ns;
@@ -42,7 +50,7 @@ final class BatchDelayTest
     }
 
     @ParameterizedTest
-    @ValueSource(longs = { ENOUGH_UNDER_WAY, ENOUGH_UNDER_WAY + 1, Long.MAX_VALUE })
+    @ValueSource(longs = { ENOUGH_UNDER_WAY, ENOUGH_UNDER_WAY + 1, 2 * BatchDelay.SLOTS_PER_GATHER - 1 })
     void aLeaderWithEnoughUnderWayDoesNotPollAgainBeforeTheTime(final long undecidedSlots)
     {
         assertFalse(delay.tryBegin(after(0), LEADER, undecidedSlots));
