@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
  * bytes that were in flight at its start are cleared.
  * <p>
  * Loss means congestion if a queue has built up, or if it is too frequent for random loss. The window then shrinks to
- * 70 %, as in CUBIC (RFC 9438). While there is a queue, the window grows by one datagram per round, so TCP flows keep
- * their share. Without a queue it grows faster in each round, until it doubles.
+ * 70 %, as in CUBIC (RFC 9438). While there is a queue, the window grows by half a datagram per round, so TCP flows
+ * keep their share. Without a queue it grows faster in each round, until it doubles.
  * <p>
  * Belongs to the driver's sender thread, but any thread may read {@link #length()} and {@link #roundTrip}.
  */
@@ -21,6 +21,8 @@ final class CongestionWindow
 
     /** After this many rounds without a queue or congestion, the window doubles in each round. */
     private static final int MAX_CALM_ROUNDS = 64;
+    /** After a queue has overflowed, fast growth waits for this many calm rounds, in which TCP flows recover. */
+    private static final int YIELDED_ROUNDS = 24;
     private static final int RANDOM_LOSS_PERCENT = 4;
     /** The loss rate is measured over at least this many datagrams. */
     private static final int LOSS_SPAN_DATAGRAMS = 100;
@@ -83,7 +85,7 @@ final class CongestionWindow
         {
             final long counted = Math.min(bytes, length);
             final long fast = hasQueue ? 0 : counted * calmRounds / MAX_CALM_ROUNDS;
-            length = length() + Math.max(fast, counted * mtuLength / length);
+            length = length() + Math.max(fast, counted * mtuLength / 2 / length);
         }
         cleared = through;
         spanCleared += bytes;
@@ -103,7 +105,7 @@ final class CongestionWindow
         final long baseNs = roundTrip.baseNs();
         // The minimum ignores delays that pass within a round, such as a pause of either process.
         hasQueue = roundMinNs - baseNs > Math.max(MIN_QUEUE_NS, Math.min(MAX_QUEUE_NS, baseNs / 8));
-        calmRounds = hasQueue ? calmRounds / 2 : Math.min(MAX_CALM_ROUNDS, calmRounds + 1);
+        calmRounds = hasQueue ? Math.min(calmRounds, calmRounds / 2) : Math.min(MAX_CALM_ROUNDS, calmRounds + 1);
         roundMinNs = Long.MAX_VALUE;
         roundLimit = sent;
         if (nowNs - usedNs >= DECAY_NS && length > initialLength())
@@ -130,7 +132,7 @@ final class CongestionWindow
             recoveryLimit = sent;
             survivors = Math.max(inFlight(), length) - bytes;
             shrinkTo(Math.min(survivors, length * 7 / 10));
-            calmRounds = 0;
+            calmRounds = hasQueue ? -YIELDED_ROUNDS : 0;
             spanLost = 0;
         }
     }

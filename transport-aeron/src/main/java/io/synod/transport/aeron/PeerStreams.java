@@ -21,7 +21,7 @@ final class PeerStreams implements AutoCloseable
     private static final String OPTION = "peerTermLength";
 
     private final OutgoingPair ordered;
-    /** Never connects to 0.0.3 and earlier. */
+    /** Never connects to 0.0.3 and earlier, which get heartbeats on the idle stream of the pair instead. */
     private final OutgoingStream heartbeats;
     /** Null until a stream has connected. */
     private volatile PathFlow path;
@@ -44,12 +44,17 @@ final class PeerStreams implements AutoCloseable
         final int bodyOffset,
         final int bodyLength)
     {
-        if (PeerAdapter.templateId(head, 0, headLength) != HeartbeatDecoder.TEMPLATE_ID || !heartbeats.isConnected())
+        if (PeerAdapter.templateId(head, 0, headLength) != HeartbeatDecoder.TEMPLATE_ID)
         {
             return ordered.offer(head, headLength, body, bodyOffset, bodyLength);
         }
-        return ordered.isClear() && ordered.offer(head, headLength, body, bodyOffset, bodyLength) ||
-            heartbeats.offer(head, headLength, body, bodyOffset, bodyLength);
+        if (ordered.isClear() && ordered.offer(head, headLength, body, bodyOffset, bodyLength))
+        {
+            return true;
+        }
+        return heartbeats.isConnected() ?
+            heartbeats.offer(head, headLength, body, bodyOffset, bodyLength) :
+            ordered.overtake(head, headLength, body, bodyOffset, bodyLength);
     }
 
     /** Continues to open the streams if they are not connected. Cheap if they are. */

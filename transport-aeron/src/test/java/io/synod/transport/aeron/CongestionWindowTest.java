@@ -61,17 +61,17 @@ final class CongestionWindowTest
     }
 
     @Test
-    void behindAQueueItGrowsByOneDatagramAndShrinksOncePerRound()
+    void behindAQueueItGrowsByHalfADatagramAndShrinksOncePerRound()
     {
         fullRounds(3, 80);
         fullRounds(1, 120);
         final long before = window.length();
         fullRounds(1, 120);
-        assertEquals(before + MTU, window.length());
+        assertEquals(before + MTU / 2, window.length());
         window.onSent((int)window.length(), nowNs);
         window.onLost(MTU);
         window.onLost(MTU);
-        assertEquals((before + MTU) * 7 / 10, window.length());
+        assertEquals((before + MTU / 2) * 7 / 10, window.length());
     }
 
     @Test

@@ -49,6 +49,9 @@ class WideAreaTest
     private PeerChannels receiver;
     /** If not null, frames are sent as a client sends them. */
     private ElasticStream requests;
+    /** If not null, receives in place of {@link #receiver}. */
+    private FrameSubscriptions olderReceiver;
+    private MemberAddresses members;
     private int offered;
     private long receivedBytes;
     private long heartbeatDueNs;
@@ -61,7 +64,7 @@ class WideAreaTest
         clock.update(TimeUnit.SECONDS.toNanos(1));
         new FrameHeaderEncoder().wrap(heartbeat, 0)
             .schemaId(FrameHeaderEncoder.SCHEMA_ID).templateId(HeartbeatEncoder.TEMPLATE_ID);
-        final MemberAddresses members = Sockets.members("127.0.0.1", 2);
+        members = Sockets.members("127.0.0.1", 2);
         link = new SimulatedLink(members.address(1).port());
         senderDriver = TransportDriver.launch(CONFIG, clock, errors::add);
         receiverDriver = TransportDriver.launch(CONFIG, clock, errors::add);
@@ -88,7 +91,7 @@ class WideAreaTest
     @AfterEach
     void close()
     {
-        CloseHelper.closeAll(requests, sender, receiver, senderDriver, receiverDriver, link);
+        CloseHelper.closeAll(olderReceiver, requests, sender, receiver, senderDriver, receiverDriver, link);
         assertEquals(List.of(), errors);
     }
 
@@ -107,13 +110,18 @@ class WideAreaTest
         for (int i = 0; work > 0 && i < 100; i++)
         {
             sender.poll(this::onFrame, Member.LIMIT);
-            work = senderDriver.doWork() + link.poll(clock.nanoTime()) + receiverDriver.doWork() +
-                receiver.poll(this::onFrame, Member.LIMIT);
+            work = senderDriver.doWork() + link.poll(clock.nanoTime()) + receiverDriver.doWork() + receive();
         }
         longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
     }
 
-    private void onFrame(final DirectBuffer buffer, final int offset, final int length)
+    private int receive()
+    {
+        return olderReceiver == null ? receiver.poll(this::onFrame, Member.LIMIT) :
+            olderReceiver.poll(this::onFrame, Member.LIMIT);
+    }
+
+    private boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         if (PeerAdapter.templateId(buffer, offset, length) == HeartbeatEncoder.TEMPLATE_ID)
         {
@@ -124,6 +132,7 @@ class WideAreaTest
             numbers.add(buffer.getInt(offset + NUMBER_OFFSET));
             receivedBytes += length;
         }
+        return true;
     }
 
     private boolean offer(final int length)
@@ -223,6 +232,18 @@ class WideAreaTest
     }
 
     @Test
+    void heartbeatsOvertakeDataAlsoForAPeerThatDoesNotReceiveTheirStream()
+    {
+        olderReceiver = FrameSubscriptions.of(receiverDriver.aeron(), HostNames.SYSTEM, members,
+            ListenAddress.of(members.address(1), ""), Channels.PEERS_STREAM_ID);
+        receiver.close();
+        run(7, 0);
+        shape(20, 0, 10);
+        assertTrue(run(3, 100_000) > 0.5);
+        assertAliveAndInOrder();
+    }
+
+    @Test
     void theLinkStatusShowsRoundTripAndLoss()
     {
         shape(80, 2, 0);
@@ -250,8 +271,11 @@ class WideAreaTest
         shape(roundTripMs, 0, 20);
         run(3, 16384);
         link.competitor = link.new RenoFlow();
-        final double rate = run(20, 16384);
-        final double tcpRate = link.competitor.deliveredBytes / 1e6 / 20;
+        // The flow has no slow start, so it needs time to reach its share.
+        run(15, 16384);
+        link.competitor.deliveredBytes = 0;
+        final double rate = run(25, 16384);
+        final double tcpRate = link.competitor.deliveredBytes / 1e6 / 25;
         assertTrue(tcpRate >= 2.5 / 4 && rate >= 2.5 / 4, "TCP " + tcpRate + " MB/s, Synod " + rate + " MB/s");
         assertAliveAndInOrder();
     }
