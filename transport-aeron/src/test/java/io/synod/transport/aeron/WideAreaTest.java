@@ -259,9 +259,10 @@ class WideAreaTest
     @Test
     void aLostHeartbeatDoesNotDelayTheNextOnes()
     {
-        shape(150, 3, 0);
+        shape(150, 1, 0);
         run(30, 0);
-        assertAliveAndInOrder();
+        // Waiting for a retransmission would take two intervals and a round trip.
+        assertTrue(longestSilenceNs < 3.5 * HEARTBEAT_NS, longestSilenceNs + " ns without a heartbeat");
     }
 
     @ParameterizedTest(name = "{0} ms")
