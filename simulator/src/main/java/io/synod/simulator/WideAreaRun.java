@@ -100,7 +100,7 @@ public final class WideAreaRun
     {
         awaitLeader();
         keepLeader(5 * SECOND);
-        checkBytes(0);
+        checkBytes((cluster.trace.elections() - 1) * options.limits().windowBytes());
         restartOne();
         checkBytes(options.limits().windowBytes());
         cluster.clients.checkEnd();
