@@ -29,7 +29,9 @@ final class PathFlow
     /** An echo releases a burst of the bytes between two probes. The queues of a distant path may be short. */
     private static final int PROBES_PER_FAR_WINDOW = 64;
     private static final int MIN_DATAGRAMS_PER_PROBE = 3;
-    private static final int MAX_DATAGRAMS_PER_PROBE = 24;
+    /** A probe and its echo cost as much CPU time as two datagrams, and on a local network the CPU is the limit. */
+    private static final int MAX_DATAGRAMS_PER_PROBE = 128;
+    private static final int MAX_DATAGRAMS_PER_FAR_PROBE = 24;
     private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MIN_PROBE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long MAX_SAMPLE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -96,8 +98,9 @@ final class PathFlow
     /** Whether enough bytes or time have passed since the last probe. */
     boolean isProbeDue(final long nowNs)
     {
-        final long spacing = Math.min(window.length() / (isFar() ? PROBES_PER_FAR_WINDOW : PROBES_PER_WINDOW),
-            (long)MAX_DATAGRAMS_PER_PROBE * window.mtuLength());
+        final long spacing = isFar() ?
+            Math.min(window.length() / PROBES_PER_FAR_WINDOW, (long)MAX_DATAGRAMS_PER_FAR_PROBE * window.mtuLength()) :
+            Math.min(window.length() / PROBES_PER_WINDOW, (long)MAX_DATAGRAMS_PER_PROBE * window.mtuLength());
         final long unprobed = window.sent() - probedThrough;
         return unprobed >= Math.max(spacing, (long)MIN_DATAGRAMS_PER_PROBE * window.mtuLength()) ||
             window.inFlight() > 0 && nowNs - probedNs >= PROBE_INTERVAL_NS;
