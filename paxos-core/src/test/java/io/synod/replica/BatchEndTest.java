@@ -32,10 +32,13 @@ final class BatchEndTest
 {
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** What only reads. A method of {@link Replica} that is not named here must end the batch. */
+    /**
+     * What only reads, or only sets a field for the next step and touches neither journal nor outbox. A method of
+     * {@link Replica} that is not named here must end the batch.
+     */
     private static final Set<String> READS = Set.of("inbox", "memberId", "role", "leaderBallot", "decidedThrough",
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
-        "timeNs", "isJournalFull", "roleCause");
+        "timeNs", "isJournalFull", "roleCause", "onTraffic", "hostReady");
 
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))
