@@ -103,8 +103,9 @@ class SimulationTest
     @Test
     void whatChangesBeforeACommandIsFound()
     {
-        // At the next command, or at a query before it.
-        assertHas(messageOf(simulationOf(Mistakes.Early::new)), "their snapshots");
+        // At the next command, or at a query or snapshot before it.
+        final String message = messageOf(simulationOf(Mistakes.Early::new));
+        assertTrue(message.contains("their snapshots") || message.contains("not written deterministically"), message);
     }
 
     @Test
