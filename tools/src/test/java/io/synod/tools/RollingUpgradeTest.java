@@ -102,7 +102,7 @@ final class RollingUpgradeTest
             if (id < MEMBERS - 1)
             {
                 assertTrue(assertThrows(IllegalStateException.class, this::subscribe).getMessage()
-                    .contains("a member of the cluster is of an older release"));
+                    .contains("older release without named subscriptions"));
             }
         }
         subscribe();
