@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +36,9 @@ import io.synod.journal.Durability;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.PrometheusRules;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.PageToken;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,9 +60,15 @@ final class MemberPagesTest
 
     static HttpResponse<String> get(final SynodNode node, final String path) throws Exception
     {
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + node.httpPort() + path)).timeout(Duration.ofSeconds(20)).build(),
-            HttpResponse.BodyHandlers.ofString());
+        final HttpRequest.Builder request = HttpRequest.newBuilder(
+            URI.create("http://127.0.0.1:" + node.httpPort() + path)).timeout(Duration.ofSeconds(20));
+        // If all tests run with credentials, the page shows names only with a token.
+        final Keys keys = KeyFile.readIfNamed(System.getProperty("synod.keys", ""));
+        if (keys != null)
+        {
+            request.header("Authorization", "Bearer " + PageToken.create(keys, Instant.now().plusSeconds(60)));
+        }
+        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     /**
