@@ -157,7 +157,8 @@ final class OwnershipTest
         Files.writeString(credentials.clusterFile, "open\n", StandardOpenOption.APPEND);
         try (TestCluster cluster = start(1))
         {
-            try (SynodClient withoutKeys = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+            final ClientConfig config = ClientConfig.defaults(cluster.members());
+            try (SynodClient withoutKeys = SynodClient.connect(config.withTransport(config.transport().withKeys(""))))
             {
                 assertEquals(1, readOne(withoutKeys, 1));
             }
