@@ -142,7 +142,8 @@ class TreeCopyTest implements TreeFollower
     {
         onLoop(() -> member = null);
         copy.start(this);
-        assertTrue(assertThrows(ExecutionException.class, copy.found()::get).getMessage().contains("no ZooKeeper tree"));
+        assertTrue(assertThrows(ExecutionException.class, copy.found()::get).getMessage()
+            .contains("no ZooKeeper tree"));
         onLoop(() -> assertEquals(0, commands));
     }
 }
