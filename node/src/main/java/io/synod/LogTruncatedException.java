@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import io.synod.failure.Reason;
+
 /**
  * Thrown when the next command of a {@link Subscription} has been truncated from the log. Subscribe again from
  * {@link #firstSequence}. An application that depends on the missing commands must first load a snapshot of its state.
  */
-public final class LogTruncatedException extends IllegalStateException
+public final class LogTruncatedException extends SynodException
 {
     private static final long serialVersionUID = 1;
 
@@ -20,8 +22,9 @@ public final class LogTruncatedException extends IllegalStateException
      */
     public LogTruncatedException(final long wantedSequence, final long firstSequence)
     {
-        super("command " + wantedSequence + " is no longer in the log, which starts at command " + firstSequence +
-            ": subscribe from " + firstSequence + ", or load a snapshot first and subscribe from the command after it");
+        super(Reason.TRUNCATED, "command " + wantedSequence + " is no longer in the log, which starts at command " +
+            firstSequence + ": subscribe from " + firstSequence +
+            ", or load a snapshot first and subscribe from the command after it");
         this.wantedSequence = wantedSequence;
         this.firstSequence = firstSequence;
     }

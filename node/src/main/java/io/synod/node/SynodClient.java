@@ -48,7 +48,18 @@ public final class SynodClient extends FutureLog
     }
 
     /**
-     * Creates a client. It connects on first use.
+     * Returns a builder, which is the usual way to create a client:
+     * {@code SynodClient.builder(members).keys(file).connect()}.
+     *
+     * @param members the members, as {@code 0=host:port,1=host:port,...}.
+     */
+    public static ClientBuilder builder(final String members)
+    {
+        return new ClientBuilder(members);
+    }
+
+    /**
+     * Creates a client from a configuration. It connects on first use.
      *
      * @param config lists the members.
      * @return a client that the caller must close.

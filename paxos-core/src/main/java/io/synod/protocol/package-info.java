@@ -13,6 +13,6 @@
  *   decided    this member knows that a phase-2 quorum has it
  * </pre>
  *
- * May import: nothing of Synod.
+ * May import: failure.
  */
 package io.synod.protocol;

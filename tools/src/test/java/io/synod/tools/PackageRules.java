@@ -23,7 +23,8 @@ final class PackageRules
         "io.synod.session", rooms("port", "protocol"),
         "io.synod.port", rooms("protocol"),
         "io.synod.quorum", rooms("protocol"),
-        "io.synod.protocol", Set.of());
+        "io.synod.protocol", rooms("failure"),
+        "io.synod.failure", Set.of());
 
     private static final Pattern REFERENCE = Pattern.compile("\\b(io\\.synod(?:\\.[a-z]\\w*)*)\\.[A-Z*]");
 

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.util.Objects;
+
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/**
+ * Signals that a node, a client or the store could not perform an operation. {@link #reason} identifies the cause, and
+ * {@link #isRetrySafe} tells whether the operation may be repeated. Synod's exceptions with other superclasses have the
+ * same two methods; see {@link SynodFailure}.
+ */
+public class SynodException extends IllegalStateException implements SynodFailure
+{
+    private static final long serialVersionUID = 1;
+
+    private final Reason reason;
+
+    /**
+     * Creates an exception without a cause.
+     *
+     * @param reason  why the operation failed.
+     * @param message names the cause and the next step.
+     */
+    public SynodException(final Reason reason, final String message)
+    {
+        super(message);
+        this.reason = Objects.requireNonNull(reason, "reason must not be null");
+    }
+
+    /**
+     * Creates an exception with a cause.
+     *
+     * @param reason  why the operation failed.
+     * @param message names the cause and the next step.
+     * @param cause   may be null.
+     */
+    public SynodException(final Reason reason, final String message, final Throwable cause)
+    {
+        super(message, cause);
+        this.reason = Objects.requireNonNull(reason, "reason must not be null");
+    }
+
+    /**
+     * Returns the exception for a code of an {@link Appender} or a {@link Querier}.
+     *
+     * @param code a negative code, such as {@link Appender#SESSION_LIMIT}.
+     * @throws IllegalArgumentException if there is no such code.
+     */
+    public static SynodException of(final long code)
+    {
+        return new SynodException(reasonOf(code), Appender.describe(code));
+    }
+
+    private static Reason reasonOf(final long code)
+    {
+        return switch (code == (int)code ? (int)code : 0)
+        {
+            case (int)Appender.NOT_CONNECTED -> Reason.UNREACHABLE;
+            case (int)Appender.BACK_PRESSURED -> Reason.BACK_PRESSURED;
+            case (int)Appender.TOO_LONG -> Reason.TOO_LONG;
+            case (int)Appender.CLOSED -> Reason.CLOSED;
+            case (int)Appender.JOURNAL_FULL -> Reason.DISK_FULL;
+            case (int)Appender.UNKNOWN, (int)Appender.FORGOTTEN -> Reason.UNKNOWN_OUTCOME;
+            case (int)Appender.SESSION_LIMIT -> Reason.SESSION_LIMIT;
+            case (int)Appender.CONNECTION_LIMIT -> Reason.CONNECTION_LIMIT;
+            case (int)Appender.NO_STATE_MACHINE -> Reason.NO_STATE_MACHINE;
+            case (int)Appender.QUERY_FAILED -> Reason.QUERY_FAILED;
+            case (int)Appender.REPLACED -> Reason.CLUSTER_REPLACED;
+            default -> throw new IllegalArgumentException(code + " is not a failure code of an Appender");
+        };
+    }
+
+    @Override
+    public final Reason reason()
+    {
+        return reason;
+    }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.failure;
+
+/** Why an operation failed. Later releases may add constants, so give a {@code switch} a default branch. */
+public enum Reason
+{
+    /** No member responds. The members are down, their addresses are wrong, or a firewall drops the traffic. */
+    UNREACHABLE,
+    /** Members respond, but they have no leader. An election is in progress, or a majority is down. */
+    NO_LEADER,
+    /** The leader has no free disk space or file descriptors. */
+    DISK_FULL,
+    /** Too many requests are in flight. */
+    BACK_PRESSURED,
+    /** The cluster has {@code limits.maxSessions} open sessions. */
+    SESSION_LIMIT,
+    /** The members have {@code maxConnections} connected clients. */
+    CONNECTION_LIMIT,
+    /** The wait ended before the result arrived, and no more specific cause is known. */
+    TIMED_OUT,
+
+    /** The command is in the log once or not at all. */
+    UNKNOWN_OUTCOME,
+    /** The command was applied, but its result is not available. */
+    RESULT_LOST,
+
+    /** An option, a JVM flag or the version of a library is invalid. */
+    INVALID_CONFIG,
+    /** The members have another cluster name or other member ids than the client expects. */
+    WRONG_CLUSTER,
+    /** The client and the members do not have matching credentials. */
+    WRONG_CREDENTIALS,
+    /** The client's credentials lack a right, or the resource belongs to another client. */
+    NOT_PERMITTED,
+    /** A member runs a release that does not support the operation. */
+    UNSUPPORTED,
+    /** The members do not host the state machine that the request is for. */
+    NO_STATE_MACHINE,
+
+    /** The command or query exceeds the size limit. */
+    TOO_LONG,
+    /** A capacity is exhausted, such as the memory of the store or the number of named subscriptions. */
+    LIMIT_REACHED,
+    /** The state machine rejected the request in its current state. The exception has the details. */
+    REJECTED,
+    /** The state machine threw an exception while it ran a query. */
+    QUERY_FAILED,
+    /** A command or a result cannot be decoded. */
+    UNDECODABLE,
+    /** The requested commands or revisions have been deleted. */
+    TRUNCATED,
+    /** The cluster was replaced by a new one, as by a restore from a backup. */
+    CLUSTER_REPLACED,
+    /** The caller no longer holds its lock or its lease. */
+    LOCK_LOST,
+
+    /** The node, client, store or subscription was closed. */
+    CLOSED,
+    /** The node or client has stopped because of a fault. Close it and start a new one. */
+    FAULTED,
+    /** The calling thread was interrupted. */
+    INTERRUPTED,
+    /** The method must not be called at this time or from this thread. */
+    MISUSE;
+
+    /** Returns whether the condition can end without any change to the application or its configuration. */
+    public boolean isTransient()
+    {
+        return switch (this)
+        {
+            case UNREACHABLE, NO_LEADER, DISK_FULL, BACK_PRESSURED, SESSION_LIMIT, CONNECTION_LIMIT, TIMED_OUT,
+                UNKNOWN_OUTCOME, RESULT_LOST -> true;
+            default -> false;
+        };
+    }
+
+    /** The default of {@link SynodFailure#isRetrySafe}. */
+    boolean isRetrySafe()
+    {
+        return this != UNKNOWN_OUTCOME && this != RESULT_LOST && this != TIMED_OUT;
+    }
+}

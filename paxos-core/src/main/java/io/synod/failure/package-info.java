@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What Synod's exceptions have in common: a {@link io.synod.failure.Reason}, and whether a retry is safe.
+ * <p>
+ * May import: nothing of Synod.
+ */
+package io.synod.failure;
