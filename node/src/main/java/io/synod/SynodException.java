@@ -2,6 +2,9 @@
 package io.synod;
 
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
@@ -70,6 +73,22 @@ public class SynodException extends IllegalStateException implements SynodFailur
             case (int)Appender.REPLACED -> Reason.CLUSTER_REPLACED;
             default -> throw new IllegalArgumentException(code + " is not a failure code of an Appender");
         };
+    }
+
+    /**
+     * Returns the failure that an exception reports, looking through the wrappers that futures add.
+     *
+     * @param thrown an exception as it was caught or passed to a callback; may be null.
+     * @return empty if the exception is null or does not come from Synod.
+     */
+    public static Optional<SynodFailure> failureOf(final Throwable thrown)
+    {
+        Throwable cause = thrown;
+        while (cause instanceof ExecutionException || cause instanceof CompletionException)
+        {
+            cause = cause.getCause();
+        }
+        return cause instanceof SynodFailure failure ? Optional.of(failure) : Optional.empty();
     }
 
     @Override
