@@ -12,4 +12,7 @@
  *
  * May import: snapshot, journal, role, port, protocol.
  */
+@Internal
 package io.synod.backup;
+
+import io.synod.annotation.Internal;

@@ -25,12 +25,14 @@ import java.util.stream.Stream;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /**
  * A directory of the file system, locked against other processes while it is open. Where the file system has POSIX
  * permissions, only the owner can access directories (0700) and files (0600).
  */
+@Internal
 public final class DiskStorage implements Storage
 {
     static final String LOCK_NAME = "lock";

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /** A record of a journal that is being inspected. Valid only during the call that it is passed to. */
+@Internal
 public final class InspectedRecord
 {
     private final Entry entry = new Entry();

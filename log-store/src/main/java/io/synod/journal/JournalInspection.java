@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 
 import org.agrona.CloseHelper;
 
+import io.synod.annotation.Internal;
 import io.synod.port.JournalRecords;
 import io.synod.protocol.ConfigException;
 
@@ -17,6 +18,7 @@ import io.synod.protocol.ConfigException;
  * there, and takes no lock. Records that a running member appends during a scan may or may not be seen. If the member
  * truncates its log meanwhile, the scan goes on where the log begins then.
  */
+@Internal
 public final class JournalInspection implements AutoCloseable
 {
     /** How often to try to read the mark, because a running member may be writing it. */

@@ -3,6 +3,7 @@ package io.synod.journal;
 
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /**
@@ -10,6 +11,7 @@ import io.synod.protocol.Entry;
  * published as decided may be read. Each reader has its own mappings of the files, so that no other thread can unmap
  * them.
  */
+@Internal
 public final class JournalReader implements AutoCloseable
 {
     private final SegmentView segments;

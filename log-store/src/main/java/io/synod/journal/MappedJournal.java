@@ -5,6 +5,7 @@ import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongHashSet;
 
+import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.RecordHandler;
@@ -25,6 +26,7 @@ import io.synod.protocol.Verify;
  * </pre>
  * Appending never waits, and allocates only when the slot index needs a new page.
  */
+@Internal
 public final class MappedJournal extends IndexedRecords implements Journal
 {
     private final JournalDirectory directory;

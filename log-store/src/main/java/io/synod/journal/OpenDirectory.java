@@ -9,10 +9,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import io.synod.annotation.Internal;
+
 /**
  * Notices when the directory of an open journal is no longer the one that was opened: somebody has deleted it, or
  * mounted another disk over it. Its process can go on writing into files that nobody will find again.
  */
+@Internal
 public final class OpenDirectory
 {
     private final Path directory;

@@ -4,6 +4,8 @@ package io.synod.journal;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -29,6 +31,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * header's first 108 bytes, so that records of other members, or of another position in the journal, are not taken for
  * valid.
  */
+@Internal
 public final class RecordDescriptor
 {
     /** An entry accepted, with its body. */

@@ -6,10 +6,13 @@ import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * The directory of a journal. Names are plain names of files in it. A failure throws a {@link StorageFault}; but if the
  * disk is full, {@link NewFile#fill}, {@link #fill} and {@link #rename} return false.
  */
+@Internal
 public interface Storage extends AutoCloseable
 {
     /** The names of the files in the directory, in any order. */

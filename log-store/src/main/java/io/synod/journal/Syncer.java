@@ -6,11 +6,14 @@ import java.util.function.LongConsumer;
 
 import org.agrona.CloseHelper;
 
+import io.synod.annotation.Internal;
+
 /**
  * Forces a journal to the disk, and creates segments ahead of use. Each force covers everything that was appended
  * during the one before it (group commit), so that under load the forces become larger, not more. Runs on a thread of
  * its own; the writer's thread may force in between ({@link #tryForce}).
  */
+@Internal
 public final class Syncer
 {
     private final Segments files;

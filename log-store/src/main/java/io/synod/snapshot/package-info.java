@@ -13,4 +13,7 @@
  *
  * May import: journal.
  */
+@Internal
 package io.synod.snapshot;
+
+import io.synod.annotation.Internal;

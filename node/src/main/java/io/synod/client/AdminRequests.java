@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.Alarm;
@@ -23,6 +24,7 @@ import io.synod.transport.client.SavedPosition;
  * members, or the position of a named subscription. There is one at a time. It is repeated until its handler has taken
  * a reply as the last one; members know a repeat by its nonce. One thread; no sockets and no clock.
  */
+@Internal
 public final class AdminRequests
 {
     /** In place of a member's id: the member that leads, and the next one if that changes. */

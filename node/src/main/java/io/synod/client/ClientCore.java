@@ -8,6 +8,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
+import io.synod.annotation.Internal;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
@@ -28,6 +29,7 @@ import io.synod.transport.client.SnapshotAnswer;
  * If a session ends early, the outcome of requests that were sent in it is unknown for good. The others are sent in the
  * next session.
  */
+@Internal
 public final class ClientCore extends MemberCore
 {
     /** For a client that offers no commands. */

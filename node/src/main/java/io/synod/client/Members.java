@@ -6,6 +6,7 @@ import java.util.Arrays;
 import org.agrona.collections.ArrayUtil;
 
 import io.synod.Appender;
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ClusterMembers;
@@ -16,6 +17,7 @@ import io.synod.transport.client.Refusals;
  * The state of the members as a client knows it: which of them serve it, and which leads. The client stays connected to
  * all of them, so that the next leader can tell it at once. One thread; no sockets and no clock.
  */
+@Internal
 public final class Members
 {
     /** No member. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
+import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.protocol.Proposal;
 import io.synod.transport.client.RequestOutbox;
@@ -10,6 +11,7 @@ import io.synod.transport.client.SavedPosition;
  * Saves the position of a named subscription at the leader, which replies where it is then. A position only moves
  * forward, so a request can be repeated. One thread; no sockets and no clock.
  */
+@Internal
 public final class PositionSaver
 {
     /** In place of the next sequence: removes the name. */

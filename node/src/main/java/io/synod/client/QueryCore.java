@@ -10,6 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AnswerHandler;
 import io.synod.Appender;
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MachineReplies;
 
@@ -17,6 +18,7 @@ import io.synod.transport.client.MachineReplies;
  * The queries of a client to the state machine. Asks the leader, or any member if that will do, and again until there
  * is an answer: a query changes nothing. One thread; no sockets and no clock.
  */
+@Internal
 public final class QueryCore
 {
     private static final int MAX_WAITING = 1 << PendingQuery.PLACE_BITS;

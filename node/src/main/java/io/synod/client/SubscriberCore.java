@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 
 import io.synod.CommandHandler;
+import io.synod.annotation.Internal;
 import io.synod.feed.BatchCursor;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
@@ -15,6 +16,7 @@ import io.synod.transport.client.Refusals;
  * the next member from the same place, as it does if that has truncated the next command. One thread; no sockets and no
  * clock.
  */
+@Internal
 public final class SubscriberCore extends MemberCore implements CommandsInbox
 {
     private static final int TIMEOUTS_BEHIND = 2;

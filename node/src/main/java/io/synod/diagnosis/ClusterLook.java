@@ -4,6 +4,7 @@ package io.synod.diagnosis;
 import java.util.Arrays;
 import java.util.List;
 
+import io.synod.annotation.Internal;
 import io.synod.member.Histogram;
 import io.synod.transport.client.MemberStatus;
 
@@ -18,6 +19,7 @@ import io.synod.transport.client.MemberStatus;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
+@Internal
 public record ClusterLook(
     long timeMs,
     double seconds,

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.client.MemberStatus;
 
 /** Finds what is wrong with a cluster from the answers of its members at two times. Does no input or output. */
+@Internal
 public final class Diagnosis
 {
     private final List<MemberAnswer> before;

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.MemberStatus;
 
 /** Formats the measurements of the links between members. */
+@Internal
 public final class LinkWords
 {
     private static final String ROW = "%-7s %10s %8s %12s %14s";

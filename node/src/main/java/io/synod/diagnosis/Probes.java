@@ -10,12 +10,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.keys.Keys;
 
 /** What a plain datagram finds out about members that do not answer otherwise. */
+@Internal
 public final class Probes
 {
     public static final Probes NONE = new Probes("", Map.of(), Set.of());

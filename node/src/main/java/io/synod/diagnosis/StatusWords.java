@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
@@ -20,6 +21,7 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /** Formats the numbers of a status. */
+@Internal
 public final class StatusWords
 {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};

@@ -4,4 +4,7 @@
  *
  * May import: io.synod's handlers, protocol, the transport's messages for clients.
  */
+@Internal
 package io.synod.feed;
+
+import io.synod.annotation.Internal;

@@ -4,4 +4,7 @@
  *
  * May import: nothing of Synod.
  */
+@Internal
 package io.synod.flight;
+
+import io.synod.annotation.Internal;

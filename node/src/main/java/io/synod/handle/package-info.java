@@ -8,4 +8,7 @@
  *
  * May import: nothing of Synod.
  */
+@Internal
 package io.synod.handle;
+
+import io.synod.annotation.Internal;

@@ -11,4 +11,7 @@
  *
  * May import: server, feed, machine, retention, and the modules below this one.
  */
+@Internal
 package io.synod.hosting;
+
+import io.synod.annotation.Internal;

@@ -12,4 +12,7 @@
  *
  * May import: process and everything below it.
  */
+@Internal
 package io.synod.http;
+
+import io.synod.annotation.Internal;

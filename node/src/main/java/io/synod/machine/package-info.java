@@ -11,4 +11,7 @@
  *
  * May import: io.synod's interfaces, feed, protocol.
  */
+@Internal
 package io.synod.machine;
+
+import io.synod.annotation.Internal;

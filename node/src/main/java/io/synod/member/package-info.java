@@ -12,4 +12,7 @@
  *
  * May import: server, feed, machine, hosting, handle, and the modules below this one.
  */
+@Internal
 package io.synod.member;
+
+import io.synod.annotation.Internal;

@@ -8,4 +8,7 @@
  *
  * May import: protocol.
  */
+@Internal
 package io.synod.options;
+
+import io.synod.annotation.Internal;

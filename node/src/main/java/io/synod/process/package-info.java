@@ -11,4 +11,7 @@
  *
  * May import: member and everything below it.
  */
+@Internal
 package io.synod.process;
+
+import io.synod.annotation.Internal;

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.feed.EntryReader;
@@ -20,6 +21,7 @@ import io.synod.transport.client.Refusals;
  * Sends a backup of a member's log to a client that asks for one: one at a time, because the log is not truncated
  * meanwhile. For a thread that may wait for the disk. Each call does a bounded amount of work.
  */
+@Internal
 public final class BackupSender implements AutoCloseable
 {
     private static final int PARTS_PER_TURN = 8;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.annotation.Internal;
+
 /**
  * How fast a log takes room on its disk, measured over some minutes. A log that is truncated now and then grows and
  * shrinks in turns; so the peaks of both halves of that time are compared, which are equal if truncation keeps pace.
  */
+@Internal
 public final class DiskGrowth
 {
     /** It was not measured for long enough. */

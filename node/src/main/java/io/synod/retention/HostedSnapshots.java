@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.annotation.Internal;
 import io.synod.machine.HostedState;
 
 /** The snapshots of a hosted state machine, which lives on another thread. Called on the replica's thread. */
+@Internal
 public interface HostedSnapshots
 {
     /** Asks for a snapshot behind a slot that the machine has not passed yet. */

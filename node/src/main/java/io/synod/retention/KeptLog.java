@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.annotation.Internal;
+
 /** The journal of a member, as far as truncation is concerned. For the replica's thread. */
+@Internal
 public interface KeptLog
 {
     /** Result of {@link #sequenceBehind} if the entry cannot be read. */

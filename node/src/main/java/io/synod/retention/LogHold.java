@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.annotation.Internal;
+
 /** Why a member removes nothing of its log now. */
+@Internal
 public enum LogHold
 {
     /** It does, or will when the next snapshot is written. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
 import io.synod.replica.Replica;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
@@ -17,6 +18,7 @@ import io.synod.transport.client.SnapshotOutcome;
  * The replica thread's part of keeping the log short: takes snapshots, truncates the log behind the older of the two
  * newest ones, and gets a snapshot from a peer if the log of none reaches back far enough.
  */
+@Internal
 public final class LogKeeper extends KeeperPart
 {
     /** Finding out what holds the log takes a search in it. */

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.annotation.Internal;
+
 /**
  * Says when a disk is nearly full: when less is free than the member needs before its log is truncated next. A log that
  * is never truncated needs a part of the disk, so that people have time to act.
  */
+@Internal
 public final class LowWater
 {
     private static final int FILES = 2;

@@ -10,6 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.snapshot.IncomingSnapshot;
 import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotHead;
@@ -22,6 +23,7 @@ import io.synod.transport.SnapshotPart;
  * Reads snapshots for peers that ask for one, and writes the one that this member gets. For a thread that may wait for
  * the disk.
  */
+@Internal
 public final class SnapshotCourier implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 16 << 10;

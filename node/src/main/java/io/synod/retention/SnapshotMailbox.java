@@ -4,9 +4,11 @@ package io.synod.retention;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import io.synod.annotation.Internal;
 import io.synod.session.LogState;
 
 /** Passes messages between the replica's thread and the one that reads and writes snapshots of peers. */
+@Internal
 public final class SnapshotMailbox
 {
     static final long NO_BACKUP = Long.MAX_VALUE;

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.machine.HostedState;
 import io.synod.session.LogState;
 import io.synod.session.LogStateCheck;
@@ -18,6 +19,7 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.snapshot.SnapshotWriter;
 
 /** What is in a snapshot file: what the log has led to, and the state of the hosted machine if there is one. */
+@Internal
 public final class SnapshotSections
 {
     /** The open sessions, as {@link io.synod.session.SessionsCopy} has them. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.backup.BackupWriter;
@@ -25,6 +26,7 @@ import io.synod.snapshot.SnapshotStore;
  * with what it had accepted and not yet known to be decided, because that may have been acknowledged. It becomes a
  * backup, from which a new cluster can be made. The directory is not changed, and its member must not run.
  */
+@Internal
 public final class Survivor implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 1 << 16;

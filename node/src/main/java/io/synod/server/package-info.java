@@ -13,4 +13,7 @@
  *
  * May import: replica, session, protocol, the transport's messages for clients.
  */
+@Internal
 package io.synod.server;
+
+import io.synod.annotation.Internal;

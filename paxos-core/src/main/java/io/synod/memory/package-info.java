@@ -5,4 +5,7 @@
  *
  * May import: replica, role, quorum, port, protocol.
  */
+@Internal
 package io.synod.memory;
+
+import io.synod.annotation.Internal;

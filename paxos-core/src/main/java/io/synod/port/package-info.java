@@ -10,4 +10,7 @@
  *
  * May import: protocol.
  */
+@Internal
 package io.synod.port;
+
+import io.synod.annotation.Internal;

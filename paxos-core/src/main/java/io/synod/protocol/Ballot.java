@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * The number that orders leaders: {@code round << 8 | memberId}, compared as a plain {@code long}. Lamport, "Paxos Made
  * Simple" 2.2, calls it the proposal number. The member id in it keeps two members from using the same one.
  */
+@Internal
 public final class Ballot
 {
     /** No ballot: lower than every real one. */

@@ -5,6 +5,8 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import io.synod.annotation.Internal;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -19,6 +21,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * {@link EntryKind#SESSION_OPEN} is {@code owner(8)}, or empty if the session is anybody's. Release 0.0.3 uses only
  * the lower half of the owner.
  */
+@Internal
 public final class BatchDescriptor
 {
     /** Length of the header before each command. */

@@ -6,10 +6,13 @@ import java.util.zip.CRC32C;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * A CRC32C over parts of buffers. Not thread-safe. Allocates only a view of memory outside the heap, when a long part
  * of that memory is read for the first time, or again after {@link #VIEWS} others.
  */
+@Internal
 public final class BufferCrc
 {
     /** Up to this length bytes outside the heap are copied, which is faster than finding a view. */

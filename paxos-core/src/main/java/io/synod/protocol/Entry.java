@@ -4,6 +4,8 @@ package io.synod.protocol;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * What one slot holds, as a reusable record. A journal or a decoder fills it; it is valid only during the call that it
  * is passed to. The body is not copied: the record refers to the buffer that it lies in.
@@ -11,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@code (slot, originBallot)} identifies a value, because a ballot has one proposer, which makes one value for each
  * slot. {@code ballot} is that of the last accept, and grows when a later leader proposes the same value again.
  */
+@Internal
 public final class Entry
 {
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);

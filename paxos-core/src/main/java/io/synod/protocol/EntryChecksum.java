@@ -3,6 +3,8 @@ package io.synod.protocol;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -16,6 +18,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * All little-endian. Not thread-safe.
  */
+@Internal
 public final class EntryChecksum
 {
     private static final int HEADER_LENGTH = 44;

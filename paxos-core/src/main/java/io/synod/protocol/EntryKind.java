@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /** Kinds of entries. The numbers are stored in journals and sent in messages, so their meaning never changes. */
+@Internal
 public final class EntryKind
 {
     /** Only in a promise: the slot holds an entry, but its body is damaged. */

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * What each member tells its peers at intervals: which members it hears, which leader it follows, and how far its log
  * reaches. A reusable record. {@code docs/internals/protocol.md} 6 has the rules.
  */
+@Internal
 public final class Heartbeat extends LogReach
 {
     /** The priority of a member that is not ready to lead, or that does not report one. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /** How far the log of a member reaches, as it tells others and keeps for itself. */
+@Internal
 public abstract class LogReach
 {
     protected long chainBallot;

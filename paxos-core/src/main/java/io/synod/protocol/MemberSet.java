@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * A set of members, kept in one {@code long}: member {@code i} is in the set if bit {@code i} is 1. A plain number
  * allocates nothing, and goes into messages and records as it is. Two sets are combined by the operators
@@ -9,6 +11,7 @@ package io.synod.protocol;
  *   for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
  * </pre>
  */
+@Internal
 public final class MemberSet
 {
     /** The set without members. */

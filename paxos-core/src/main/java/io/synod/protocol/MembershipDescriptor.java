@@ -5,6 +5,8 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import io.synod.annotation.Internal;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -25,6 +27,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * else one more than the priority that an operator has given it. The plan is 1 for a learner that is to vote when it
  * has caught up, else 0. The address is for the host, in ASCII; the core does not look at it, nor at the plan.
  */
+@Internal
 public final class MembershipDescriptor
 {
     /** Length of what stands before the members. */

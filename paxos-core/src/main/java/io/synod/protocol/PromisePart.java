@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * A part of a promise: a summary of the acceptor's state, and the headers of the entries that it holds in
  * {@code [fromSlot, slotLimit)}, in the order of their slots. Slots without a header are empty. A promise is whole when
  * its parts cover all slots from the one asked for to the end of a part that is {@link #isLast()}. A reusable record.
  */
+@Internal
 public final class PromisePart extends LogReach
 {
     /** With this many headers the message fits into one datagram of 1,408 bytes. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /** The number of a place in the replicated log, always a plain {@code long}. */
+@Internal
 public final class Slot
 {
     /** No slot: lower than the first one. */

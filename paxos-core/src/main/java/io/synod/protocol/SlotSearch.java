@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * Finds the last slot that meets a condition which, where it holds, holds for all earlier slots too. Begins where the
  * last search ended: the answer has usually moved little, so only a few recently used slots are read.
  */
+@Internal
 public final class SlotSearch
 {
     /** What is looked for. */

@@ -5,6 +5,8 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import io.synod.annotation.Internal;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -16,6 +18,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+- - - - - - - - - - - - -+
  * </pre>
  */
+@Internal
 public final class SubscriptionDescriptor
 {
     /** Length of what stands before the name. */

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.annotation.Internal;
+
 /**
  * Checks of invariants, which are always on. A message is built only if a check fails: else it costs one comparison.
  */
+@Internal
 public final class Verify
 {
     private Verify()

@@ -3,6 +3,7 @@ package io.synod.quorum;
 
 import java.util.Arrays;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
@@ -10,6 +11,7 @@ import io.synod.protocol.Slot;
  * The last slot that each voter has accepted in the chain of one ballot. A phase-2 quorum of size q has accepted the
  * slots up to the q-greatest of these numbers.
  */
+@Internal
 public final class AckTable
 {
     private final Group group;

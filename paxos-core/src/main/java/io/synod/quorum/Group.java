@@ -4,6 +4,7 @@ package io.synod.quorum;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
@@ -14,6 +15,7 @@ import io.synod.protocol.Slot;
  * log replaces it ({@code docs/internals/protocol-membership.md} 11). All parts of a replica look here, so that none of
  * them can be behind.
  */
+@Internal
 public final class Group
 {
     private static final DirectBuffer UNKNOWN = new UnsafeBuffer(new byte[0]);

@@ -3,6 +3,7 @@ package io.synod.replica;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Inbox;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
@@ -30,6 +31,7 @@ import io.synod.session.SessionTable;
  * returns; a port must not call back. Each input but an offer ends the batch of commands that the leader has open.
  * After an {@link io.synod.protocol.InvariantViolation} or any other exception, every further input throws.
  */
+@Internal
 public final class Replica extends ReplicaPart
 {
     private final ReplicatedClock replicatedClock = new ReplicatedClock();

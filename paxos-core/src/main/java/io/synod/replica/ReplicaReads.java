@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Proposal;
 import io.synod.role.ReadLease;
 import io.synod.role.ReadRounds;
 
 /** Linearizable reads at the leader, which write nothing. To be used on the replica's thread. */
+@Internal
 public final class ReplicaReads
 {
     private final MemberRole memberRole;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.session.LogState;
 
 /** What snapshots need from a replica: the state of its log, and that it goes on behind one of a peer. */
+@Internal
 public final class ReplicaSnapshots extends ReplicaPart
 {
     private final MemberRole memberRole;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import io.synod.annotation.Internal;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.role.Acceptor;
 
 /** Numbers of a replica for counters, tools and checkers. To be read on the replica's thread. */
+@Internal
 public final class ReplicaView extends ReplicaPart
 {
     private final Acceptor acceptor;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import io.synod.annotation.Internal;
+
 /** Why a member began to campaign, or ceased to lead. For people: nothing depends on it. */
+@Internal
 public enum RoleCause
 {
     /** It has done neither yet. */

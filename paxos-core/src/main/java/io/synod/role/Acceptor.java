@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.JournalRecords;
@@ -29,6 +30,7 @@ import io.synod.protocol.Verify;
  * {@code chainFrom <= acceptedThrough + 1}; promisedBallot never falls; at one chainBallot neither chainFrom nor
  * acceptedThrough falls.
  */
+@Internal
 public final class Acceptor implements RecordHandler
 {
     /** How an entry that is to be accepted fits what is stored. */

@@ -3,6 +3,7 @@ package io.synod.role;
 
 import java.util.Arrays;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
@@ -19,6 +20,7 @@ import io.synod.quorum.Group;
  * The candidate then accepts these values in its own journal, one after the other, and fetches the bodies that it
  * lacks. When the slot {@code fence} is stored, it leads.
  */
+@Internal
 public final class Campaign
 {
     /** Where a campaign stands. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
@@ -9,6 +10,7 @@ import io.synod.protocol.Slot;
  * Fetches decided slots that this member lacks, some at a time and in order. A peer that does not answer in time is
  * followed by the next one.
  */
+@Internal
 public final class CatchUp
 {
     private static final long NEVER = Long.MIN_VALUE / 2;

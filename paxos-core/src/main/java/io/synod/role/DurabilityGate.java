@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
@@ -15,6 +16,7 @@ import io.synod.protocol.Verify;
  *    append --- hold(end position) ---&gt; [ ring ] --- onDurable(position) ---&gt; flush: one cumulative accepted
  * </pre>
  */
+@Internal
 public final class DurabilityGate
 {
     private final int memberId;

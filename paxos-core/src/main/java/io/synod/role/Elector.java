@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
@@ -10,6 +11,7 @@ import io.synod.quorum.Group;
  * campaigns only when a phase-1 quorum of voters with good links has lost the leader too. Heartbeats say so, which
  * saves a pre-vote. Before a campaign it waits a random time, so that members seldom campaign against each other.
  */
+@Internal
 public final class Elector
 {
     /** What a member should do now. */

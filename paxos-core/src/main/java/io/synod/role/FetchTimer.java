@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 
 /** Decides when a fetch of entries is considered lost. */
+@Internal
 public final class FetchTimer
 {
     /** Accepts may go on for ever, so they prolong the wait only to so many timeouts. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
@@ -12,6 +13,7 @@ import io.synod.protocol.Slot;
  * Sends entries to peers that fetch them: one range for each peer, and a few entries in each step, so that this
  * member's own work goes on. A new fetch of a peer replaces its last one.
  */
+@Internal
 public final class FillSource
 {
     private static final int ENTRIES_PER_STEP = 8;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
+
 /**
  * Transfer of leadership (Ongaro, "Consensus: Bridging Theory and Practice", 3.10): the leader takes no new commands,
  * waits until the chosen peer has accepted the whole log, and asks it to campaign. After a timeout the leader goes on.
  */
+@Internal
 public final class HandOver
 {
     private static final int NOBODY = -1;

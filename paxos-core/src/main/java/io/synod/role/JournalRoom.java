@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 
 /**
@@ -8,6 +9,7 @@ import io.synod.port.Journal;
  * has lasted for a while. It ends with the next file, which has room for many entries: so this does not flicker on a
  * disk that is nearly full. Times are nanoseconds of one monotonic clock.
  */
+@Internal
 public final class JournalRoom
 {
     /** Shorter than a client's timeout for its leader: while a command waits, the messages behind it wait too. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -17,6 +18,7 @@ import io.synod.session.SessionTable;
  * becomes decided, its sequence and time are checked against the slots before it, and its commands go into the table of
  * sessions.
  */
+@Internal
 public final class Learner
 {
     private final Journal journal;

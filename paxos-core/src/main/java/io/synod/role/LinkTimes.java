@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
@@ -14,6 +15,7 @@ import io.synod.protocol.MemberSet;
  * that send no timestamps have no estimate, and get the configured intervals. Methods that return a time or a factor
  * also accept {@link MemberSet#NOBODY}.
  */
+@Internal
 public final class LinkTimes
 {
     /** So many bytes take less than a heartbeat interval on the slowest link that is planned for. */

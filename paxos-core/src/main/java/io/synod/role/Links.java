@@ -3,6 +3,7 @@ package io.synod.role;
 
 import java.util.Arrays;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
@@ -12,6 +13,7 @@ import io.synod.quorum.Group;
  * Which peers this member hears, and what their last heartbeats said. A link is good if both members hear each other.
  * Only good links count for quorums, so a link that works in one direction alone is of no use to either member.
  */
+@Internal
 public final class Links
 {
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Entry;
@@ -16,6 +17,7 @@ import io.synod.protocol.Verify;
  * A silence may only mean that the link is slow. So unless little is in flight, the leader sends no entry again until
  * the peer reports it missing in response to a probe: a {@code reAccept}, which has no body and arrives after the rest.
  */
+@Internal
 public final class PeerCursor
 {
     /** As in TCP's fast retransmit (RFC 5681, 3.2): one or two gaps may come from reordering, three mean a loss. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Slot;
 import io.synod.quorum.AckTable;
@@ -10,6 +11,7 @@ import io.synod.quorum.Group;
  * Phase 2 of one ballot ({@code docs/internals/protocol.md} 4): hands out slots while the window has room, and counts
  * the votes of exactly this ballot.
  */
+@Internal
 public final class Pipeline
 {
     private final Limits limits;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -11,6 +12,7 @@ import io.synod.protocol.PromisePart;
  * The headers of a promise, read from the journal part by part. Between two parts only decided entries can be filled
  * in, so each part is correct when it is made.
  */
+@Internal
 public final class PromiseStream
 {
     /** Bounds the time for one part: empty slots take no room in it, and a chain may begin far above the others. */

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
@@ -24,6 +25,7 @@ import io.synod.session.SessionTable;
  * too: a client may repeat a request before its first try is decided. Each {@code make} method returns an entry with
  * all but the checksum, which the journal adds, or null if the journal is full.
  */
+@Internal
 public final class Proposer
 {
     private final Journal journal;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
@@ -10,6 +11,7 @@ import io.synod.quorum.Group;
  * that holds back for as long: it proposes and replicates, but decides nothing yet
  * ({@code docs/internals/protocol-reads.md} 12). So no member has to withhold its vote, and a restart forgets nothing.
  */
+@Internal
 public final class ReadLease
 {
     /** The clocks of two members may differ by one part in this many. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
@@ -10,6 +11,7 @@ import io.synod.quorum.Group;
  * that wait when it begins, and while a {@link ReadLease} lasts none is needed
  * ({@code docs/internals/protocol-reads.md} 12).
  */
+@Internal
 public final class ReadRounds
 {
     private final int memberId;

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
+
 /**
  * The time that a leader writes into its entries: its wall clock, but never earlier than the last entry. Where the log
  * is ahead of the clock, time goes on at half its pace until the clock has caught up. If it stood still, no timer of a
  * state machine would be due until then, and that may be a year.
  */
+@Internal
 public final class ReplicatedClock
 {
     private boolean isAhead;

@@ -6,11 +6,13 @@ import java.util.function.IntSupplier;
 
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
+import io.synod.annotation.Internal;
 
 /**
  * What a {@link MachineRun} hosts, and who watches it: gives each member its state machine and each process its
  * program, and hears what members and clients do. Whatever it throws ends the run.
  */
+@Internal
 public interface Application extends ClientListener
 {
     /** A new machine for a member that starts. It gets the log from the beginning, or a snapshot first. */

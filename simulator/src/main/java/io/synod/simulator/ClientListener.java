@@ -3,7 +3,10 @@ package io.synod.simulator;
 
 import java.util.function.LongToIntFunction;
 
+import io.synod.annotation.Internal;
+
 /** Hears what clients are told. Commands and queries of a client have numbers, from 1. */
+@Internal
 public interface ClientListener
 {
     /** A client has begun a session. {@code numbers} maps a command's place in the session, from 1, to its number. */

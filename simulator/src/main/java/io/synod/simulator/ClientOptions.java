@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
 import io.synod.role.Timing;
 
 /**
@@ -15,6 +16,7 @@ import io.synod.role.Timing;
  * @param spoilt           probability that a frame arrives with other bytes.
  * @param faults           how many strike clients and their links.
  */
+@Internal
 public record ClientOptions(
     int appenders,
     long pauseNs,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
 import io.synod.journal.Durability;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
@@ -17,6 +18,7 @@ import io.synod.quorum.Membership;
  * @param heldLength bytes of the log that named subscriptions can hold.
  * @param size       bytes of each disk; {@code Long.MAX_VALUE} if it is full only now and then.
  */
+@Internal
 public record DiskOptions(
     int segmentLength, Durability durability, long rotten, int rots, long keptLength, long snapshotInterval,
     long heldLength, long size)

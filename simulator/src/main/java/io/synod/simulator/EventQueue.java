@@ -3,7 +3,10 @@ package io.synod.simulator;
 
 import java.util.PriorityQueue;
 
+import io.synod.annotation.Internal;
+
 /** Virtual time: what is to happen next, happens next; things due at the same nanosecond in the order they were put. */
+@Internal
 public final class EventQueue
 {
     private record Event(long timeNs, long number, Runnable action) implements Comparable<Event>

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
 
+import io.synod.annotation.Internal;
+
 /** The faults of a run, drawn from its seed before it begins. */
+@Internal
 public final class FaultPlan
 {
     private static final int SHAPES = 9;

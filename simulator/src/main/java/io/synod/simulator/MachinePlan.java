@@ -7,6 +7,7 @@ import java.util.List;
 
 import org.agrona.BitUtil;
 
+import io.synod.annotation.Internal;
 import io.synod.journal.Durability;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.MemberSet;
@@ -24,6 +25,7 @@ import io.synod.role.Timing;
  * @param queries  of each client that asks, in order; null for one that is left out.
  * @param programs number of clients that run a program.
  */
+@Internal
 public record MachinePlan(
     long seed,
     MachineSettings settings,

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
+import io.synod.annotation.Internal;
 import io.synod.simulator.check.Violation;
 
 /**
  * One run of a cluster whose members host state machines. Clients submit and ask while members and links fail. Then all
  * is healed: every client must get its answers, every program end, and every member apply the whole log.
  */
+@Internal
 public final class MachineRun
 {
     private static final int LEADER_TIMEOUTS_TO_END = 200;

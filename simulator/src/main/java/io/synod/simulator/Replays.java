@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.synod.annotation.Internal;
 import io.synod.testkit.JavaProcess;
 
 /**
  * Runs seeds a second time in another process that interprets every bytecode, and compares the traces: a run that
  * depends on anything but its seed - identity hashes, timing, what the compiler made of it - shows here.
  */
+@Internal
 public final class Replays
 {
     private Replays()

@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
+
 /** Runs seed after seed on some threads, each run in one of them, until a count or a deadline is reached. */
+@Internal
 public final class SeedRunner
 {
     private final AtomicLong nextSeed;

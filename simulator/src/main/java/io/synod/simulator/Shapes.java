@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
+
 /**
  * Shapes of partitions, with the member that they are about as number 0. Chain, star and constrained are the partial
  * partitions of Ng, Haridi, Carbone: "Omni-Paxos", EuroSys 2023, section 2.
  */
+@Internal
 public final class Shapes
 {
     /** Number 0 alone. */

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import io.synod.annotation.Internal;
+
 /**
  * Leaves out planned faults for as long as the same invariant breaks (Zeller, Hildebrandt: "Simplifying and Isolating
  * Failure-Inducing Input", 2002). What is left is the schedule that a person should look at.
  */
+@Internal
 public final class Shrinker
 {
     private final Predicate<Set<Integer>> stillFails;

@@ -4,6 +4,7 @@ package io.synod.simulator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
@@ -11,6 +12,7 @@ import io.synod.simulator.check.Violation;
  * Links between members, each direction on its own: cut or not, with loss, copies and delays that reorder. What is on
  * its way when a link is cut is lost with it, or not, by chance.
  */
+@Internal
 public final class SimNetwork extends SimPart
 {
     /** Where a frame arrives. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
@@ -19,6 +20,7 @@ import io.synod.role.Timing;
  * @param crashInside   probability that a crash strikes inside a step instead of between two.
  * @param hasTimeServer whether wall clocks are kept together, so that replicated time goes on under a new leader.
  */
+@Internal
 public record SimOptions(
     long seed,
     Membership membership,

@@ -11,10 +11,13 @@ import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.annotation.Internal;
+
 /**
  * A client that runs a program, from its start to its end: a log, an executor and a clock, which stand still and die
  * together. All that the program does happens here.
  */
+@Internal
 public final class SimProcess
 {
     private final int client;

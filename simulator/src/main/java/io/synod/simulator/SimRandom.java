@@ -3,7 +3,10 @@ package io.synod.simulator;
 
 import java.util.SplittableRandom;
 
+import io.synod.annotation.Internal;
+
 /** A stream of chance: all in a run follows from its seed. Streams of different names do not disturb each other. */
+@Internal
 public final class SimRandom
 {
     private final SplittableRandom random;

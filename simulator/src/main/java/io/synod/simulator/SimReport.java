@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
+
 /**
  * What came of a run.
  *
@@ -14,6 +16,7 @@ package io.synod.simulator;
  * @param memberships that were decided, not counting the first one.
  * @param leaderLate  whether the healed core had its leader only after more than 4 leader timeouts.
  */
+@Internal
 public record SimReport(
     long seed,
     String failure,

@@ -4,6 +4,7 @@ package io.synod.simulator;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
@@ -14,6 +15,7 @@ import io.synod.simulator.check.Violation;
  * One run: a phase in which everything may fail and nothing may be wrong, and then a phase in which a quorum-connected
  * core is healed, everything else stays broken, and the core must come to a leader, agree, and answer every client.
  */
+@Internal
 public final class SimRun
 {
     private static final int LEADER_TIMEOUTS_TO_LEAD = 4;

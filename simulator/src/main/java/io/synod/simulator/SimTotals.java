@@ -3,7 +3,10 @@ package io.synod.simulator;
 
 import java.util.Locale;
 
+import io.synod.annotation.Internal;
+
 /** Sums over many runs; one writer. */
+@Internal
 public final class SimTotals
 {
     private long seeds;

@@ -4,7 +4,10 @@ package io.synod.simulator;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
+import io.synod.annotation.Internal;
+
 /** The name under which {@link SimRun} was released: programs that call it go on working. */
+@Internal
 public final class Simulation
 {
     private Simulation()

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.annotation.Internal;
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
@@ -20,6 +21,7 @@ import io.synod.replica.ReplicaView;
  * SendAccepted, Mark and Start say when state may be spoken of; names in capitals are faults; the first line, Options,
  * names members and quorums. The fields are listed in {@code docs/internals/simulator.md}.
  */
+@Internal
 public final class Trace
 {
     private static final long PRIME = 0x100000001b3L;

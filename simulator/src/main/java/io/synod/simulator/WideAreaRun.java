@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
 import io.synod.journal.Durability;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
@@ -25,6 +26,7 @@ import io.synod.simulator.check.Violation;
  * <li>B4: members and clients send little more than the bytes of the commands.
  * </ul>
  */
+@Internal
 public final class WideAreaRun
 {
     private static final long MS = 1_000_000L;

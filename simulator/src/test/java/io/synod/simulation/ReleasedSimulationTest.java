@@ -5,6 +5,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.testkit.ApiSources;
 import io.synod.testkit.PublicApi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,5 +18,11 @@ class ReleasedSimulationTest
     {
         assertEquals("", PublicApi.brokenSince(Path.of("src/test/resources/released/api.txt")),
             "programs written against the release would break");
+    }
+
+    @Test
+    void noApiSignatureNeedsAnInternalType() throws Exception
+    {
+        assertEquals("", ApiSources.leaks("."));
     }
 }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.synod.annotation.Internal;
+
 /** Who may do what, and which lists a node may have. */
+@Internal
 public final class AccessRules
 {
     /**

@@ -3,7 +3,10 @@ package io.synod.tree;
 
 import java.util.List;
 
+import io.synod.annotation.Internal;
+
 /** What an identity may do with a node. A node has a list of them. */
+@Internal
 public record Acl(int permissions, Identity identity)
 {
     public static final int READ = 1;

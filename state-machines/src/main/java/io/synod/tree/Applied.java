@@ -3,6 +3,7 @@ package io.synod.tree;
 
 import java.util.List;
 
+import io.synod.annotation.Internal;
 import io.synod.tree.TreeRequest.Origin;
 
 /**
@@ -15,6 +16,7 @@ import io.synod.tree.TreeRequest.Origin;
  * @param changes what watchers are told.
  * @param session the one that the step has opened, moved or ended; null if there is none.
  */
+@Internal
 public record Applied(
     TreeView view, Origin origin, int error, List<OpResult> results, List<NodeChange> changes, SessionState session)
 {

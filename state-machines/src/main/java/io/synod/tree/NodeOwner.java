@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
+import io.synod.annotation.Internal;
+
 /** What ends the life of a node, as one number: the id of a session, unless its highest bit is set. */
+@Internal
 public final class NodeOwner
 {
     /** Stays until it is deleted. */

@@ -10,7 +10,10 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
+
 /** Reads what a {@link RecordWriter} or one of ZooKeeper's clients has written. It checks all lengths. */
+@Internal
 public final class RecordReader
 {
     private static final ByteOrder ORDER = ByteOrder.BIG_ENDIAN;

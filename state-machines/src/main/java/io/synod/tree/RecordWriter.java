@@ -8,7 +8,10 @@ import java.util.function.BiConsumer;
 
 import org.agrona.ExpandableArrayBuffer;
 
+import io.synod.annotation.Internal;
+
 /** Writes records as ZooKeeper's clients do: big-endian numbers, and the length before bytes, texts and lists. */
+@Internal
 public final class RecordWriter
 {
     private static final ByteOrder ORDER = ByteOrder.BIG_ENDIAN;

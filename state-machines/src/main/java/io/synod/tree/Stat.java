@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
+import io.synod.annotation.Internal;
+
 /**
  * What clients are told of a node beside its data.
  *
@@ -13,6 +15,7 @@ package io.synod.tree;
  * @param owner    the session with which it ends; 0 if there is none. {@link NodeOwner} has other values.
  * @param pzxid    of the last transaction that created or deleted a child.
  */
+@Internal
 public record Stat(
     long czxid,
     long mzxid,

@@ -13,6 +13,7 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
+import io.synod.annotation.Internal;
 import io.synod.tree.TreeRequest.Position;
 
 /**
@@ -20,6 +21,7 @@ import io.synod.tree.TreeRequest.Position;
  * next one if that is lost. A command once a second says that the tree is copied, and shows how far the copy should be.
  * All is done on one thread.
  */
+@Internal
 public final class TreeCopy implements AutoCloseable
 {
     private static final long RETRY_MS = 100;

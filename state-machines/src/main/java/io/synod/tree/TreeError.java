@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
+import io.synod.annotation.Internal;
+
 /** Why a change was refused: the numbers that ZooKeeper's clients know. */
+@Internal
 public final class TreeError
 {
     public static final int OK = 0;

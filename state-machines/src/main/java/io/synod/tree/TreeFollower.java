@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
+import io.synod.annotation.Internal;
+
 /** Learns each step of a {@link TreeMachine}, on the thread that applies it: hand it on, and return. */
+@Internal
 public interface TreeFollower
 {
     /** Called for each step, in their order. */

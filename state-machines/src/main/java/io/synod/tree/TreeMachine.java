@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
+import io.synod.annotation.Internal;
 import io.synod.store.engine.LeaseClock;
 import io.synod.tree.Applied.SessionState;
 import io.synod.tree.TreeRequest.Origin;
@@ -79,6 +80,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     }
 
     /** Sets the one follower that is told each step from now on; null for none. */
+    @Internal
     public void follow(final TreeFollower newFollower)
     {
         follower = newFollower;
@@ -88,6 +90,7 @@ public final class TreeMachine implements ReplicatedStateMachine
      * The oldest release among the members, as {@link StateLimit#onClusterVersion} last reported it; 0 if it is not
      * known. Any thread may call this.
      */
+    @Internal
     public int clusterVersion()
     {
         return limit.clusterVersion();

@@ -3,7 +3,10 @@ package io.synod.tree;
 
 import java.util.List;
 
+import io.synod.annotation.Internal;
+
 /** A change of the tree, or a condition beside others. */
+@Internal
 public sealed interface TreeOp
 {
     /** Stands for any version of a node. */

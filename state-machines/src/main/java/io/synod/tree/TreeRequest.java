@@ -4,6 +4,7 @@ package io.synod.tree;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import io.synod.annotation.Internal;
 import io.synod.tree.TreeOp.Lifetime;
 
 /**
@@ -14,6 +15,7 @@ import io.synod.tree.TreeOp.Lifetime;
  * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. Commands that it would
  * apply differently say so in their Javadoc, and must not be sent until every member runs a later release.
  */
+@Internal
 public final class TreeRequest
 {
     /** Does nothing but a step, and its answer says that there is a tree. */

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import io.synod.annotation.Internal;
 import io.synod.store.engine.KeyTree;
 
 /** The tree as it was after some step. Any thread may read it. */
+@Internal
 public final class TreeView
 {
     private final KeyTree<Znode> nodes;

@@ -4,9 +4,11 @@ package io.synod.tree;
 import java.util.List;
 import java.util.zip.CRC32C;
 
+import io.synod.annotation.Internal;
 import io.synod.store.engine.KeyTree;
 
 /** A node of the tree, never changed: each change makes another one. */
+@Internal
 public final class Znode implements KeyTree.Item
 {
     /** Of a node in memory, about, without its path, data and access list. */

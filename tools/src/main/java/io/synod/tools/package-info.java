@@ -5,4 +5,7 @@
  *
  * <p>May import everything but {@code bench}.
  */
+@Internal
 package io.synod.tools;
+
+import io.synod.annotation.Internal;

@@ -26,6 +26,9 @@ final class PackageRules
         "io.synod.protocol", rooms("failure"),
         "io.synod.failure", Set.of());
 
+    /** Imports nothing, and every package may import it. */
+    private static final String ANNOTATIONS = "io.synod.annotation";
+
     private static final Pattern REFERENCE = Pattern.compile("\\b(io\\.synod(?:\\.[a-z]\\w*)*)\\.[A-Z*]");
 
     private PackageRules()
@@ -65,7 +68,7 @@ final class PackageRules
         while (matcher.find())
         {
             final String to = matcher.group(1);
-            if (to.equals(from))
+            if (to.equals(from) || ANNOTATIONS.equals(to))
             {
                 continue;
             }

@@ -16,4 +16,7 @@
  *
  * May import: codecs, port, protocol.
  */
+@Internal
 package io.synod.transport;
+
+import io.synod.annotation.Internal;

@@ -14,10 +14,13 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
+import io.synod.annotation.Internal;
+
 /**
  * The threads that read and write the connections of a server. They only hand on, so there are fewer than Netty would
  * start: each answer wakes one of them, and the member beside them needs processors, too.
  */
+@Internal
 public final class ConnectionThreads implements AutoCloseable
 {
     /** Netty's own option, for servers that encrypt much. */

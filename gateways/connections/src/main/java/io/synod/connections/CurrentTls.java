@@ -14,9 +14,11 @@ import java.util.function.UnaryOperator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /** Encrypts each new connection with the files as they are then: a renewed certificate needs no restart. */
+@Internal
 public final class CurrentTls implements Supplier<SslContext>
 {
     /** A renewed certificate and its key are written one after the other. */

@@ -4,4 +4,7 @@
  *
  * May import: journal.
  */
+@Internal
 package io.synod.journal.memory;
+
+import io.synod.annotation.Internal;

@@ -4,4 +4,7 @@
  *
  * May import: snapshot.
  */
+@Internal
 package io.synod.snapshot.memory;
+
+import io.synod.annotation.Internal;

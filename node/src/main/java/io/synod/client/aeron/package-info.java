@@ -12,4 +12,7 @@
  *
  * May import: client, handle, and the modules below this one.
  */
+@Internal
 package io.synod.client.aeron;
+
+import io.synod.annotation.Internal;

@@ -10,4 +10,7 @@
  *
  * May import: the API, {@code client.aeron}, {@code process} for its {@code FaultStop}.
  */
+@Internal
 package io.synod.client.futures;
+
+import io.synod.annotation.Internal;

@@ -11,4 +11,7 @@
  *
  * May import: memory, replica, role, session, port, quorum, protocol.
  */
+@Internal
 package io.synod.simulator.check;
+
+import io.synod.annotation.Internal;

@@ -8,4 +8,7 @@
  *
  * May import: {@code io.synod}, nothing else of Synod.
  */
+@Internal
 package io.synod.machines.refusal;
+
+import io.synod.annotation.Internal;

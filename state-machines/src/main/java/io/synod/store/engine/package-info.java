@@ -11,4 +11,7 @@
  *
  * May import: Agrona, nothing of Synod.
  */
+@Internal
 package io.synod.store.engine;
+
+import io.synod.annotation.Internal;

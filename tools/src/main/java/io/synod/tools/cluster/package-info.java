@@ -13,4 +13,7 @@
  *
  * May import: everything below tools.
  */
+@Internal
 package io.synod.tools.cluster;
+
+import io.synod.annotation.Internal;

@@ -8,4 +8,7 @@
  *
  * May import: tools.cluster, and everything below tools.
  */
+@Internal
 package io.synod.tools.demo;
+
+import io.synod.annotation.Internal;

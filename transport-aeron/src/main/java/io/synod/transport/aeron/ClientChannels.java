@@ -10,6 +10,7 @@ import io.aeron.Aeron;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.InvariantViolation;
@@ -24,6 +25,7 @@ import io.synod.transport.client.LinkSink;
  * The thread of the driver makes all calls. Only the sinks of {@link #link} and {@link #promptLink} may be used by
  * another one, and not during {@link #advance}, {@link #close} and {@link TransportDriver#workForClient}.
  */
+@Internal
 public final class ClientChannels implements AutoCloseable
 {
     /** Enough for the longest query. Keep-alives fill a longer one in time, and its memory is never given back. */

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Session;
 
@@ -15,6 +16,7 @@ import io.synod.transport.keys.Session;
  * The streams between a member and its clients. Requests arrive at the member's address, or in shared memory from
  * clients that share its media driver. Answers go to streams that the clients ask for.
  */
+@Internal
 public final class ClientIngress implements AutoCloseable
 {
     /** All links that are being opened are advanced in each cycle, but only one of the open links. */

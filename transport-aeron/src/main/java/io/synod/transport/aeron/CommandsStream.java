@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import io.synod.annotation.Internal;
+
 /** The stream on which members send commands to one subscriber. Belongs to the thread of the driver. */
+@Internal
 public final class CommandsStream implements AutoCloseable
 {
     private final int streamId;

@@ -3,7 +3,10 @@ package io.synod.transport.aeron;
 
 import java.util.concurrent.ThreadFactory;
 
+import io.synod.annotation.Internal;
+
 /** Makes threads of one name. A program ends when its own threads have ended, though these still run. */
+@Internal
 public record Daemon(String name) implements ThreadFactory
 {
     @Override

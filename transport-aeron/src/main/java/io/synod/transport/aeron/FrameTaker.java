@@ -3,8 +3,11 @@ package io.synod.transport.aeron;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /** Takes complete frames, if it has room for them. */
 @FunctionalInterface
+@Internal
 public interface FrameTaker
 {
     /**

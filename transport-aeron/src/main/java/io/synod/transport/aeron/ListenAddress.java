@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /**
@@ -11,6 +12,7 @@ import io.synod.protocol.ConfigException;
  * @param host    name or address of this machine; an IPv6 address has no brackets.
  * @param isApart whether an option names it. Then it is used as it is.
  */
+@Internal
 public record ListenAddress(MemberAddress told, String host, int port, boolean isApart)
 {
     private static final String FORM = "; it is the address to bind to, for example 0.0.0.0 or 10.0.0.1:20110";

@@ -6,11 +6,14 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import io.synod.annotation.Internal;
+
 /**
  * Looks for work a few times more, and then sleeps until it is woken. Looking for longer would take the processor from
  * the threads that bring the work, if there are more threads than processors. It also wakes by itself for work that
  * nothing announces, less often after a silence.
  */
+@Internal
 public final class NapIdleStrategy implements IdleStrategy
 {
     /** A member has four threads: on a larger machine each can have a processor for a while. */

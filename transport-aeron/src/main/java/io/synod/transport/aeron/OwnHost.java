@@ -14,6 +14,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 
@@ -21,6 +22,7 @@ import io.synod.protocol.MemberSet;
  * Finds where other machines reach this one. Debian and Ubuntu write its name into {@code /etc/hosts} as 127.0.1.1: so
  * that means another address here than anywhere else. Only for the start, because lookups block.
  */
+@Internal
 public final class OwnHost
 {
     /** The wildcard address. */

@@ -8,6 +8,7 @@ import io.aeron.Aeron;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.Verify;
@@ -18,6 +19,7 @@ import io.synod.transport.client.LinkStatus;
  * The streams between a member and its peers: three to each peer, and one socket at the member's address that
  * receives from all of them. They connect by themselves when a peer starts, or starts again.
  */
+@Internal
 public final class PeerChannels implements FrameSink, AutoCloseable
 {
     private final PeerStreams[] streams = new PeerStreams[Ballot.MAX_MEMBER_ID + 1];

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.Keys;
@@ -29,6 +30,7 @@ import io.synod.transport.keys.Sessions;
  * -1. It is as long as a reply, so that nobody can use a member to flood another machine. Aeron drops such datagrams,
  * because their fifth byte is no version of its protocol.
  */
+@Internal
 public final class Probe
 {
     /** The asker is a command, not a member. */

@@ -10,12 +10,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 
 /**
  * Replies to each {@link Probe} that comes to a socket of the media driver. Normally the driver's thread finds them
  * among Aeron's datagrams. While that thread stands still, another one may read the sockets in its place.
  */
+@Internal
 public final class ProbeResponder
 {
     /** Read in one go. What is no probe gets lost then, as any datagram may. */

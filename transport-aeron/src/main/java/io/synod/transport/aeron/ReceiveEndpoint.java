@@ -18,6 +18,7 @@ import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.keys.Session;
 
 /**
@@ -27,6 +28,7 @@ import io.synod.transport.keys.Session;
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
  * Aeron's invalid packets unless it may be an ordinary duplicate.
  */
+@Internal
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
     private final CachedNanoClock clock;

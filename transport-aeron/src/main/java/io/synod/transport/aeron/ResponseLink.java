@@ -7,6 +7,7 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.client.LinkSink;
 
 /**
@@ -16,6 +17,7 @@ import io.synod.transport.client.LinkSink;
  * <p>
  * A link that has failed is not opened again: a client that is still running asks for a new one.
  */
+@Internal
 public final class ResponseLink implements LinkSink, AutoCloseable
 {
     /**

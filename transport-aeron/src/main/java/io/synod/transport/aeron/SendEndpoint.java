@@ -22,6 +22,7 @@ import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Session;
 
@@ -37,6 +38,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
  * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion.
  */
+@Internal
 public class SendEndpoint extends SendChannelEndpoint
 {
     /** Much shorter than the time that it takes to send {@link TransportConfig#receiverWindowLength()} bytes. */

@@ -5,9 +5,11 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.InvariantViolation;
 
 /** The result of offering a frame: {@link #SENT}, or the reason why it was not sent. The results are counted. */
+@Internal
 public enum SendResult
 {
     /** The frame was written to the stream. */

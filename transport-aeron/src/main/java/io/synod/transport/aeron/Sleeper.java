@@ -4,7 +4,10 @@ package io.synod.transport.aeron;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
 
+import io.synod.annotation.Internal;
+
 /** A thread that sleeps while there is nothing for it to do, and that another one wakes when there is. */
+@Internal
 public class Sleeper
 {
     /** Null while the thread is at work, or looks for some without sleeping. */

@@ -4,10 +4,13 @@ package io.synod.transport.aeron;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.synod.annotation.Internal;
+
 /**
  * Threads that each sleep until there is work for them. If they take turns to run a media driver, one of them waits at
  * its sockets for all.
  */
+@Internal
 public final class Sleepers
 {
     private final AtomicBoolean isSomebodyAtSockets = new AtomicBoolean();

@@ -15,6 +15,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -25,6 +26,7 @@ import io.synod.transport.keys.UnknownSecrets;
  * and belong to the same thread: the one that calls {@link #doWork()}. Another thread or process creates its own by
  * {@link #connect}.
  */
+@Internal
 public final class TransportDriver implements AutoCloseable
 {
     /** Replaces Aeron's message, which contains changing numbers, so that a log of distinct errors counts it as one. */

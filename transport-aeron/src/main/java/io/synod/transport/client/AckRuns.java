@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Verify;
 
 /**
  * The sequences of acknowledged requests of a session, as runs in which request id and sequence both increase by one.
  * The request ids have no gaps, also not between runs. Mutable and reusable, with room for {@link #MAX_RUNS}.
  */
+@Internal
 public final class AckRuns
 {
     /** Greatest number of runs in one message. */

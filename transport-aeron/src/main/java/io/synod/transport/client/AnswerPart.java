@@ -3,7 +3,10 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /** A part of a long answer of a state machine, to a command or to a query. Mutable and reusable. */
+@Internal
 public final class AnswerPart
 {
     /** In place of a request id: the answer is one to a query. */

@@ -3,8 +3,11 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /** Sends a backup to one client, on the stream of its subscriptions. */
 @FunctionalInterface
+@Internal
 public interface BackupOutbox
 {
     /**

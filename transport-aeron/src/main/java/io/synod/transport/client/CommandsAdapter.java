@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.codecs.client.BackupPartDecoder;
 import io.synod.codecs.client.CommandsDecoder;
 import io.synod.codecs.client.FeedStateDecoder;
@@ -14,6 +15,7 @@ import io.synod.transport.FrameLayout;
  * Decodes the commands that members send to a subscribed client, with the same checks as {@link ReplyAdapter}. Does
  * not allocate. Not thread-safe.
  */
+@Internal
 public final class CommandsAdapter extends CountedFrames
 {
     private final CommandsDecoder commands = new CommandsDecoder();

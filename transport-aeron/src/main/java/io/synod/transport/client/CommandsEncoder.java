@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.codecs.client.BackupPartEncoder;
 import io.synod.codecs.client.FeedStateEncoder;
 import io.synod.protocol.Entry;
@@ -13,6 +14,7 @@ import io.synod.protocol.Verify;
  * Encodes commands and backups for one client. Does not allocate after construction, and does not copy commands. Not
  * thread-safe.
  */
+@Internal
 public final class CommandsEncoder implements CommandsOutbox, BackupOutbox
 {
     private static final int BLOCK_LENGTH = io.synod.codecs.client.CommandsEncoder.BLOCK_LENGTH;

@@ -3,7 +3,10 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /** Takes at the client what {@link CommandsOutbox} has sent. */
+@Internal
 public interface CommandsInbox
 {
     /**

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /** Sends the commands of one client's subscriptions, on a separate stream. */
+@Internal
 public interface CommandsOutbox
 {
     /** Sends a part of an entry's body. */

@@ -3,7 +3,10 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /** Sends frames from a member to one client, or from a client to one member. */
+@Internal
 public interface LinkSink
 {
     /**

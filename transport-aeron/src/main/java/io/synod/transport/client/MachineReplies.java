@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /** Numbers in queries to a state machine, and in the answers. */
+@Internal
 public final class MachineReplies
 {
     /** The longest answer, in bytes. */

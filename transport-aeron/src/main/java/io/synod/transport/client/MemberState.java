@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 
 /** The leader that a member knows, and the limits for clients. Mutable and reusable. */
+@Internal
 public final class MemberState
 {
     private long leaderBallot;

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /** The reasons why a member does not serve a client or a subscription. */
+@Internal
 public final class Refusals
 {
     /** The member serves the client. */

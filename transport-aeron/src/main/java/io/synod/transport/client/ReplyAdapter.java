@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.transport.CountedFrames;
 import io.synod.transport.FrameError;
@@ -12,6 +13,7 @@ import io.synod.transport.FrameError;
  * exactly one call; any other one is counted and dropped. The contents of a frame never cause an exception, and only a
  * status is allocated. Not thread-safe.
  */
+@Internal
 public final class ReplyAdapter extends CountedFrames
 {
     private final ClientFrameCheck check;

@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.codecs.client.AcksEncoder;
 import io.synod.codecs.client.AlarmEncoder;
 import io.synod.codecs.client.AnswerPartEncoder;
@@ -32,6 +33,7 @@ import io.synod.protocol.Verify;
  * Encodes the answers of a member to one client. After construction it allocates only for lists of members and names.
  * Does not copy results. Not thread-safe.
  */
+@Internal
 public final class ReplyEncoder implements ReplyOutbox
 {
     /** Length of a full message of acknowledgements, which fits into one datagram. */

@@ -3,10 +3,13 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * Takes the answers of members: {@code onAcks} gets what {@link ReplyOutbox#sendAcks} sent, and so on for each
  * message, with the same arguments and the id of the member.
  */
+@Internal
 public interface ReplyInbox
 {
     void onMemberState(int memberId, MemberState state);

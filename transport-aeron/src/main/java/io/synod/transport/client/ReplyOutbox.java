@@ -3,10 +3,13 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * Sends the answers of a member to one client. A call returns false if there is no room now: nothing was sent.
  * Arguments are copied before the call returns. {@link ReplyInbox} takes them at the client.
  */
+@Internal
 public interface ReplyOutbox
 {
     /** Sends the present leader and the limits of the cluster. */

@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.transport.CountedFrames;
 import io.synod.transport.FrameError;
 
@@ -11,6 +12,7 @@ import io.synod.transport.FrameError;
  * one call, or one for each command; any other one is counted and dropped. The contents of a frame never cause an
  * exception, and only the channel of a connect is allocated. Not thread-safe.
  */
+@Internal
 public final class RequestAdapter extends CountedFrames
 {
     private final ClientFrameCheck check;

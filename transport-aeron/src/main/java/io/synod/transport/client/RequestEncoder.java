@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.codecs.client.AppendBatchEncoder;
 import io.synod.codecs.client.AppendEncoder;
 import io.synod.codecs.client.AskAnswersEncoder;
@@ -28,6 +29,7 @@ import io.synod.codecs.client.UnsubscribeEncoder;
 import io.synod.protocol.ConfigException;
 
 /** Encodes the requests of a client to one member. Does not allocate after construction, and does not copy commands. */
+@Internal
 public final class RequestEncoder implements RequestOutbox
 {
     /** Length of the frame of an append without its command. */

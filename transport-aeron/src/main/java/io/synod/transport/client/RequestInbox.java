@@ -3,10 +3,13 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * Takes the requests of clients: {@code onConnect} gets what {@link RequestOutbox#sendConnect} sent, and so on for each
  * message, with the same arguments and the id of the connection.
  */
+@Internal
 public interface RequestInbox
 {
     /** Greatest length of a response channel in bytes. */

@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
@@ -17,6 +18,7 @@ import io.synod.codecs.client.OpenSessionDecoder;
  * have a stream of their own, because a leader whose disk is slow leaves commands in their stream. Keep-alives and
  * queries that waited behind them would make the client look for another leader.
  */
+@Internal
 public final class RequestOrder
 {
     private RequestOrder()

@@ -3,11 +3,14 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.annotation.Internal;
+
 /**
  * Sends the requests of a client to one member. A call returns false if there is no room now: nothing was sent, and the
  * caller tries again later. Requests may get lost if the member fails, but none arrives twice or out of order.
  * {@link RequestInbox} takes them at the member.
  */
+@Internal
 public interface RequestOutbox
 {
     /**

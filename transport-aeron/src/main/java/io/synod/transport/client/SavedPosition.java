@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /**
  * Where a named subscription goes on, as a member tells it.
  *
@@ -9,6 +11,7 @@ package io.synod.transport.client;
  * @param savedNs         replicated time at which it was saved last, in nanoseconds since 1970.
  * @param decidedSequence the last that the member knows to be decided; 0 if there is none.
  */
+@Internal
 public record SavedPosition(String name, long nextSequence, long savedNs, long timeNs, long decidedSequence)
 {
     /** There is no further name. */

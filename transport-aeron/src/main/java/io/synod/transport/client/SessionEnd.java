@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.annotation.Internal;
+
 /** The reasons why a session is not open. */
+@Internal
 public final class SessionEnd
 {
     /** Its owner closed it. */

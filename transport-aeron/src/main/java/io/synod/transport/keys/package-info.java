@@ -15,4 +15,7 @@
  *
  * May import: protocol.
  */
+@Internal
 package io.synod.transport.keys;
+
+import io.synod.annotation.Internal;

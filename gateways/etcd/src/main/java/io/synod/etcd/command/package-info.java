@@ -5,4 +5,7 @@
  *
  * <p>May import: {@code io.synod.etcd}, {@code io.synod.tools} and everything below them.
  */
+@Internal
 package io.synod.etcd.command;
+
+import io.synod.annotation.Internal;

@@ -9,4 +9,7 @@
  *
  * May import: gRPC, Netty and etcd's messages, nothing of Synod.
  */
+@Internal
 package io.synod.etcd.http;
+
+import io.synod.annotation.Internal;

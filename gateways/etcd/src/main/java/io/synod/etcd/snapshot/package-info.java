@@ -5,4 +5,7 @@
  *
  * <p>May import: etcd's messages, nothing of Synod.
  */
+@Internal
 package io.synod.etcd.snapshot;
+
+import io.synod.annotation.Internal;

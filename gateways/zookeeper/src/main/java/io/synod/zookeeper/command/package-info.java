@@ -4,4 +4,7 @@
  *
  * <p>May import: {@code io.synod.zookeeper}, and all that tools may.
  */
+@Internal
 package io.synod.zookeeper.command;
+
+import io.synod.annotation.Internal;

@@ -9,4 +9,7 @@
  *
  * May import: {@code io.synod.tree}, nothing else of Synod.
  */
+@Internal
 package io.synod.zookeeper.snapshot;
+
+import io.synod.annotation.Internal;

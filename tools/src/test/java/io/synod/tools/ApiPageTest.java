@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.testkit.ApiSources;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The marks in the code and the manual's API page agree with {@code synod.publicSources} in the poms. */
+@Tag("once")
+final class ApiPageTest
+{
+    private static final Path ROOT = SourceTree.root();
+    private static final Path PAGE = ROOT.resolve("docs/reference/api.md");
+    private static final String GENERATED = "<!-- generated -->\n";
+    /** The test kit cannot depend on the annotation's module, so its Javadoc carries the mark. */
+    private static final Pattern MARK = Pattern.compile("(?m)^(@Internal$| \\* Internal: )");
+
+    private static List<String> find(final String pattern, final Path module) throws IOException
+    {
+        return Pattern.compile(pattern).matcher(Files.readString(module.resolve("pom.xml"))).results()
+            .map(found -> found.group(1)).toList();
+    }
+
+    private static List<Path> publishedModules() throws IOException
+    {
+        final List<Path> published = new ArrayList<>();
+        for (final String module : find("<module>(.*)</module>", ROOT))
+        {
+            if (find("(<packaging>pom|<maven.deploy.skip>true)", ROOT.resolve(module)).isEmpty())
+            {
+                published.add(ROOT.resolve(module));
+            }
+        }
+        return published;
+    }
+
+    private static boolean isMarked(final Path source) throws IOException
+    {
+        return MARK.matcher(Files.readString(source) + Files.readString(source.resolveSibling("package-info.java")))
+            .find();
+    }
+
+    @Test
+    void everyPublicTypeIsEitherListedAsApiOrMarkedInternal() throws IOException
+    {
+        final List<String> wrong = new ArrayList<>();
+        for (final Path module : publishedModules())
+        {
+            final List<String> listed = ApiSources.listedTypes(module);
+            for (final String type : ApiSources.publicTypes(module))
+            {
+                final boolean isMarked = isMarked(ApiSources.sourceOf(module, type));
+                if (isMarked == listed.contains(type))
+                {
+                    wrong.add(type + (isMarked ? " is both" : " is neither"));
+                }
+            }
+        }
+        assertEquals("", String.join("\n", wrong), "either list a public type in synod.publicSources of its pom.xml, " +
+            "or put @Internal on the type or on its package");
+    }
+
+    @Test
+    void thePageListsTheApi() throws IOException
+    {
+        final String page = Files.readString(PAGE);
+        final StringBuilder generated = new StringBuilder(page.substring(0, page.indexOf(GENERATED)))
+            .append(GENERATED).append("\n| Artifact | Package | Types |\n|---|---|---|\n");
+        for (final Path module : publishedModules())
+        {
+            final Map<String, List<String>> packages = new TreeMap<>();
+            for (final String type : ApiSources.listedTypes(module))
+            {
+                final int dot = type.lastIndexOf('.');
+                packages.computeIfAbsent(type.substring(0, dot), name -> new ArrayList<>())
+                    .add(type.substring(dot + 1));
+            }
+            String artifact = " `" + find("</parent>\\s*<artifactId>(.*)</artifactId>", module).get(0) + "`";
+            for (final Map.Entry<String, List<String>> types : packages.entrySet())
+            {
+                generated.append('|').append(artifact).append(" | `").append(types.getKey()).append("` | `")
+                    .append(String.join("`, `", types.getValue())).append("` |\n");
+                artifact = "";
+            }
+        }
+        if (Boolean.getBoolean("synod.regenerate"))
+        {
+            Files.writeString(PAGE, generated);
+        }
+        assertEquals(generated.toString(), Files.readString(PAGE), "docs/reference/api.md is out of date. " +
+            "Regenerate it: ./mvnw test -pl tools -am -Dtest=ApiPageTest -Dsynod.regenerate=true");
+    }
+}
