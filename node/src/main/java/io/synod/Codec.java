@@ -6,6 +6,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Converts values to commands and back. Several threads may call a codec at the same time. With Jackson:
@@ -35,6 +36,47 @@ public interface Codec<T>
      * @throws Exception if the command cannot be decoded. The subscription reports a {@link DecodingException}.
      */
     T decode(byte[] command) throws Exception;
+
+    /**
+     * Returns a handler that decodes each command, and throws {@link DecodingException} if it cannot. The subscription
+     * then stays at that command.
+     *
+     * @param onMessage receives the decoded commands.
+     */
+    default CommandHandler handler(final Consumer<Message<T>> onMessage)
+    {
+        return handler(onMessage, failure ->
+        {
+            throw failure;
+        });
+    }
+
+    /**
+     * Returns a handler that decodes each command, and lets the application decide about those that it cannot decode.
+     *
+     * @param onMessage receives the decoded commands.
+     * @param onFailure receives the failures, in order with the messages. If it returns, the subscription continues
+     *                  with the next command. If it throws, the subscription stays at the failed command.
+     */
+    default CommandHandler handler(final Consumer<Message<T>> onMessage, final Consumer<DecodingException> onFailure)
+    {
+        Objects.requireNonNull(onMessage, "onMessage");
+        Objects.requireNonNull(onFailure, "onFailure");
+        return (sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            final Message<T> message;
+            try
+            {
+                message = Message.decode(this, sequence, timeNs, sessionId, buffer, offset, length);
+            }
+            catch (final DecodingException ex)
+            {
+                onFailure.accept(ex);
+                return;
+            }
+            onMessage.accept(message);
+        };
+    }
 
     /** Returns the codec that passes bytes through unchanged. */
     static Codec<byte[]> bytes()

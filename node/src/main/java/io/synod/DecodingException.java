@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
-/** Thrown when a {@link Codec} cannot decode a command of the log. The cause is the codec's exception. */
-public final class DecodingException extends IllegalStateException
+import io.synod.failure.Reason;
+
+/**
+ * Thrown when a {@link Codec} cannot decode a command of the log. The cause is the codec's exception. The subscription
+ * stays at that command; {@link Codec#handler(java.util.function.Consumer, java.util.function.Consumer)} continues
+ * after it.
+ */
+public final class DecodingException extends SynodException
 {
     private static final long serialVersionUID = 1;
 
@@ -18,7 +24,8 @@ public final class DecodingException extends IllegalStateException
      */
     public DecodingException(final long sequence, final byte[] command, final Throwable cause)
     {
-        super("command " + sequence + " (" + command.length + " bytes) cannot be decoded: " + cause, cause);
+        super(Reason.UNDECODABLE, "command " + sequence + " (" + command.length + " bytes) cannot be decoded. Fix " +
+            "the codec, or continue after it with codec.handler(onMessage, onFailure). Cause: " + cause, cause);
         this.sequence = sequence;
         this.command = command.clone();
     }

@@ -2,10 +2,12 @@
 package io.synod;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * A replicated log that puts the commands of all clients into one total order. It is implemented by the embedded
@@ -89,6 +91,78 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
+     * Reads the log from a start position, without gaps or duplicates.
+     * <p>
+     * For {@link Start#now} and {@link Start#time}, this method blocks while it looks up the position, for at most 30
+     * seconds. The lookup requires members of release 0.1.0 or later, and {@link Start#now} requires a leader.
+     *
+     * @param start   where to start.
+     * @param handler receives the commands.
+     * @return a subscription that delivers commands when it is polled.
+     * @throws SynodException if the lookup times out, the members are too old for it, or this thread is interrupted.
+     */
+    default Subscription subscribe(final Start start, final CommandHandler handler)
+    {
+        Objects.requireNonNull(handler, "handler");
+        return switch (start.kind())
+        {
+            case BEGINNING -> new FromBeginning(this, handler);
+            case SEQUENCE -> subscribe(start.sequence(), handler);
+            case NOW, TIME -> throw new UnsupportedOperationException(
+                getClass().getName() + " does not support " + start);
+        };
+    }
+
+    /**
+     * Like {@link #subscribe(String, CommandHandler)}, but a name without a saved position starts at the given one. If
+     * the name has a saved position, the subscription resumes there, and {@code start} has no effect.
+     * <p>
+     * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
+     * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A start in the future is not
+     * saved: a name with a future time is saved at the end of the log, and a name with a future sequence is saved only
+     * when the log reaches that sequence.
+     *
+     * @param name    1 to 64 printable ASCII characters, without spaces.
+     * @param start   where to start if the name is new.
+     * @param handler receives the commands.
+     * @return a subscription that delivers commands when it is polled.
+     * @throws SynodException if the lookup times out, the leader is too old for it, or this thread is interrupted.
+     */
+    default Subscription subscribe(final String name, final Start start, final CommandHandler handler)
+    {
+        Objects.requireNonNull(handler, "handler");
+        if (start.kind() != Start.Kind.BEGINNING)
+        {
+            throw new UnsupportedOperationException(getClass().getName() + " does not support a name with " + start);
+        }
+        return subscribe(name, handler);
+    }
+
+    /**
+     * Like {@link #subscribe(Start, CommandHandler)}, but decodes the commands. If a command cannot be decoded,
+     * {@link Subscription#poll} throws {@link DecodingException}, and the subscription stays at that command. To
+     * continue after such commands, subscribe with {@link Codec#handler(Consumer, Consumer)} instead.
+     *
+     * @param <T> the type of the values.
+     */
+    default <T> Subscription subscribe(final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
+    {
+        return subscribe(start, codec.handler(onMessage));
+    }
+
+    /**
+     * Like {@link #subscribe(String, Start, CommandHandler)}, but decodes the commands as
+     * {@link #subscribe(Start, Codec, Consumer)} does.
+     *
+     * @param <T> the type of the values.
+     */
+    default <T> Subscription subscribe(
+        final String name, final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
+    {
+        return subscribe(name, start, codec.handler(onMessage));
+    }
+
+    /**
      * Appends a command. This is the simplest way to append; {@link #newAppender} has lower latency. An I/O thread
      * sends the commands in call order. If several thousand commands are unacknowledged, this method blocks until there
      * is capacity.
@@ -107,6 +181,37 @@ public interface OrderedLog extends AutoCloseable
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     CompletableFuture<Long> append(byte[] command) throws InterruptedException;
+
+    /**
+     * Encodes a value on the calling thread, and appends it like {@link #append(byte[])}.
+     *
+     * @param value the value; not null.
+     * @param codec encodes the value.
+     * @param <T>   the type of the value.
+     * @return the command's sequence. If the codec fails, nothing is appended, and the future fails with an
+     *         {@link IllegalArgumentException} whose cause is the codec's exception.
+     * @throws InterruptedException if this thread is interrupted while it encodes or waits for capacity.
+     */
+    default <T> CompletableFuture<Long> append(final T value, final Codec<T> codec) throws InterruptedException
+    {
+        Objects.requireNonNull(value, "value");
+        Objects.requireNonNull(codec, "codec");
+        final byte[] command;
+        try
+        {
+            command = Objects.requireNonNull(codec.encode(value), "the codec returned null");
+        }
+        catch (final InterruptedException ex)
+        {
+            throw ex;
+        }
+        catch (final Exception ex)
+        {
+            return CompletableFuture.failedFuture(new IllegalArgumentException(
+                "a " + value.getClass().getName() + " cannot be encoded, so it was not appended: " + ex, ex));
+        }
+        return append(command);
+    }
 
     /**
      * Appends a command like {@link #append}, and returns the state machine's result. All members must host the state

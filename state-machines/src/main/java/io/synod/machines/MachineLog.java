@@ -11,6 +11,7 @@ import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.Querier;
+import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.machines.refusal.NoMachine;
 
@@ -79,6 +80,20 @@ public final class MachineLog implements OrderedLog
         final String subscriptionName, final long fromSequence, final CommandHandler handler)
     {
         return log.subscribe(subscriptionName, fromSequence, onlyOwn(handler));
+    }
+
+    /** Filters like {@link #subscribe(long, CommandHandler)}. */
+    @Override
+    public Subscription subscribe(final Start start, final CommandHandler handler)
+    {
+        return log.subscribe(start, onlyOwn(handler));
+    }
+
+    /** Filters like {@link #subscribe(long, CommandHandler)}. */
+    @Override
+    public Subscription subscribe(final String subscriptionName, final Start start, final CommandHandler handler)
+    {
+        return log.subscribe(subscriptionName, start, onlyOwn(handler));
     }
 
     private CommandHandler onlyOwn(final CommandHandler handler)

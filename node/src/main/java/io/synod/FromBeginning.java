@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+/**
+ * A subscription that starts at the oldest retained command. It asks for command 1, and follows the truncations that
+ * the log reports until it has delivered a command. After that, a truncation is a gap, and the caller gets the error.
+ */
+final class FromBeginning implements Subscription
+{
+    private final OrderedLog log;
+    private final CommandHandler handler;
+    private volatile Subscription commands;
+    private volatile boolean isClosed;
+    private long fromSequence = 1;
+    private boolean hasDelivered;
+
+    FromBeginning(final OrderedLog log, final CommandHandler handler)
+    {
+        this.log = log;
+        this.handler = (sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            hasDelivered = true;
+            handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+        };
+        commands = log.subscribe(fromSequence, this.handler);
+    }
+
+    @Override
+    public int poll(final int limit)
+    {
+        while (true)
+        {
+            try
+            {
+                return commands.poll(limit);
+            }
+            catch (final LogTruncatedException ex)
+            {
+                restartAfter(ex);
+            }
+        }
+    }
+
+    private void restartAfter(final LogTruncatedException truncation)
+    {
+        // A filtered view of the log moves forward without calling the handler.
+        if (hasDelivered || commands.nextSequence() != fromSequence)
+        {
+            throw truncation;
+        }
+        final Subscription truncated = commands;
+        commands = log.subscribe(truncation.firstSequence(), handler);
+        fromSequence = truncation.firstSequence();
+        truncated.close();
+        if (isClosed)
+        {
+            // Another thread has closed the previous subscription.
+            commands.close();
+        }
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return commands.isServed();
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return commands.nextSequence();
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        commands.close();
+    }
+}
