@@ -105,6 +105,12 @@ final class Load implements AutoCloseable
         return sessions.stream().mapToLong(LoadSession::acked).sum();
     }
 
+    /** The greatest sequence that was acknowledged. The load must be settled. */
+    long lastSequence()
+    {
+        return sessions.stream().flatMap(session -> session.outcomes().stream()).reduce(0L, Math::max);
+    }
+
     long unknown()
     {
         return sessions.stream().mapToLong(LoadSession::unknown).sum();

@@ -37,7 +37,7 @@ final class Orders
     /** The same, for clients that are somewhere else. */
     static long check(final ProcessCluster cluster, final Load load, final Clients clients)
     {
-        final long length = cluster.awaitEven();
+        final long length = cluster.awaitEven(load);
         final long[] order = read(0, length, clients.to(cluster.member(0)));
         for (int i = 1; i < cluster.size(); i++)
         {

@@ -253,11 +253,14 @@ final class ProcessCluster implements AutoCloseable
         }
     }
 
-    /** Waits until every member that runs knows all that the one that knows most does. */
-    long awaitEven()
+    /**
+     * Waits until all running members have decided the same commands, including all that a settled load has seen
+     * acknowledged. Equal counters alone prove nothing, because members write them only ten times a second.
+     */
+    long awaitEven(final Load load)
     {
-        final long[] greatest = { 0 };
-        await("all members know the same", () ->
+        final long[] greatest = { load.lastSequence() };
+        await(() -> "all members have decided " + greatest[0] + " commands", () ->
         {
             long least = Long.MAX_VALUE;
             for (int i = 0; i < processes.length; i++)

@@ -72,7 +72,7 @@ final class SubscribersTest
                 readers.awaitAllServed();
                 final double rateWith = load.rate(TURN_NS, readers::poll);
                 load.settle();
-                final long length = cluster.awaitEven();
+                final long length = cluster.awaitEven(load);
                 final long behind = length - readers.poll();
                 final long settledNs = System.nanoTime();
                 awaitThrough(length, "all but one", readers::poll);
