@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.keys;
 
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 
 import javax.crypto.AEADBadTagException;
@@ -14,7 +13,7 @@ final class Aead
 {
     static final int TAG_LENGTH = 16;
     static final int NOT_AUTHENTIC = -1;
-    private static final int NONCE_LENGTH = 12;
+    static final int NONCE_LENGTH = 12;
 
     private final SecretKeySpec key;
     private final Cipher cipher;
@@ -30,12 +29,6 @@ final class Aead
         {
             throw new IllegalStateException("this JDK has no AES/GCM, which all have to have", ex);
         }
-    }
-
-    /** The nonce of a number that never comes again with this key. */
-    static byte[] nonce(final long number)
-    {
-        return ByteBuffer.allocate(NONCE_LENGTH).putLong(NONCE_LENGTH - Long.BYTES, number).array();
     }
 
     /** Seals {@code in} behind the head that {@code out} begins with. Returns the length of both with the tag. */

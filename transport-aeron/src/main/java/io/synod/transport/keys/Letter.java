@@ -23,7 +23,7 @@ final class Letter
 
     private static final int RANDOM_LENGTH = 16;
     private static final int FIXED_LENGTH = 13;
-    private static final byte[] NONCE = Aead.nonce(0);
+    private static final byte[] NONCE = new byte[Aead.NONCE_LENGTH];
 
     private Letter()
     {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.keys;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * All datagrams between two processes since they greeted each other. Both gave random bytes to the keys, so that
@@ -20,11 +23,13 @@ public final class Session
     static final byte TYPE = 2;
     static final int HEAD_LENGTH = 24;
     /** How many bytes sealing adds to a datagram. */
-    static final int OVERHEAD = HEAD_LENGTH + Aead.TAG_LENGTH;
+    public static final int OVERHEAD = HEAD_LENGTH + Aead.TAG_LENGTH;
 
     private static final int SESSION_OFFSET = 8;
     private static final int NUMBER_OFFSET = 16;
     private static final int AGE_SHIFT = 24;
+    private static final long PREFIX = (long)Letter.MAGIC << Integer.SIZE | TYPE << 3 * Byte.SIZE;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /** The secret of the cluster that it goes back to. */
     final int secretId;
@@ -35,6 +40,7 @@ public final class Session
     private final Line sent;
     private final Line received;
     private final ReplayWindow window = new ReplayWindow();
+    private final byte[] nonce = new byte[Aead.NONCE_LENGTH];
     private long lastNumber;
     private long heardNs;
     /** The one whose place it is to take; null if there is none, or it has done so. */
@@ -140,25 +146,38 @@ public final class Session
     int seal(final byte[] in, final int length, final byte[] out)
     {
         lastNumber++;
-        ByteBuffer.wrap(out).putInt(Letter.MAGIC).put(TYPE).put((byte)0).putShort((short)0)
-            .putLong(remoteId).putLong(lastNumber);
-        return sent.key(lastNumber).seal(Aead.nonce(lastNumber), HEAD_LENGTH, in, length, out);
+        LONGS.set(out, 0, PREFIX);
+        LONGS.set(out, SESSION_OFFSET, remoteId);
+        LONGS.set(out, NUMBER_OFFSET, lastNumber);
+        return sent.key(lastNumber).seal(nonceOf(out), HEAD_LENGTH, in, length, out);
+    }
+
+    /** The nonce is the datagram's number, after four zero bytes. Valid until the next call. */
+    private byte[] nonceOf(final byte[] datagram)
+    {
+        System.arraycopy(datagram, NUMBER_OFFSET, nonce, Aead.NONCE_LENGTH - Long.BYTES, Long.BYTES);
+        return nonce;
+    }
+
+    static boolean hasMagic(final byte[] datagram)
+    {
+        return (int)((long)LONGS.get(datagram, 0) >>> Integer.SIZE) == Letter.MAGIC;
     }
 
     static long idIn(final byte[] datagram)
     {
-        return ByteBuffer.wrap(datagram).getLong(SESSION_OFFSET);
+        return (long)LONGS.get(datagram, SESSION_OFFSET);
     }
 
     /** Opens {@code in}; returns the length of {@code out}, or {@link Aead#NOT_AUTHENTIC}, also if it came before. */
     int open(final byte[] in, final int length, final byte[] out, final long nowNs)
     {
-        final long number = ByteBuffer.wrap(in).getLong(NUMBER_OFFSET);
+        final long number = (long)LONGS.get(in, NUMBER_OFFSET);
         if (!window.isNew(number))
         {
             return Aead.NOT_AUTHENTIC;
         }
-        final int opened = received.key(number).open(Aead.nonce(number), HEAD_LENGTH, in, length, out);
+        final int opened = received.key(number).open(nonceOf(in), HEAD_LENGTH, in, length, out);
         if (opened != Aead.NOT_AUTHENTIC)
         {
             window.add(number);

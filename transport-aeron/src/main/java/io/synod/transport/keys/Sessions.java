@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
+import org.agrona.collections.Long2ObjectHashMap;
+
 /**
  * Seals what a process sends and opens what it receives. Greets an address before the first datagram goes there, and
  * again when nothing comes from it, because it may have been started anew, or when there is a newer secret than that of
@@ -47,7 +49,7 @@ public final class Sessions
 
     private Keys keys;
     private final SecureRandom random = new SecureRandom();
-    private final Map<Long, Session> sessions = new HashMap<>();
+    private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
     private final Map<Long, Session> unconfirmed = new LinkedHashMap<>()
     {
         @Override
@@ -59,6 +61,7 @@ public final class Sessions
     private final Map<InetSocketAddress, Contact> contacts = new HashMap<>();
     /** The latest session in which something came from an address, for replies to it. */
     private final Map<InetSocketAddress, Session> heard = new HashMap<>();
+    /** The JDK encrypts arrays only. With direct buffers it makes its own copies, which are slower and allocate. */
     private final byte[] in = new byte[MAX_LENGTH];
     private final byte[] out = new byte[MAX_LENGTH];
     private final UnknownSecrets unknownSecrets = new UnknownSecrets();
@@ -123,6 +126,21 @@ public final class Sessions
         final ByteBuffer sealed,
         final long nowNs)
     {
+        final Session session = sessionWith(datagram, to, socket, nowNs);
+        if (session != null)
+        {
+            seal(session, datagram, sealed);
+        }
+        return session != null;
+    }
+
+    /**
+     * The session in which to seal datagrams for an address, which is greeted if that is due. Null if there is none
+     * yet; a short {@code datagram} is then kept, and sent as soon as there is one.
+     */
+    public synchronized Session sessionWith(
+        final ByteBuffer datagram, final InetSocketAddress to, final Socket socket, final long nowNs)
+    {
         final Contact contact = contacts.computeIfAbsent(to, unknown -> new Contact());
         final Session session = contact.session;
         final boolean isSilent = session == null || nowNs - session.heardNs() > SILENT_NS;
@@ -131,17 +149,12 @@ public final class Sessions
         {
             greet(contact, keys.secretId(isSilent ? contact.attempts++ : 0), to, socket, nowNs);
         }
-        if (session == null)
+        if (session == null && datagram.remaining() <= MAX_WAITING)
         {
-            if (datagram.remaining() <= MAX_WAITING)
-            {
-                contact.waiting = new byte[datagram.remaining()];
-                datagram.get(datagram.position(), contact.waiting);
-            }
-            return false;
+            contact.waiting = new byte[datagram.remaining()];
+            datagram.get(datagram.position(), contact.waiting);
         }
-        seal(session, datagram, sealed);
-        return true;
+        return session;
     }
 
     /** Seals a reply to what came from an address. Returns false if nothing authentic has come from there. */
@@ -159,9 +172,19 @@ public final class Sessions
     /** Seals a datagram for the other side of a session, or of the one that has taken its place. */
     public synchronized void seal(final Session session, final ByteBuffer datagram, final ByteBuffer sealed)
     {
-        final int length = datagram.remaining();
-        datagram.get(datagram.position(), in, 0, length);
-        sealed.clear().put(out, 0, session.newest().seal(in, length, out)).flip();
+        append(session, datagram, datagram.position(), datagram.remaining(), sealed.clear());
+        sealed.flip();
+    }
+
+    /**
+     * Seals a part of {@code source} as one datagram of a session, or of its successor, and writes it at the position
+     * of {@code burst}. That position advances by {@code length} + {@link Session#OVERHEAD}.
+     */
+    public synchronized void append(
+        final Session session, final ByteBuffer source, final int offset, final int length, final ByteBuffer burst)
+    {
+        source.get(offset, in, 0, length);
+        burst.put(out, 0, session.newest().seal(in, length, out));
     }
 
     private void greet(
@@ -201,16 +224,44 @@ public final class Sessions
         final UnaryOperator<ByteBuffer> plain,
         final long nowNs)
     {
-        final int length = datagram.position();
-        datagram.get(0, in, 0, length);
-        if (length > Session.OVERHEAD && ByteBuffer.wrap(in).getInt() == Letter.MAGIC && in[4] == Session.TYPE)
+        return open(datagram, 0, datagram.position(), datagram, from, socket, plain, nowNs);
+    }
+
+    /**
+     * Opens a part of {@code source} as one datagram. If the result is not null, the content is in {@code opened}, from
+     * 0 to its position. The two buffers may be the same.
+     */
+    public synchronized Session open(
+        final ByteBuffer source,
+        final int offset,
+        final int length,
+        final ByteBuffer opened,
+        final InetSocketAddress from,
+        final Socket socket,
+        final UnaryOperator<ByteBuffer> plain,
+        final long nowNs)
+    {
+        source.get(offset, in, 0, length);
+        final boolean hasMagic = length >= Integer.BYTES && Session.hasMagic(in);
+        if (hasMagic && length > Session.OVERHEAD && in[Integer.BYTES] == Session.TYPE)
         {
-            return openSealed(datagram, from, length, nowNs);
+            return openSealed(opened, from, length, nowNs);
         }
-        if (keys.isOpen() && (length < Integer.BYTES || ByteBuffer.wrap(in).getInt() != Letter.MAGIC))
+        if (!hasMagic && keys.isOpen())
         {
+            opened.clear().put(in, 0, length);
             return NO_KEYS;
         }
+        return openLetter(length, from, socket, plain, nowNs);
+    }
+
+    private Session openLetter(
+        final int length,
+        final InetSocketAddress from,
+        final Socket socket,
+        final UnaryOperator<ByteBuffer> plain,
+        final long nowNs)
+    {
         final Letter.Opened letter = Letter.open(keys, ByteBuffer.wrap(in, 0, length));
         if (letter == null)
         {
@@ -237,14 +288,16 @@ public final class Sessions
     private Session openSealed(
         final ByteBuffer datagram, final InetSocketAddress from, final int length, final long nowNs)
     {
-        final Session session = session(Session.idIn(in));
+        final Session confirmed = sessions.get(Session.idIn(in));
+        final Session session = confirmed == null ? unconfirmed.get(Session.idIn(in)) : confirmed;
         final int opened = session == null ? Aead.NOT_AUTHENTIC : session.open(in, length, out, nowNs);
         if (opened == Aead.NOT_AUTHENTIC)
         {
             return refuse(from);
         }
-        if (unconfirmed.remove(session.id()) != null)
+        if (confirmed == null)
         {
+            unconfirmed.remove(session.id());
             session.takeOver();
             forgetSilent(nowNs);
             sessions.put(session.id(), session);

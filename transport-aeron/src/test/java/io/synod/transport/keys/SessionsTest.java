@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,65 @@ final class SessionsTest
         assertEquals("accept", open(seal(member, other, "accept"), member, other));
         assertEquals("accepted", open(reply(other, member, "accepted"), other, member));
         assertTrue(receive(copy(seal(member, other, "accept")), member, other).party().isMember());
+    }
+
+    @Test
+    void eachDatagramOfABurstIsOpenedSeparately()
+    {
+        greet(member, other);
+        final ByteBuffer term = ByteBuffer.allocateDirect(100).put("..onetwosix..".getBytes(US_ASCII)).flip();
+        final ByteBuffer burst = ByteBuffer.allocateDirect(1000);
+        final Session session = member.sessions.sessionWith(term, other.address, null, nowNs);
+        for (int offset = 2; offset < 11; offset += 3)
+        {
+            member.sessions.append(session, term, offset, 3, burst);
+        }
+        final int length = 3 + Session.OVERHEAD;
+        assertEquals(3 * length, burst.position());
+        assertEquals(13, term.remaining());
+        burst.put(2 * length - 1, (byte)~burst.get(2 * length - 1));
+
+        assertEquals("six", openPart(burst, 2 * length, length, other));
+        assertNull(openPart(burst, length, length, other), "its tag was changed");
+        assertEquals("one", openPart(burst, 0, length, other));
+        assertNull(openPart(burst, 0, length, other), "a replay");
+        assertEquals(3 * length, burst.position());
+    }
+
+    @Test
+    void anUnencryptedPartOfABurstIsPassedOnOnlyByAnOpenCluster()
+    {
+        final Side open = new Side(4, new Keys(Party.MEMBER, cluster.secrets, Map.of(), true));
+        final ByteBuffer burst = ByteBuffer.wrap("SYNKplain".getBytes(US_ASCII));
+
+        assertEquals("plain", openPart(burst, 4, 5, open));
+        assertNull(openPart(burst, 0, 9, open), "it claims to be encrypted");
+        assertEquals("SYN", openPart(burst, 0, 3, open));
+        assertNull(openPart(burst, 4, 5, other));
+    }
+
+    private String openPart(final ByteBuffer burst, final int offset, final int length, final Side to)
+    {
+        final ByteBuffer opened = ByteBuffer.allocateDirect(100).position(7);
+        return to.sessions.open(burst, offset, length, opened, member.address, null, null, nowNs) == null ? null :
+            US_ASCII.decode(opened.flip()).toString();
+    }
+
+    /** The expected bytes come from release 0.0.3. */
+    @Test
+    void datagramsHaveTheReleasedFormat()
+    {
+        final Session session = new Session(0, Party.MEMBER, new byte[Keys.LENGTH], true, 1, 0x8899AABBCCDDEEFFL, 0);
+        final byte[] plain = "append".getBytes(US_ASCII);
+        final byte[] sealed = new byte[plain.length + Session.OVERHEAD];
+
+        session.seal(plain, plain.length, sealed);
+        assertEquals("53594e4b020000008899aabbccddeeff0000000000000001b985bdc4d8631ccb8a060014f8aacc9cb7599ecb8641",
+            HexFormat.of().formatHex(sealed));
+        session.startAt(0x0102030405060707L);
+        session.seal(plain, plain.length, sealed);
+        assertEquals("53594e4b020000008899aabbccddeeff0102030405060708a9ff04eb693da55b8b86e2c15f69d90abc93b1c4bfe1",
+            HexFormat.of().formatHex(sealed));
     }
 
     @Test
