@@ -23,6 +23,8 @@ public final class CatchUp
     private long missedSlot = -1;
     private long behindSinceNs = NEVER;
     private long seenDecided = Slot.NONE;
+    /** When the open fetch was sent; {@code NEVER} once it has been answered. */
+    private long askedNs = NEVER;
 
     public CatchUp(final Outbox outbox, final Limits limits, final LinkTimes times)
     {
@@ -34,7 +36,7 @@ public final class CatchUp
 
     /**
      * Sends a fetch, if one is due. Without a hole that is only after a while, since the leader's stream usually brings
-     * the slots.
+     * the slots. The stream is not late while a hole or the leader's own response to a fetch has held it up.
      *
      * @param hasHole   whether the leader's stream will not bring the next slot.
      * @param chainFrom the first slot of this member's chain.
@@ -54,19 +56,28 @@ public final class CatchUp
             behindSinceNs = NEVER;
             return 0;
         }
-        if (behindSinceNs == NEVER || decidedThrough > seenDecided && !hasHole)
+        final int leaderId = MemberSet.first(leader);
+        final boolean isAnswered = decidedThrough + 1 >= requestLimit;
+        if (behindSinceNs == NEVER || decidedThrough > seenDecided && !hasHole ||
+            times.isMeasured(leaderId) && (hasHole || isAnswered && hasHeldUpStream(leaderId, nowNs)))
         {
             behindSinceNs = nowNs;
         }
         seenDecided = decidedThrough;
-        final boolean isStreamLate = nowNs - behindSinceNs >= streamTimeoutNs(MemberSet.first(leader), nowNs);
-        final boolean isAnswered = decidedThrough + 1 >= requestLimit;
+        askedNs = isAnswered ? NEVER : askedNs;
+        final boolean isStreamLate = nowNs - behindSinceNs >= streamTimeoutNs(leaderId, nowNs);
         if (!(hasHole || isStreamLate) || !isAnswered && !timer.isLost(nowNs))
         {
             return 0;
         }
         final long others = isAnswered ? ahead & ~leader : ahead;
         return ask(others != MemberSet.EMPTY ? others : ahead, decidedThrough + 1, chainFrom, nowNs);
+    }
+
+    /** Whether the leader's accepts may have been queued behind its response for as long as the stream may be late. */
+    private boolean hasHeldUpStream(final int leader, final long nowNs)
+    {
+        return askedNs != NEVER && timer.peer() == leader && nowNs - askedNs >= streamTimeoutNs(leader, nowNs);
     }
 
     private long streamTimeoutNs(final int leader, final long nowNs)
@@ -118,6 +129,7 @@ public final class CatchUp
         }
         timer.onAsked(peer, peers, fromSlot < requestLimit, nowNs);
         requestLimit = slotLimit;
+        askedNs = nowNs;
         return 1;
     }
 

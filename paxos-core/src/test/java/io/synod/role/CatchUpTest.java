@@ -112,6 +112,42 @@ final class CatchUpTest
         assertEquals(List.of("fetch -> 63 [5, 13)", "fetch -> 0 [5, 13)"), outbox.take());
     }
 
+    @Test
+    void givesTheStreamTimeOnceAHoleIsFilled()
+    {
+        final MeasuredLinks measured = new MeasuredLinks(TIMING);
+        final CatchUp distant = new CatchUp(outbox, LIMITS, measured.times);
+        measured.decided(100);
+        measured.hear(1, 2, 0, 1000);
+        distant.work(4, true, 13, 0b110, 0b010, 1000);
+        distant.onFilled(2, 11, 1000 + 2 * PATIENCE);
+        distant.work(11, true, 13, 0b110, 0b010, 1000 + 2 * PATIENCE);
+        distant.onFilled(2, 12, 1001 + 2 * PATIENCE);
+
+        assertEquals(0, distant.work(12, false, 13, 0b110, 0b010, 1001 + 2 * PATIENCE));
+        assertEquals(1, distant.work(12, false, 13, 0b110, 0b010, 1000 + 4 * PATIENCE));
+    }
+
+    @Test
+    void givesTheStreamTimeAfterALongResponseOfTheLeader()
+    {
+        assertEquals(1, fetchesAfterResponseOfLeader(2 * PATIENCE - 1));
+        assertEquals(0, fetchesAfterResponseOfLeader(2 * PATIENCE));
+    }
+
+    private int fetchesAfterResponseOfLeader(final long durationNs)
+    {
+        final MeasuredLinks measured = new MeasuredLinks(TIMING);
+        final CatchUp distant = new CatchUp(outbox, LIMITS, measured.times);
+        final long askedNs = 1000 + 2 * PATIENCE;
+        measured.decided(100);
+        measured.hear(1, 2, 0, 1000);
+        distant.work(4, false, 0, 0b010, 0b010, 1000);
+        assertEquals(1, distant.work(4, false, 0, 0b010, 0b010, askedNs));
+        distant.onFilled(1, 12, askedNs + durationNs);
+        return distant.work(12, false, 0, 0b010, 0b010, askedNs + durationNs);
+    }
+
     private int withHole(final long decidedThrough, final long ahead, final long leader, final long nowNs)
     {
         return catchUp.work(decidedThrough, true, 0, ahead, leader, nowNs);

@@ -82,7 +82,7 @@ final class ReplicationMutants
             "!timer.isLost(nowNs)",
             "requestLimit != Slot.NONE"),
         Mutant.of("A hole is never filled", "4.6, 11 V2; history 20", "role/CatchUp.java",
-            "nowNs - behindSinceNs >= streamTimeoutNs(MemberSet.first(leader), nowNs);",
+            "nowNs - behindSinceNs >= streamTimeoutNs(leaderId, nowNs);",
             "false;")
             .and("if (!(hasHole || isStreamLate)", "if (!isStreamLate"));
 
