@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.synod.annotation.Internal;
@@ -30,14 +31,23 @@ public final class SeedRunner
         this.threads = threads;
     }
 
-    /** Returns when all is done. The listener is told of each run, by one thread at a time, in no order of seeds. */
+    /** As {@link #run(List, BiConsumer)}, for {@link Scenario#FAULTS} alone. */
     public SimTotals run(final Consumer<SimReport> listener)
+    {
+        return run(List.of(Scenario.FAULTS), (scenario, report) -> listener.accept(report));
+    }
+
+    /**
+     * Returns when all is done. A single scenario runs all seeds that it allows; of several, each runs the seeds that
+     * it takes. The listener is told of each run, by one thread at a time, in no order of seeds.
+     */
+    public SimTotals run(final List<Scenario> scenarios, final BiConsumer<Scenario, SimReport> listener)
     {
         final SimTotals totals = new SimTotals();
         final List<Thread> workers = new ArrayList<>();
         for (int i = 0; i < threads; i++)
         {
-            final Thread worker = new Thread(() -> work(totals, listener), "seeds-" + i);
+            final Thread worker = new Thread(() -> work(scenarios, totals, listener), "seeds-" + i);
             worker.setUncaughtExceptionHandler((thread, thrown) ->
             {
                 stop();
@@ -63,7 +73,8 @@ public final class SeedRunner
         isStopped.set(true);
     }
 
-    private void work(final SimTotals totals, final Consumer<SimReport> listener)
+    private void work(
+        final List<Scenario> scenarios, final SimTotals totals, final BiConsumer<Scenario, SimReport> listener)
     {
         do
         {
@@ -72,11 +83,17 @@ public final class SeedRunner
             {
                 return;
             }
-            final SimReport report = SimRun.run(seed);
-            synchronized (totals)
+            for (final Scenario scenario : scenarios)
             {
-                totals.add(report);
-                listener.accept(report);
+                if (scenarios.size() == 1 ? scenario.allows(seed) : scenario.takes(seed))
+                {
+                    final SimReport report = scenario.run(seed, null);
+                    synchronized (totals)
+                    {
+                        totals.add(scenario, report);
+                        listener.accept(scenario, report);
+                    }
+                }
             }
         }
         while (!isStopped.get() && System.nanoTime() - deadlineNs < 0);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -34,7 +34,8 @@ final class SimPipes extends SimPart
     private final boolean[] isDown;
     private final long[] streamBytes;
     private final long[] repeatedBytes;
-    private final Set<Copy> copies = new HashSet<>();
+    /** The frame length of each entry that was sent. */
+    private final Map<Copy, Integer> copies = new HashMap<>();
     private final double loss;
     private final boolean hasBypass;
 
@@ -132,7 +133,7 @@ final class SimPipes extends SimPart
             final FillDecoder fill = new FillDecoder().wrap(frame, block, FillDecoder.BLOCK_LENGTH, version);
             copy = new Copy(to, lives[to], 0, fill.entry().slot());
         }
-        repeatedBytes[to] += copy == null || copies.add(copy) ? 0 : frame.capacity();
+        repeatedBytes[to] += copy == null || copies.put(copy, frame.capacity()) == null ? 0 : frame.capacity();
         streamBytes[to] += templateId == HeartbeatDecoder.TEMPLATE_ID ? 0 : frame.capacity();
     }
 
@@ -170,6 +171,15 @@ final class SimPipes extends SimPart
     long bytesTo(final int memberId)
     {
         return streamBytes[memberId];
+    }
+
+    /** The bytes of the accepts that leaders before a ballot sent to a member, without repetitions. */
+    long acceptBytesBefore(final long ballot, final int memberId)
+    {
+        return copies.entrySet().stream()
+            .filter(sent -> sent.getKey().to == memberId && sent.getKey().ballot != 0 && sent.getKey().ballot < ballot)
+            .mapToLong(Map.Entry::getValue)
+            .sum();
     }
 
     /** The bytes of accepts and fills that repeated an earlier one to the same member. */

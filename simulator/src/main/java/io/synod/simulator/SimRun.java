@@ -63,10 +63,10 @@ public final class SimRun
         return run(SimOptions.draw(seed), number -> true, null, SimNetwork::useKeys);
     }
 
-    /** Runs with members that measure their links. */
-    static SimReport runMeasured(final SimOptions options)
+    /** Runs with members that measure their links. {@code lines} may be null. */
+    static SimReport runMeasured(final SimOptions options, final Consumer<String> lines)
     {
-        return run(options, number -> true, null, SimNetwork::measure);
+        return run(options, number -> true, lines, SimNetwork::measure);
     }
 
     private static SimReport run(
@@ -99,7 +99,7 @@ public final class SimRun
             new SimReport(options.seed(), failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
     }
 
-    private static String at(final Throwable found)
+    static String at(final Throwable found)
     {
         return found.getStackTrace().length == 0 ? "" : " at " + found.getStackTrace()[0];
     }

@@ -22,6 +22,16 @@ public final class SimTotals
     private long installs;
     private long memberships;
     private long lateLeaders;
+    private long measuredRuns;
+    private long wideAreaRuns;
+
+    /** Adds a run of a scenario. */
+    public void add(final Scenario scenario, final SimReport report)
+    {
+        add(report);
+        measuredRuns += scenario == Scenario.MEASURED ? 1 : 0;
+        wideAreaRuns += scenario == Scenario.WIDE_AREA ? 1 : 0;
+    }
 
     /** Adds a run. */
     public void add(final SimReport report)
@@ -74,9 +84,10 @@ public final class SimTotals
             "%,d seeds in %.0f s on %d threads, %,d failures; a minute: %,.0f seeds, %,.0f elections, %,.0f crashes, " +
                 "%,.0f link changes, %,.0f commands; %,d steps, %,d messages; %,.0f times real time per core; " +
                 "%,d truncations, %,d snapshots from peers, %,d changes of members; " +
-                "%,d leaders later than 4 timeouts after the healing",
+                "%,d leaders later than 4 timeouts after the healing; %,d measured and %,d wide-area runs",
             seeds, seconds, threads, failures, 60 * seeds / seconds, 60 * elections / seconds, 60 * crashes / seconds,
             60 * linkChanges / seconds, 60 * commands / seconds, steps, messages,
-            virtualNs / 1e9 / seconds / threads, truncations, installs, memberships, lateLeaders);
+            virtualNs / 1e9 / seconds / threads, truncations, installs, memberships, lateLeaders, measuredRuns,
+            wideAreaRuns);
     }
 }

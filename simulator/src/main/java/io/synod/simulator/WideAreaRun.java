@@ -80,6 +80,10 @@ public final class WideAreaRun
         {
             failure = "Verify: " + found.getMessage();
         }
+        catch (final RuntimeException | AssertionError found)
+        {
+            failure = "Exception: " + found + SimRun.at(found);
+        }
         return SimRun.report(run.cluster, failure, false);
     }
 
@@ -102,9 +106,10 @@ public final class WideAreaRun
     {
         awaitLeader();
         keepLeader(5 * SECOND);
-        checkBytes((cluster.trace.elections() - 1) * options.limits().windowBytes());
+        final long firstBallot = ballot;
+        checkBytes(firstBallot, 0);
         restartOne();
-        checkBytes(options.limits().windowBytes());
+        checkBytes(firstBallot, options.limits().windowBytes());
         cluster.clients.checkEnd();
 
         keepLeaderUntil("V8", 60 * SECOND, () -> options.priorityOf(Ballot.memberId(ballot)) == 0);
@@ -182,8 +187,11 @@ public final class WideAreaRun
         }
     }
 
-    /** The allowance is for what a restart loses in flight, and what a new leader sends again. */
-    private void checkBytes(final long allowance)
+    /**
+     * Accepts of the rivals that the first stable leader has deposed do not count. The allowance is for what a restart
+     * loses in flight, and what a new leader sends again.
+     */
+    private void checkBytes(final long firstBallot, final long allowance)
     {
         final long offered = cluster.clients.offeredBytes;
         final long slack = 2L * options.limits().maxBatchLength();
@@ -191,7 +199,7 @@ public final class WideAreaRun
         long requestBytes = 0;
         for (final SimMember member : cluster.members)
         {
-            final long sent = pipes.bytesTo(member.memberId);
+            final long sent = pipes.bytesTo(member.memberId) - pipes.acceptBytesBefore(firstBallot, member.memberId);
             final int copies = MemberSet.contains(lagged, member.memberId) ? 2 : 1;
             Violation.check(sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance,
                 "B4", "bytes sent to a member, and bytes of commands", sent, offered);

@@ -43,19 +43,21 @@ final class SimulatorTest
         final int threads = Runtime.getRuntime().availableProcessors();
         final long seeds = Long.getLong("synod.seeds", isLimited ? SEEDS_OF_THE_BUILD : Integer.MAX_VALUE);
         final SeedRunner runner = new SeedRunner(fromSeed, seeds, (long)(minutes * 60e9), threads);
-        final AtomicReference<SimReport> failure = new AtomicReference<>();
+        final AtomicReference<String> failure = new AtomicReference<>();
         final Map<Long, Long> digests = new TreeMap<>();
         final long startNs = System.nanoTime();
         final long startCpuNs = cpuTimeNs();
+        // In a build, WideAreaTest runs the other scenarios.
+        final List<Scenario> scenarios = isLimited ? List.of(Scenario.FAULTS) : List.of(Scenario.values());
 
-        final SimTotals totals = runner.run(report ->
+        final SimTotals totals = runner.run(scenarios, (scenario, report) ->
         {
             if (report.isFailure())
             {
-                failure.compareAndSet(null, report);
+                failure.compareAndSet(null, scenario.command(report.seed()) + ": " + report.failure());
                 runner.stop();
             }
-            if (report.seed() % REPLAY_EVERY == 0 && digests.size() < MAX_REPLAYS)
+            if (scenario == Scenario.FAULTS && report.seed() % REPLAY_EVERY == 0 && digests.size() < MAX_REPLAYS)
             {
                 digests.put(report.seed(), report.digest());
             }
@@ -63,7 +65,7 @@ final class SimulatorTest
 
         final double seconds = (System.nanoTime() - startNs) / 1e9;
         System.out.println("simulator: from seed " + fromSeed + ", " + totals.describe(seconds, threads));
-        assertNull(failure.get(), () -> "./synod simulate --seed " + failure.get().seed());
+        assertNull(failure.get());
         assertTrue(totals.seeds() > 0);
         checkVolume(totals, (cpuTimeNs() - startCpuNs) / 1e9);
         final List<Long> differing = Replays.differing(digests);

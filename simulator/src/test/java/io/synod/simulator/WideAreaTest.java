@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import io.synod.role.Limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -31,26 +30,29 @@ final class WideAreaTest
         assertEquals(WideAreaRun.run(FIRST_SEED).digest(), WideAreaRun.run(FIRST_SEED).digest());
     }
 
-    /** With different priorities leadership would return, which these runs count as a needless election. */
+    @Test
+    void seedsThatOnceFailedDoNotFailAgain()
+    {
+        assertEquals(List.of(), failures(LongStream.of(1934, 2015), WideAreaRun::run));
+    }
+
     @Test
     void measuredTimeoutsSurviveAllFaults()
     {
-        final LongStream seeds = seeds(100).filter(seed -> SimOptions.draw(seed).priorityOf(1) == 0);
+        final LongStream seeds = seeds(100).filter(Scenario.MEASURED::allows);
 
-        assertEquals(List.of(), failures(seeds, seed -> SimRun.runMeasured(withLongCommands(seed))));
+        assertEquals(List.of(), failures(seeds, seed -> Scenario.MEASURED.run(seed, null)));
     }
 
-    /** In two of three seeds, a few entries in flight are enough for the leader to probe instead of resending. */
-    static SimOptions withLongCommands(final long seed)
+    @Test
+    void aSeriesOfSeedsRunsEveryScenario()
     {
-        final SimOptions drawn = SimOptions.draw(seed);
-        final Limits limits = drawn.limits();
-        final DiskOptions disks = drawn.disks();
-        return seed % 3 == 0 ? drawn : drawn
-            .withLimits(new Limits(limits.windowSlots(), 1 << 15, 6000, 5000, limits.maxSessions(),
-                limits.rememberedRequests(), limits.fetchSlots(), limits.decidedMarkSlots()))
-            .withDisks(new DiskOptions(1 << 17, disks.durability(), disks.rotten(), disks.rots(), disks.keptLength(),
-                1 << 17, disks.heldLength()));
+        final List<String> runs = new ArrayList<>();
+
+        new SeedRunner(31, 3, Long.MAX_VALUE / 2, 1)
+            .run(List.of(Scenario.values()), (scenario, report) -> runs.add(scenario + " " + report.seed()));
+
+        assertEquals(List.of("faults 31", "wide-area 31", "faults 32", "faults 33", "measured 33"), runs);
     }
 
     private static LongStream seeds(final long count)

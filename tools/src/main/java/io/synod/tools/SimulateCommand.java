@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Option;
 import io.synod.simulator.Fault;
 import io.synod.simulator.FaultPlan;
 import io.synod.simulator.Replays;
+import io.synod.simulator.Scenario;
 import io.synod.simulator.SeedRunner;
 import io.synod.simulator.Shrinker;
 import io.synod.simulator.SimOptions;
@@ -71,6 +73,13 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         description = "The number of seeds to run in parallel. Default: one per CPU.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
+    @Option(
+        names = "--scenario",
+        paramLabel = "NAME",
+        description = "Runs only this scenario: faults, measured or wide-area. Default: faults for a single seed, " +
+            "else all.")
+    private String scenarioName;
+
     @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
     private boolean isTraceWanted;
 
@@ -92,7 +101,37 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         {
             throw mistake("--trace and --keep need a single seed: give --seed N");
         }
-        return isSingle ? runOne() : runMany();
+        if (scenarioName == null)
+        {
+            return isSingle ? runOne() : runMany(List.of(Scenario.values()));
+        }
+        final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
+            .findAny()
+            .orElseThrow(() -> mistake("--scenario=" + scenarioName + " must be faults, measured or wide-area"));
+        if (!isSingle)
+        {
+            return runMany(List.of(scenario));
+        }
+        return scenario == Scenario.FAULTS ? runOne() : runOne(scenario);
+    }
+
+    private int runOne(final Scenario scenario)
+    {
+        if (kept != null)
+        {
+            throw mistake("--keep works only with --scenario faults");
+        }
+        if (!scenario.allows(seed))
+        {
+            throw mistake("--seed=" + seed + " gives members different priorities, which --scenario " + scenario +
+                " does not support: use a seed that is no multiple of 4");
+        }
+        final SimReport report = scenario.run(seed, isTraceWanted ? System.out::println : null);
+        if (!isTraceWanted)
+        {
+            System.out.println(report);
+        }
+        return report.isFailure() ? failed(scenario, report, false) : 0;
     }
 
     private void check(final String option, final Long value)
@@ -117,26 +156,26 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
                 .forEach(fault -> System.out.println(describe(fault)));
             System.out.println(report);
         }
-        return report.isFailure() ? failed(report, kept == null) : 0;
+        return report.isFailure() ? failed(Scenario.FAULTS, report, kept == null) : 0;
     }
 
-    private int runMany()
+    private int runMany(final List<Scenario> scenarios)
     {
         final long fromSeed = seed != null ? seed : System.currentTimeMillis() * 1000;
         final long limit = seeds != null ? seeds : Long.MAX_VALUE - fromSeed;
         final long maxSeconds = seconds != null ? seconds : seeds != null || seed != null ? Integer.MAX_VALUE : 10;
         System.out.println("seeds from " + fromSeed);
         final SeedRunner runner = new SeedRunner(fromSeed, limit, TimeUnit.SECONDS.toNanos(maxSeconds), threads);
-        final AtomicReference<SimReport> failure = new AtomicReference<>();
+        final AtomicReference<Map.Entry<Scenario, SimReport>> failure = new AtomicReference<>();
         final Map<Long, Long> toReplay = new TreeMap<>();
         final long startNs = System.nanoTime();
-        final SimTotals totals = runner.run(report ->
+        final SimTotals totals = runner.run(scenarios, (scenario, report) ->
         {
-            if (report.isFailure() && failure.compareAndSet(null, report))
+            if (report.isFailure() && failure.compareAndSet(null, Map.entry(scenario, report)))
             {
                 runner.stop();
             }
-            if (report.seed() % REPLAY_EVERY == 0 && toReplay.size() < MAX_REPLAYS)
+            if (scenario == Scenario.FAULTS && report.seed() % REPLAY_EVERY == 0 && toReplay.size() < MAX_REPLAYS)
             {
                 toReplay.put(report.seed(), report.digest());
             }
@@ -144,7 +183,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         System.out.println(totals.describe((System.nanoTime() - startNs) / 1e9, threads));
         if (failure.get() != null)
         {
-            return failed(failure.get(), true);
+            final Scenario scenario = failure.get().getKey();
+            return failed(scenario, failure.get().getValue(), scenario == Scenario.FAULTS);
         }
         return replay(toReplay);
     }
@@ -161,7 +201,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         return 0;
     }
 
-    private static int failed(final SimReport report, final boolean isToBeShrunk)
+    private static int failed(final Scenario scenario, final SimReport report, final boolean isToBeShrunk)
     {
         System.out.println("FAILED " + report.failure());
         if (isToBeShrunk)
@@ -177,7 +217,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         }
         else
         {
-            System.out.println("./synod simulate --seed " + report.seed());
+            System.out.println(scenario.command(report.seed()));
         }
         return report.invariant().startsWith("V") && !"Verify".equals(report.invariant()) ? LIVENESS : SAFETY;
     }

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.Locale;
+import java.util.function.Consumer;
+
+import io.synod.annotation.Internal;
+import io.synod.role.Limits;
+
+/** The kinds of run that a seed can describe. */
+@Internal
+public enum Scenario
+{
+    /** All faults, with fixed timeouts: {@link SimRun}. */
+    FAULTS(1, 0),
+    /**
+     * All faults, with timeouts that follow the measured round trips. Its seeds have equal priorities, because these
+     * runs count the return of leadership as a needless election.
+     */
+    MEASURED(8, 1),
+    /** Slow, distant links under overload: {@link WideAreaRun}. */
+    WIDE_AREA(31, 0);
+
+    private final int seedsPerRun;
+    private final int remainder;
+
+    Scenario(final int seedsPerRun, final int remainder)
+    {
+        this.seedsPerRun = seedsPerRun;
+        this.remainder = remainder;
+    }
+
+    /** Whether a series of seeds runs this one in this scenario. Expensive scenarios take fewer seeds. */
+    public boolean takes(final long seed)
+    {
+        return Math.floorMod(seed, seedsPerRun) == remainder;
+    }
+
+    /** Whether a seed describes a valid run of this scenario. */
+    public boolean allows(final long seed)
+    {
+        return this != MEASURED || SimOptions.draw(seed).priorityOf(1) == 0;
+    }
+
+    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    public SimReport run(final long seed, final Consumer<String> lines)
+    {
+        return switch (this)
+        {
+            case FAULTS -> SimRun.run(SimOptions.draw(seed), number -> true, lines);
+            case MEASURED -> SimRun.runMeasured(measuredOptions(seed), lines);
+            case WIDE_AREA -> WideAreaRun.run(seed, lines);
+        };
+    }
+
+    /** The command that runs a seed again. */
+    public String command(final long seed)
+    {
+        return "./synod simulate --seed " + seed + (this == FAULTS ? "" : " --scenario " + this);
+    }
+
+    /** The name on the command line. */
+    @Override
+    public String toString()
+    {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** In two of three seeds, a few entries in flight are enough for the leader to probe instead of resending. */
+    private static SimOptions measuredOptions(final long seed)
+    {
+        final SimOptions drawn = SimOptions.draw(seed);
+        final Limits limits = drawn.limits();
+        final DiskOptions disks = drawn.disks();
+        return seed % 3 == 0 ? drawn : drawn
+            .withLimits(new Limits(limits.windowSlots(), 1 << 15, 6000, 5000, limits.maxSessions(),
+                limits.rememberedRequests(), limits.fetchSlots(), limits.decidedMarkSlots()))
+            .withDisks(new DiskOptions(1 << 17, disks.durability(), disks.rotten(), disks.rots(), disks.keptLength(),
+                1 << 17, disks.heldLength()));
+    }
+}
