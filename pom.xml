@@ -53,7 +53,7 @@
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>
         <module>tools/packages</module>
-        <module>tools/micrometer</module>
+        <module>integrations/micrometer</module>
         <module>tools/bom</module>
         <module>tools/consumer</module>
     </modules>

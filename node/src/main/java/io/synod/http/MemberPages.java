@@ -99,7 +99,9 @@ public final class MemberPages implements AutoCloseable
     /** What {@code /metrics} shows of a member. */
     public static String metrics(final int memberId, final NodeProcess shown)
     {
-        return MemberNumbers.of(memberId, shown);
+        final MetricsPage page = new MetricsPage();
+        MemberNumbers.visit(memberId, shown, page);
+        return page.process().toString();
     }
 
     /** The TCP port that it listens at. */

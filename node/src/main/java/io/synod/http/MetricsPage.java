@@ -4,12 +4,15 @@ package io.synod.http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.synod.member.Histogram;
 
 /** Numbers in the text format of Prometheus. */
-public final class MetricsPage
+public final class MetricsPage implements MetricVisitor
 {
     /** The content type that Prometheus expects. */
     public static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -22,49 +25,49 @@ public final class MetricsPage
     private final StringBuilder text = new StringBuilder();
     private String name;
 
-    /** Begins a metric of a type that Prometheus knows, such as {@code gauge} or {@code counter}. */
-    public MetricsPage begin(final String type, final String newName, final String help)
+    @Override
+    public void begin(final Kind kind, final String newName, final String help)
     {
         name = newName;
         text.append("# HELP ").append(name).append(' ').append(help).append("\n# TYPE ").append(name).append(' ')
-            .append(type).append('\n');
-        return this;
+            .append(kind.name().toLowerCase(Locale.ROOT)).append('\n');
     }
 
-    /** Adds a value of this metric, with labels as in {@code grpc_code="OK"}. */
-    public MetricsPage add(final String labels, final Number value)
+    @Override
+    public void add(final Map<String, String> labels, final Number value)
     {
-        text.append(name).append('{').append(labels).append("} ").append(value).append('\n');
-        return this;
+        addLine("", pairs(labels), value);
     }
 
-    /** Adds a value that may rise and fall. */
-    public MetricsPage gauge(final String newName, final String help, final Number value)
+    @Override
+    public void add(final Map<String, String> labels, final Histogram times)
     {
-        return begin("gauge", newName, help).add(value);
-    }
-
-    /** Adds a value that only rises while the process lives. */
-    public MetricsPage counter(final String newName, final String help, final Number value)
-    {
-        return begin("counter", newName, help).add(value);
-    }
-
-    /** Adds times to a metric of the type {@code histogram}. The labels end with a comma, or are empty. */
-    public MetricsPage add(final String labels, final Histogram times)
-    {
+        final String pairs = pairs(labels);
         long count = 0;
         for (int bucket = 0; bucket < Histogram.buckets(); bucket++)
         {
             count += times.count(bucket);
             final double limit = Histogram.limitSeconds(bucket);
-            text.append(name).append("_bucket{").append(labels).append("le=\"")
-                .append(Double.isInfinite(limit) ? "+Inf" : Double.toString(limit)).append("\"} ").append(count)
-                .append('\n');
+            addLine("_bucket", (pairs.isEmpty() ? "" : pairs + ',') +
+                pair("le", Double.isInfinite(limit) ? "+Inf" : Double.toString(limit)), count);
         }
-        final String braces = labels.isEmpty() ? " " : "{" + labels.substring(0, labels.length() - 1) + "} ";
-        text.append(name).append("_sum").append(braces).append(times.sumNs() / NANOS).append('\n')
-            .append(name).append("_count").append(braces).append(count).append('\n');
+        addLine("_sum", pairs, times.sumNs() / NANOS);
+        addLine("_count", pairs, count);
+    }
+
+    /** Adds a value that may rise and fall. */
+    public MetricsPage gauge(final String newName, final String help, final Number value)
+    {
+        begin(Kind.GAUGE, newName, help);
+        add(Map.of(), value);
+        return this;
+    }
+
+    /** Adds a value that only rises while the process lives. */
+    public MetricsPage counter(final String newName, final String help, final Number value)
+    {
+        begin(Kind.COUNTER, newName, help);
+        add(Map.of(), value);
         return this;
     }
 
@@ -90,11 +93,21 @@ public final class MetricsPage
         return this;
     }
 
-    /** Adds the only value of this metric. */
-    public MetricsPage add(final Number value)
+    private void addLine(final String suffix, final String pairs, final Number value)
     {
-        text.append(name).append(' ').append(value).append('\n');
-        return this;
+        text.append(name).append(suffix).append(pairs.isEmpty() ? "" : '{' + pairs + '}').append(' ').append(value)
+            .append('\n');
+    }
+
+    private static String pairs(final Map<String, String> labels)
+    {
+        return labels.keySet().stream().sorted().map(key -> pair(key, labels.get(key)))
+            .collect(Collectors.joining(","));
+    }
+
+    private static String pair(final String key, final String value)
+    {
+        return key + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
     @Override

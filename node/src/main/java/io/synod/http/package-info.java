@@ -4,7 +4,7 @@
  * or the disk.
  *
  * <pre>
- *   MemberPages ---&gt; MemberNumbers ---&gt; MetricsPage: the text format of Prometheus, also for gateways
+ *   MemberPages ---&gt; MemberNumbers ---&gt; MetricVisitor: MetricsPage writes Prometheus text, also for gateways
  *               ---&gt; PageAccess: who may see what;  ClusterState: the data of the status page
  *               ---&gt; PageServer, Json: also for gateways
  *   PageServer ---&gt; ConnectionLoop ---&gt; HttpConnection ---&gt; RequestHead, BufferedExchange

@@ -17,6 +17,7 @@ import io.synod.CommandHandler;
 import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
+import io.synod.annotation.Internal;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
@@ -26,7 +27,9 @@ import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
 import io.synod.handle.Closing;
+import io.synod.http.MemberNumbers;
 import io.synod.http.MemberPages;
+import io.synod.http.MetricVisitor;
 import io.synod.member.Metric;
 import io.synod.options.Option;
 import io.synod.options.OptionValues.Change;
@@ -416,6 +419,18 @@ public final class SynodNode extends FutureLog
     {
         handles.refuseIfClosed();
         return MemberPages.metrics(config.memberId(), process);
+    }
+
+    /**
+     * Passes this member's metrics to a visitor, without the metrics of the process. Used by {@code synod-micrometer}.
+     *
+     * @throws IllegalStateException if the node is closed.
+     */
+    @Internal
+    public void visitMetrics(final MetricVisitor visitor)
+    {
+        handles.refuseIfClosed();
+        MemberNumbers.visit(config.memberId(), process, visitor);
     }
 
     /**

@@ -2,6 +2,7 @@
 package io.synod.etcd;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +18,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 
+import io.synod.http.MetricVisitor.Kind;
 import io.synod.http.MetricsPage;
 
 /** Counts calls by their methods, and by how they have ended. */
@@ -32,7 +34,7 @@ final class CallCounts extends ServerStreamTracer.Factory
     /** What is known of the calls of one method. */
     private static final class Counts
     {
-        private final String labels;
+        private final Map<String, String> labels;
         private final LongAdder started = new LongAdder();
         private final LongAdder received = new LongAdder();
         private final LongAdder sent = new LongAdder();
@@ -40,8 +42,8 @@ final class CallCounts extends ServerStreamTracer.Factory
 
         private Counts(final MethodDescriptor<?, ?> method)
         {
-            labels = "grpc_method=\"" + method.getBareMethodName() + "\",grpc_service=\"" + method.getServiceName() +
-                "\",grpc_type=\"" + nameOf(method.getType()) + '"';
+            labels = Map.of("grpc_method", method.getBareMethodName(), "grpc_service", method.getServiceName(),
+                "grpc_type", nameOf(method.getType()));
         }
     }
 
@@ -133,12 +135,14 @@ final class CallCounts extends ServerStreamTracer.Factory
             receivedBytes.sum());
         page.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of messages to clients.", sentBytes.sum());
         final List<Counts> all = List.copyOf(new TreeMap<>(methods).values());
-        page.begin("counter", "grpc_server_handled_total", "Completed calls, by status code.");
+        page.begin(Kind.COUNTER, "grpc_server_handled_total", "Completed calls, by status code.");
         for (final Counts method : all)
         {
             for (int code = 0; code < CODES.size(); code++)
             {
-                page.add("grpc_code=\"" + CODES.get(code) + "\"," + method.labels, method.ended.get(code).sum());
+                final Map<String, String> labels = new HashMap<>(method.labels);
+                labels.put("grpc_code", CODES.get(code));
+                page.add(labels, method.ended.get(code).sum());
             }
         }
         write(all, page, "grpc_server_msg_received_total", "Messages from clients.", method -> method.received);
@@ -153,7 +157,7 @@ final class CallCounts extends ServerStreamTracer.Factory
         final String help,
         final Function<Counts, LongAdder> count)
     {
-        page.begin("counter", name, help);
+        page.begin(Kind.COUNTER, name, help);
         all.forEach(method -> page.add(method.labels, count.apply(method).sum()));
     }
 }

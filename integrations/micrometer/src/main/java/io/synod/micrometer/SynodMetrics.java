@@ -72,7 +72,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         final RegistryMeters meters = new RegistryMeters(Objects.requireNonNull(registry, "registry"), tags);
         try
         {
-            meters.show(MetricFamily.read(node.metrics()));
+            meters.show(Sample.of(node));
             keep(meters);
         }
         catch (final Throwable ex)
@@ -122,18 +122,17 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
     /** Shows what the node tells now, and returns false if it was closed. */
     boolean refresh()
     {
-        final Optional<String> told = told();
-        if (told.isEmpty())
+        final Optional<List<Sample>> samples = samples();
+        if (samples.isEmpty())
         {
             return false;
         }
         bound.removeIf(meters -> !meters.isOpen());
-        final List<MetricFamily> families = MetricFamily.read(told.get());
         for (final RegistryMeters meters : bound)
         {
             try
             {
-                meters.show(families);
+                meters.show(samples.get());
             }
             catch (final RuntimeException ex)
             {
@@ -144,11 +143,11 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         return true;
     }
 
-    private Optional<String> told()
+    private Optional<List<Sample>> samples()
     {
         try
         {
-            return Optional.of(node.metrics());
+            return Optional.of(Sample.of(node));
         }
         catch (final IllegalStateException ex)
         {

@@ -6,9 +6,10 @@
  *   SynodMetrics ---&gt; RegistryMeters ---&gt; TimerCopy    one registry; a timer that follows a histogram
  *                           |
  *                           v
- *                        MetricFamily                    what the node tells
+ *                          Sample                        one series of the node
  * </pre>
  *
- * May import: {@code io.synod.node} and Micrometer.
+ * May import: {@code io.synod.node}, the metric types of {@code io.synod.http} and {@code io.synod.member}, and
+ * Micrometer.
  */
 package io.synod.micrometer;

@@ -10,7 +10,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-micrometer</artifactId>
-    <name>Synod: tools/micrometer</name>
+    <name>Synod: integrations/micrometer</name>
     <description>Shows an embedded node of Synod in the metrics of an application that uses Micrometer</description>
 
     <properties>
@@ -39,6 +39,12 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-paxos-core</artifactId>
+            <type>test-jar</type>
             <scope>test</scope>
         </dependency>
     </dependencies>

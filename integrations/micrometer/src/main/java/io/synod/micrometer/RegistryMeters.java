@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.micrometer;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+
+import io.synod.http.MetricVisitor.Kind;
+import io.synod.member.Histogram;
+
+/** The meters of a node in one registry. */
+final class RegistryMeters
+{
+    private static final double NANOS = 1_000_000_000;
+    /** The last bucket has no limit. */
+    private static final long[] LIMITS_NS = IntStream.range(0, Histogram.buckets() - 1)
+        .mapToLong(bucket -> Math.round(NANOS * Histogram.limitSeconds(bucket))).toArray();
+
+    private final MeterRegistry registry;
+    private final Tags tags;
+    private final Map<Series, Entry> entries = new HashMap<>();
+    /** What the registry has now. By identity: meters of two nodes may be equal. */
+    private final Set<Meter> present = Collections.newSetFromMap(new IdentityHashMap<>());
+    private boolean hasEnded;
+
+    /** What one meter shows. */
+    private record Series(String name, Tags labels)
+    {
+    }
+
+    private static final class Entry
+    {
+        private volatile double value;
+        private TimerCopy times;
+        /** Null if the registry has refused it. */
+        private Meter meter;
+    }
+
+    RegistryMeters(final MeterRegistry registry, final Tags tags)
+    {
+        this.registry = registry;
+        this.tags = tags;
+    }
+
+    boolean isOpen()
+    {
+        return !registry.isClosed();
+    }
+
+    /**
+     * Shows what the node tells now. What it does not tell any more, as of a member that has left, is removed.
+     * <p>
+     * Meters that the registry has no more are registered again. They may have been removed by the application, or with
+     * a node that was closed before this one was started.
+     */
+    synchronized void show(final List<Sample> samples)
+    {
+        if (hasEnded)
+        {
+            return;
+        }
+        present.clear();
+        present.addAll(registry.getMeters());
+        final Set<Series> shown = new HashSet<>();
+        for (final Sample sample : samples)
+        {
+            final Series series = new Series(sample.name(), sample.labels());
+            final Entry entry = entries.computeIfAbsent(series, key -> new Entry());
+            shown.add(series);
+            if (sample.kind() == Kind.HISTOGRAM)
+            {
+                showTimer(sample, entry);
+            }
+            else
+            {
+                showValue(sample, entry);
+            }
+        }
+        entries.entrySet().removeIf(entry ->
+        {
+            final boolean isGone = !shown.contains(entry.getKey());
+            if (isGone)
+            {
+                remove(entry.getValue());
+            }
+            return isGone;
+        });
+    }
+
+    private void showValue(final Sample sample, final Entry entry)
+    {
+        entry.value = sample.value();
+        if (present.contains(entry.meter))
+        {
+            return;
+        }
+        final Tags all = tags.and(sample.labels());
+        entry.meter = sample.kind() == Kind.COUNTER ?
+            FunctionCounter.builder(sample.meterName(), entry, now -> now.value).description(sample.help())
+                .baseUnit(sample.baseUnit()).tags(all).register(registry) :
+            Gauge.builder(sample.meterName(), entry, now -> now.value).description(sample.help())
+                .baseUnit(sample.baseUnit()).tags(all).register(registry);
+    }
+
+    private void showTimer(final Sample sample, final Entry entry)
+    {
+        final long[] counts = new long[Histogram.buckets()];
+        for (int bucket = 0; bucket < counts.length; bucket++)
+        {
+            counts[bucket] = sample.times().count(bucket) + (bucket == 0 ? 0 : counts[bucket - 1]);
+        }
+        final double sum = sample.times().sumNs() / NANOS;
+        final Timer timer = Timer.builder(sample.meterName()).description(sample.help())
+            .serviceLevelObjectives(TimerCopy.buckets(LIMITS_NS)).tags(tags.and(sample.labels())).register(registry);
+        entry.meter = timer;
+        if (entry.times == null)
+        {
+            entry.times = new TimerCopy(LIMITS_NS, counts, sum);
+        }
+        entry.times.follow(timer, counts, sum);
+    }
+
+    /** Removes all of them, for good. */
+    synchronized void remove()
+    {
+        hasEnded = true;
+        entries.values().forEach(this::remove);
+        entries.clear();
+    }
+
+    private void remove(final Entry entry)
+    {
+        if (entry.meter != null)
+        {
+            registry.remove(entry.meter);
+        }
+    }
+}
