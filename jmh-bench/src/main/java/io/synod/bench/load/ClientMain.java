@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import com.sun.management.OperatingSystemMXBean;
 import org.HdrHistogram.HistogramLogWriter;
@@ -23,18 +24,20 @@ import io.synod.bench.system.Client;
  * A client in a process of its own. What it says on its standard output, a line each: {@code READY} when it is
  * connected, and then it waits for {@code GO}; {@code BEGIN} and {@code END} of the time that counts;
  * {@code RECOVERED ns} after each {@code KILLED nanoTime} that it is told; {@code DONE} when its files are written.
+ * It then waits for {@linkplain Orders#next another load}, or for the end of its input.
  */
 public final class ClientMain
 {
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long BETWEEN_LOADS_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final OperatingSystemMXBean system =
         (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
     private final IdleStrategy idle = new YieldingIdleStrategy();
     private final PrintStream out = System.out;
     private final Orders orders = new Orders(System.in);
-    private final Load load;
     private final Client client;
+    private Load load;
 
     private ClientMain(final Load load, final Client client)
     {
@@ -67,8 +70,59 @@ public final class ClientMain
         system.getProcessCpuTime();
         out.println("READY");
         orders.awaitGo();
-        final Pump pump = new Pump(client, load, System.nanoTime());
-        runUntil(pump, pump.fromNs());
+        long firstNumber = 0;
+        while (load != null)
+        {
+            final Pump pump = new Pump(client, load, System.nanoTime(), firstNumber);
+            warmUp(pump);
+            measure(pump, directory, clientId);
+            load = awaitLoad(pump);
+            firstNumber = pump.acks();
+        }
+    }
+
+    private void warmUp(final Pump pump)
+    {
+        if (!load.waitsUntilWarm())
+        {
+            runUntil(pump, pump.fromNs());
+            return;
+        }
+        final long neverNs = pump.fromNs();
+        String order = null;
+        while (!Orders.MEASURE.equals(order) && !orders.isToStop())
+        {
+            // Measuring during the warm-up too keeps the JIT from discarding its code when the real measurement starts.
+            pump.measureFrom(System.nanoTime());
+            runUntil(pump, neverNs);
+            order = orders.takeWarmUpOrder();
+            if (Orders.PROGRESS.equals(order))
+            {
+                out.println(Orders.PROGRESS + " " + pump.acks());
+            }
+            else if (Orders.NARROW.equals(order))
+            {
+                pump.narrow(System.nanoTime());
+            }
+        }
+        pump.measureFrom(System.nanoTime());
+    }
+
+    /** Keeps the session alive meanwhile. Returns null when there will be no further load. */
+    private Load awaitLoad(final Pump previous)
+    {
+        Load next = null;
+        while (next == null && !orders.isToStop())
+        {
+            client.poll(previous);
+            LockSupport.parkNanos(BETWEEN_LOADS_NS);
+            next = orders.takeLoad();
+        }
+        return next;
+    }
+
+    private void measure(final Pump pump, final Path directory, final int clientId) throws IOException
+    {
         out.println("BEGIN");
         final long cpuNs = system.getProcessCpuTime();
         // A contender's client may have threads of its own. What the asking itself allocates stays out.
@@ -86,7 +140,7 @@ public final class ClientMain
     private void runUntil(final Pump pump, final long untilNs)
     {
         long nowNs = System.nanoTime();
-        while (nowNs - untilNs < 0 && !orders.isToStop())
+        while (nowNs - untilNs < 0 && !orders.isToStop() && !orders.hasWarmUpOrder())
         {
             idle.idle(pump.turn(nowNs));
             nowNs = System.nanoTime();
@@ -141,6 +195,7 @@ public final class ClientMain
         figures.setProperty("acks", Long.toString(pump.acksThatCount()));
         figures.setProperty("neverAcked", Long.toString(pump.neverAcked()));
         figures.setProperty("longestGapNs", Long.toString(pump.longestGapNs()));
+        figures.setProperty("rateSpread", Double.toString(pump.rateSpread()));
         figures.setProperty("cpuNs", Long.toString(cpuNs));
         figures.setProperty("allocated", Long.toString(allocated));
         try (Writer file = Files.newBufferedWriter(directory.resolve(name + ".properties")))

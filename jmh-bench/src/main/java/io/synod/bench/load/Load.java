@@ -20,6 +20,14 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     /** Commands whose times are remembered at once. */
     public static final int MAX_WINDOW = 1 << 20;
 
+    /** A value of {@code warmUpSeconds}: the warm-up lasts until the client is told to measure. */
+    public static final int UNTIL_WARM = Integer.MAX_VALUE;
+    /**
+     * The smallest window for most of a warm-up. The JIT compiles code only after it has run often, which takes a
+     * minute with one command at a time.
+     */
+    public static final int WARM_WINDOW = 100;
+
     /** How a client paces itself. */
     public enum Kind
     {
@@ -78,6 +86,12 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     public static Load closed(final int payload, final int warmUpSeconds, final int seconds)
     {
         return new Load(Kind.WINDOW, payload, 1, 0, warmUpSeconds, seconds);
+    }
+
+    /** Whether the warm-up waits for the JIT compilers instead of a fixed time. */
+    public boolean waitsUntilWarm()
+    {
+        return warmUpSeconds == UNTIL_WARM;
     }
 
     /** Reads what {@link #write} wrote. */

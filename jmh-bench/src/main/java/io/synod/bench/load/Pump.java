@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.load;
 
+import java.util.Arrays;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 
 import org.HdrHistogram.Histogram;
@@ -16,12 +18,10 @@ final class Pump implements Client.Acks
 {
     /** Commands offered in a row before acknowledgements are polled again. */
     private static final int BURST = 64;
-    /**
-     * Under way at least, for most of the warm-up: compilers wait until something has run often, which takes a minute
-     * with one command at a time. The last part is as the time that counts.
-     */
-    private static final int WARM_WINDOW = 100;
+    /** The last quarter of a fixed warm-up runs with the load's own window. */
     private static final int LAST_PART = 4;
+    /** The measured time is counted in this many parts, to show an unsteady rate. */
+    private static final int PARTS = 4;
     private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
     /** Linux wakes a sleeper later than it was asked to. */
     private static final long AWAKE_AGAIN_NS = 2 * SLEEP_NS;
@@ -31,19 +31,20 @@ final class Pump implements Client.Acks
     private final Client client;
     private final Load load;
     private final Pace pace;
-    private final long warmNs;
-    private final long fromNs;
-    private final long toNs;
+    private final long partNs;
+    private final long[] acksByPart = new long[PARTS];
     private final Histogram latencies = new Histogram(HIGHEST_NS, 3);
     private final GapLog gaps = new GapLog();
     private final long[] stampsNs = new long[Load.MAX_WINDOW];
     private final boolean[] isAcked = new boolean[Load.MAX_WINDOW];
     private final UnsafeBuffer command;
+    private long warmNs;
+    private long fromNs;
+    private long toNs;
     private long offered;
     /** All before this one are acknowledged. */
     private long ackedThrough;
     private long acks;
-    private long acksThatCount;
     private long lastAckNs;
     private long longestGapNs;
     private long killedNs = Long.MAX_VALUE;
@@ -52,6 +53,16 @@ final class Pump implements Client.Acks
     /** A load that begins now. */
     Pump(final Client client, final Load load, final long startNs)
     {
+        this(client, load, startNs, 0);
+    }
+
+    /** A load that begins now, after earlier loads whose {@code firstNumber} commands were all acknowledged. */
+    Pump(final Client client, final Load load, final long startNs, final long firstNumber)
+    {
+        this.offered = firstNumber;
+        this.ackedThrough = firstNumber;
+        this.acks = firstNumber;
+        this.partNs = load.seconds() * 1_000_000_000L / PARTS;
         this.client = client;
         this.load = load;
         this.pace = Pace.of(load, startNs);
@@ -60,6 +71,23 @@ final class Pump implements Client.Acks
         this.toNs = fromNs + load.seconds() * 1_000_000_000L;
         this.lastAckNs = startNs;
         command = new UnsafeBuffer(new byte[load.payload()]);
+    }
+
+    /** Ends the part of the warm-up that has at least {@link Load#WARM_WINDOW} commands in flight. */
+    void narrow(final long atNs)
+    {
+        warmNs = atNs;
+    }
+
+    /** Discards what was measured so far, and measures from now on. */
+    void measureFrom(final long atNs)
+    {
+        fromNs = atNs;
+        toNs = atNs + PARTS * partNs;
+        latencies.reset();
+        gaps.clear();
+        Arrays.fill(acksByPart, 0);
+        longestGapNs = 0;
     }
 
     /** One turn: offers what is due, and hears what was acknowledged. */
@@ -83,7 +111,7 @@ final class Pump implements Client.Acks
 
     private int offerDue(final long atNs)
     {
-        final int window = atNs - warmNs < 0 ? Math.max(load.window(), WARM_WINDOW) : load.window();
+        final int window = atNs - warmNs < 0 ? Math.max(load.window(), Load.WARM_WINDOW) : load.window();
         int work = 0;
         while (work < BURST && offered - ackedThrough < window && pace.isDue(atNs))
         {
@@ -141,7 +169,7 @@ final class Pump implements Client.Acks
         }
         if (ackNs - fromNs >= 0 && ackNs - toNs < 0)
         {
-            acksThatCount++;
+            acksByPart[(int)((ackNs - fromNs) / partNs)]++;
             longestGapNs = Math.max(longestGapNs, ackNs - Math.max(lastAckNs, fromNs));
         }
         if (ackNs - fromNs >= 0 && lastAckNs - toNs < 0)
@@ -193,7 +221,20 @@ final class Pump implements Client.Acks
 
     long acksThatCount()
     {
-        return acksThatCount;
+        return Arrays.stream(acksByPart).sum();
+    }
+
+    /** The fastest quarter of the measured time minus the slowest, as a share of their mean rate. */
+    double rateSpread()
+    {
+        final LongSummaryStatistics parts = Arrays.stream(acksByPart).summaryStatistics();
+        return parts.getSum() == 0 ? 0 : (parts.getMax() - parts.getMin()) / parts.getAverage();
+    }
+
+    /** Commands acknowledged since the client connected. */
+    long acks()
+    {
+        return acks;
     }
 
     GapLog gaps()

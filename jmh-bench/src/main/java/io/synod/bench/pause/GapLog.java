@@ -29,6 +29,12 @@ public final class GapLog
         }
     }
 
+    /** Forgets all gaps. */
+    public void clear()
+    {
+        ends.clear();
+    }
+
     /**
      * For another process.
      *

@@ -42,6 +42,18 @@ public final class StolenTime
         return all == 0 ? 0 : (now[FIELDS - 1] - before[FIELDS - 1]) / (double)all;
     }
 
+    /**
+     * The share of all CPUs' time since the start that other programs spent in user mode, from 0 to 1. Kernel time is
+     * left out, because the benchmark's own disk and network work runs partly on kernel threads.
+     */
+    public double shareOfOthers(final long ownUserNs)
+    {
+        final long[] now = read();
+        final long all = Arrays.stream(now).sum() - Arrays.stream(before).sum();
+        final long user = now[0] + now[1] - before[0] - before[1];
+        return all == 0 ? 0 : Math.max(0, user - ownUserNs / (double)CpuTime.TICK_NS) / all;
+    }
+
     private long[] read()
     {
         if (!Files.exists(file))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,12 +11,17 @@ import java.util.Set;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
+import io.synod.bench.pause.CpuTime;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.protocol.ConfigException;
 
 /** What the commands that compare systems take. */
 final class BenchOptions extends ClusterOptions
 {
+    static final int WARM_UP_LIMIT_SECONDS = 60;
+
+    /** The warm-up on systems that do not show what the JIT compilers do. */
+    private static final int BLIND_WARM_UP_SECONDS = 10;
     private static final Set<String> SYNODS = Set.of("synod", "store", "gateway", "zookeeper-gateway");
 
     @Option(
@@ -38,8 +44,22 @@ final class BenchOptions extends ClusterOptions
     private int seconds;
 
     @Option(
-        names = "--warm-up", defaultValue = "10", description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
-    private int warmUpSeconds;
+        names = "--warm-up",
+        description = "A fixed warm-up time in seconds, with a new cluster for each load. By default, the warm-up " +
+        "lasts until the JIT compilers are nearly idle and the rate is steady, and loads share a cluster.")
+    private Integer warmUpSeconds;
+
+    @Option(
+        names = "--warm-up-limit", paramLabel = "SECONDS", defaultValue = "" + WARM_UP_LIMIT_SECONDS,
+        description = "Longest wait for the JIT on a new cluster; further loads on it wait a third as long " +
+        "(default: ${DEFAULT-VALUE}).")
+    private int warmUpLimitSeconds;
+
+    @Option(
+        names = "--defaults",
+        description = "Measure Synod's default options (fsync, idleMode=backoff) at an Ethernet MTU, without tuned " +
+        "JVM flags. bench compare does so without this option.")
+    private boolean isDefaults;
 
     @Option(names = "--clients", defaultValue = "1",
         description = "Number of client processes (default: ${DEFAULT-VALUE}).")
@@ -63,7 +83,20 @@ final class BenchOptions extends ClusterOptions
     /** A row for a load, with the cluster as these options describe it. */
     Case caseOf(final Load load)
     {
-        return new Case(load, isForced(), mtuLength(), FailOver.DEFAULT);
+        return caseOf(load, FailOver.DEFAULT);
+    }
+
+    Case caseOf(final Load load, final FailOver failOver)
+    {
+        return caseOf(load, failOver, isDefaults ? Profile.DEFAULT : Profile.CUSTOM);
+    }
+
+    Case caseOf(final Load load, final FailOver failOver, final Profile profile)
+    {
+        final boolean isForced = profile == Profile.CUSTOM ? isForced() :
+            profile == Profile.DEFAULT || profile == Profile.CREDENTIALS;
+        final int mtuLength = profile.isTuned() ? mtuLength() : mtuLengthOr(Profile.ETHERNET_MTU_LENGTH);
+        return new Case(load, isForced, mtuLength, failOver, profile);
     }
 
     @Override
@@ -73,6 +106,10 @@ final class BenchOptions extends ClusterOptions
         if (rounds < 1 || clients < 1 || clients > 64)
         {
             throw new ConfigException("--rounds=" + rounds + " must be >= 1, --clients=" + clients + " in [1, 64]");
+        }
+        if (warmUpLimitSeconds < 1)
+        {
+            throw new ConfigException("--warm-up-limit=" + warmUpLimitSeconds + " must be >= 1");
         }
     }
 
@@ -86,9 +123,29 @@ final class BenchOptions extends ClusterOptions
         return seconds;
     }
 
+    /** A fixed time, or {@link Load#UNTIL_WARM}. */
     int warmUpSeconds()
     {
-        return warmUpSeconds;
+        if (warmUpSeconds != null)
+        {
+            return warmUpSeconds;
+        }
+        return CpuTime.isAvailable() ? Load.UNTIL_WARM : BLIND_WARM_UP_SECONDS;
+    }
+
+    Duration warmUpLimit()
+    {
+        return Duration.ofSeconds(warmUpLimitSeconds);
+    }
+
+    List<String> jvmOptions(final Profile profile)
+    {
+        return profile.isTuned() ? jvmOptions() : plainJvmOptions();
+    }
+
+    static boolean isSynod(final String contender)
+    {
+        return SYNODS.contains(contender);
     }
 
     int clients()

@@ -8,10 +8,36 @@ import io.synod.bench.system.ClusterSetup.FailOver;
  * One row of a comparison, the same for each contender. The fields are as in
  * {@link io.synod.bench.system.ClusterSetup}.
  */
-record Case(Load load, boolean isForced, int mtuLength, FailOver failOver)
+record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile)
 {
+    Case(final Load load, final boolean isForced, final int mtuLength, final FailOver failOver)
+    {
+        this(load, isForced, mtuLength, failOver, Profile.CUSTOM);
+    }
+
+    /** Whether this case can run on the cluster that has just run the previous one. */
+    boolean canFollow(final Case previous)
+    {
+        return load.waitsUntilWarm() && !previous.disturbsMembers() && profile == previous.profile &&
+            isForced == previous.isForced && mtuLength == previous.mtuLength && failOver == previous.failOver;
+    }
+
+    /** Whether it kills or suspends members. */
+    boolean disturbsMembers()
+    {
+        return load.kind() == Load.Kind.FAIL_OVER || load.stopped() > 0;
+    }
+
     String describe()
     {
-        return load.describe() + (isForced ? ", fsync" : "") + (failOver == FailOver.FAST ? ", fast" : "");
+        final String timeouts = switch (failOver)
+        {
+            case DEFAULT -> "";
+            case FAST -> ", fast";
+            case EQUAL -> ", equal timeouts";
+        };
+        return profile == Profile.CUSTOM ?
+            load.describe() + (isForced ? ", fsync" : "") + timeouts :
+            profile.label() + ", " + load.describe() + timeouts;
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.bench.pause.CpuTime;
 import io.synod.testkit.JavaProcess;
 
 /** A process of a run, with its children; what it says on standard error goes to a file. */
@@ -125,6 +126,18 @@ final class Child extends JavaProcess implements AutoCloseable
         return all()
             .map(each -> each.info().totalCpuDuration().orElse(Duration.ZERO))
             .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** The same in user mode and in the kernel. */
+    CpuTime userAndSystemTime()
+    {
+        return all().map(each -> CpuTime.ofProcess(each.pid())).reduce(CpuTime.ZERO, CpuTime::plus);
+    }
+
+    /** CPU time that its JIT compilers have used. */
+    long compilersNs()
+    {
+        return CpuTime.ofCompilers(process().pid()).totalNs();
     }
 
     /** Lets it end in order, and kills it if it does not. */

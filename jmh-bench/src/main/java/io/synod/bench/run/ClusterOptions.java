@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,13 @@ import io.synod.protocol.ConfigException;
 /** What all the commands that put clusters under load take. */
 class ClusterOptions
 {
+    private static final int TUNED_MTU_LENGTH = 8192;
+    /** A heap that was never touched makes the first collections wait for memory, 100 ms and more. */
+    private static final List<String> TUNED_HEAP =
+        List.of("-Xms256m", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:ParallelGCThreads=1");
+    /** The one flag that {@code synod node} sets. */
+    private static final String NO_PERF_FILE = "-XX:+PerfDisableSharedMem";
+
     @Option(names = "--members", defaultValue = "3", description = "Members per cluster (default: ${DEFAULT-VALUE}).")
     private int members;
 
@@ -27,9 +35,9 @@ class ClusterOptions
     private boolean isForced;
 
     @Option(
-        names = "--mtu", defaultValue = "8192",
-        description = "Maximum datagram size in bytes (default: ${DEFAULT-VALUE}).")
-    private int mtuLength;
+        names = "--mtu",
+        description = "Maximum datagram size in bytes (default: 8192, or 1408 in runs with the default options).")
+    private Integer mtuLength;
 
     @Option(
         names = "--set", paramLabel = "NAME=VALUE",
@@ -43,13 +51,11 @@ class ClusterOptions
         "Size of a state machine that each Synod member hosts and snapshots, up to 1024 MiB (default: 0, for none).")
     private int stateMebibytes;
 
-    /** A heap that was never touched makes the first collections wait for memory, 100 ms and more. */
     @Option(
         names = "--jvm", paramLabel = "OPTION",
         description = "JVM options for each member and client, in addition to those that the system needs. They " +
         "replace -Xms256m -Xmx1g -XX:+AlwaysPreTouch -XX:+UseParallelGC -XX:ParallelGCThreads=1.")
-    private List<String> jvmOptions =
-        List.of("-Xms256m", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:ParallelGCThreads=1");
+    private List<String> jvmOptions = List.of();
 
     @Option(
         names = "--out", paramLabel = "DIR",
@@ -93,7 +99,12 @@ class ClusterOptions
 
     final int mtuLength()
     {
-        return mtuLength;
+        return mtuLengthOr(TUNED_MTU_LENGTH);
+    }
+
+    final int mtuLengthOr(final int otherwise)
+    {
+        return mtuLength == null ? otherwise : mtuLength;
     }
 
     final Map<String, String> settings()
@@ -106,9 +117,26 @@ class ClusterOptions
         return all;
     }
 
+    /** The JVM flags of a tuned run. */
     final List<String> jvmOptions()
     {
-        return jvmOptions;
+        final List<String> all = new ArrayList<>(jvmOptions.isEmpty() ? TUNED_HEAP : jvmOptions);
+        all.addAll(List.of(NO_PERF_FILE, "-Dagrona.disable.bounds.checks=true", "-Djava.net.preferIPv4Stack=true"));
+        return all;
+    }
+
+    /** The JVM flags of a run with the default options. */
+    final List<String> plainJvmOptions()
+    {
+        final List<String> all = new ArrayList<>(jvmOptions);
+        all.add(NO_PERF_FILE);
+        return all;
+    }
+
+    /** Whether the command line changes an option, the MTU or a JVM flag. */
+    final boolean hasOverrides()
+    {
+        return mtuLength != null || !jvmOptions.isEmpty() || !settings.isEmpty();
     }
 
     final Path out()

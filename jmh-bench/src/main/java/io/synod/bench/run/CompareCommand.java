@@ -27,7 +27,7 @@ final class CompareCommand extends LoadCommand
     {
         final int mtu = of.mtuLength();
         final int warmUp = of.warmUpSeconds();
-        final int longWarmUp = SLOWER * warmUp;
+        final int longWarmUp = warmUp == Load.UNTIL_WARM ? warmUp : SLOWER * warmUp;
         final List<Case> cases = new ArrayList<>();
         cases.add(new Case(Load.closed(PAYLOAD, longWarmUp, of.seconds()), false, mtu, FailOver.DEFAULT));
         cases.add(new Case(Load.closed(PAYLOAD, longWarmUp, of.seconds()), true, mtu, FailOver.DEFAULT));
@@ -42,7 +42,7 @@ final class CompareCommand extends LoadCommand
             cases.add(windowed(payload, false, of));
         }
         cases.add(windowed(PAYLOAD, true, of));
-        for (final FailOver each : FailOver.values())
+        for (final FailOver each : List.of(FailOver.DEFAULT, FailOver.FAST))
         {
             cases.add(new Case(
                 new Load(Load.Kind.FAIL_OVER, PAYLOAD, Load.MAX_WINDOW, 1000, warmUp, FAIL_OVER_SECONDS),

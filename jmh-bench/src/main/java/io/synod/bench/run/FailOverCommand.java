@@ -16,6 +16,9 @@ import io.synod.bench.system.ClusterSetup.FailOver;
     "is acknowledged.")
 final class FailOverCommand extends LoadCommand
 {
+    /** Leaders killed in one run. */
+    static final int KILLS = 5;
+
     /** The load ends when the last leader has been killed. */
     private static final int AT_MOST_SECONDS = 600;
 
@@ -25,7 +28,8 @@ final class FailOverCommand extends LoadCommand
 
     @Option(
         names = "--tuned", split = ",", defaultValue = "DEFAULT,FAST",
-        description = "Use each system's default timeouts, or the shortest that it supports: ${COMPLETION-CANDIDATES}.")
+        description = "Timeouts: each system's own (DEFAULT), the shortest that it supports (FAST), or Synod's " +
+        "defaults for Synod and Aeron Cluster alike (EQUAL). Default: ${DEFAULT-VALUE}.")
     private List<FailOver> tuned;
 
     @Override
@@ -33,6 +37,6 @@ final class FailOverCommand extends LoadCommand
     {
         final Load load =
             new Load(Load.Kind.FAIL_OVER, 100, Load.MAX_WINDOW, rate, of.warmUpSeconds(), AT_MOST_SECONDS);
-        return tuned.stream().map(each -> new Case(load, of.isForced(), of.mtuLength(), each)).toList();
+        return tuned.stream().map(each -> of.caseOf(load, each)).toList();
     }
 }

@@ -48,7 +48,8 @@ final class JsonLines
         json.writeNumberField("window", load.window());
         json.writeNumberField("offeredPerSecond", load.rate());
         json.writeNumberField("seconds", load.seconds());
-        json.writeNumberField("warmUpSeconds", load.warmUpSeconds());
+        json.writeNumberField("warmUpSeconds", Math.round(result.conditions().warmUp().seconds()));
+        json.writeStringField("profile", Profile.of(setup).name());
         json.writeNumberField("members", setup.members());
         json.writeNumberField("clients", result.clients());
         json.writeBooleanField("forced", setup.isForced());
@@ -76,6 +77,32 @@ final class JsonLines
             json.writeNumber(recoveryNs / 1e6);
         }
         json.writeEndArray();
+        writeConditions(json, result.conditions());
+        writeProcesses(json, result);
         json.writeEndObject();
+    }
+
+    private static void writeConditions(final JsonGenerator json, final Conditions conditions) throws IOException
+    {
+        json.writeBooleanField("warmUpLimitReached", conditions.warmUp().isCutShort());
+        json.writeNumberField("otherPrograms", conditions.others());
+        json.writeNumberField("compiling", conditions.compiling());
+        json.writeNumberField("rateSpread", conditions.rateSpread());
+        json.writeBooleanField("noisy", !conditions.noise().isEmpty());
+    }
+
+    private static void writeProcesses(final JsonGenerator json, final Result result) throws IOException
+    {
+        json.writeArrayFieldStart("perCommand");
+        for (final ProcessUse each : result.processes())
+        {
+            json.writeStartObject();
+            json.writeStringField("role", each.role().name());
+            json.writeNumberField("userUs", result.microsPerCommand(each.cpu().userNs()));
+            json.writeNumberField("systemUs", result.microsPerCommand(each.cpu().systemNs()));
+            json.writeNumberField("allocated", result.perCommand(each.allocated()));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 }

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 
@@ -95,8 +96,6 @@ final class Processes implements AutoCloseable
     private Child start(final Class<?> main, final String name, final String... args)
     {
         final List<String> options = new ArrayList<>(jvmOptions);
-        options.addAll(List.of(
-            "-XX:+PerfDisableSharedMem", "-Dagrona.disable.bounds.checks=true", "-Djava.net.preferIPv4Stack=true"));
         options.addAll(contender.jvmOptions());
         final List<String> all = new ArrayList<>(List.of(specFile.toString()));
         all.addAll(List.of(args));
@@ -121,6 +120,12 @@ final class Processes implements AutoCloseable
     long membersCpuNs()
     {
         return members.stream().mapToLong(member -> member.cpuTime().toNanos()).sum();
+    }
+
+    /** CPU time that the JIT compilers of all processes have used. */
+    long compilersNs()
+    {
+        return Stream.concat(members.stream(), others.stream()).mapToLong(Child::compilersNs).sum();
     }
 
     /** Bytes that the threads of each member have allocated in its heap so far. */

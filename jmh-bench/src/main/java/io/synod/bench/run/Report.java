@@ -44,8 +44,8 @@ final class Report
         text.append("Medians of ").append(options.rounds()).append(", least and most; ");
         text.append(options.members()).append(" members and ").append(options.clients());
         text.append(options.clients() == 1 ? " client" : " clients").append(", a process each; ");
-        text.append(options.seconds()).append(" s after ").append(options.warmUpSeconds()).append(" s of warm-up; ");
-        text.append("MTU ").append(options.mtuLength()).append("; ").append(machine()).append(". `");
+        text.append(options.seconds()).append(" s each; ");
+        text.append(machine()).append(". `");
         text.append(command).append("`\n\n");
         settings(contenders, results).forEach((name, settings) ->
             settings.forEach(each -> text.append("- ").append(name).append(": ").append(each).append('\n')));

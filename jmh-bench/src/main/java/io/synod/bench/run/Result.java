@@ -16,11 +16,9 @@ import io.synod.bench.load.RunSpec;
  * @param neverAcked    commands that were offered and never acknowledged.
  * @param latencies     of all clients, nanoseconds.
  * @param pauseNs       longest time for which the machine did not run a thread that only sleeps, beside the run.
- * @param stolen        part of the processors' time that the host gave to others, from 0 to 1.
  * @param membersCpuNs  processor time of all members in the time that counts.
  * @param clientsCpuNs  the same for all clients.
- * @param allocated     bytes that the threads of all members and clients allocated in their heaps in that time.
- * @param allocatedMost the part of these of the one process that allocated most.
+ * @param processes     what each process used in that time, leader first; empty if a leader was killed.
  * @param recoveriesNs  for each kill of a leader, until a command that was offered after it was acknowledged.
  */
 record Result(
@@ -31,12 +29,11 @@ record Result(
     long neverAcked,
     Histogram latencies,
     long pauseNs,
-    double stolen,
+    Conditions conditions,
     long longestGapNs,
     long membersCpuNs,
     long clientsCpuNs,
-    long allocated,
-    long allocatedMost,
+    List<ProcessUse> processes,
     List<Long> recoveriesNs)
 {
     private static final double NANOS_PER_MICRO = 1e3;
@@ -55,13 +52,42 @@ record Result(
     /** Bytes, by the one process that allocated most: the leader, where it hears many senders. */
     double allocatedMostPerCommand()
     {
-        return acks == 0 ? Double.NaN : allocatedMost / (double)acks;
+        return acks == 0 ? Double.NaN : allocatedMost() / (double)acks;
     }
 
     /** Bytes, by all other members and clients together. */
     double allocatedByOthersPerCommand()
     {
-        return acks == 0 ? Double.NaN : (allocated - allocatedMost) / (double)acks;
+        return acks == 0 ? Double.NaN :
+            (processes.stream().mapToLong(ProcessUse::allocated).sum() - allocatedMost()) / (double)acks;
+    }
+
+    /** Bytes, by the member that allocated most. */
+    double allocatedByMemberPerCommand()
+    {
+        return processes.stream().filter(each -> each.role() != ProcessUse.Role.CLIENT)
+            .mapToDouble(each -> perCommand(each.allocated())).max().orElse(Double.NaN);
+    }
+
+    private long allocatedMost()
+    {
+        return processes.stream().mapToLong(ProcessUse::allocated).max().orElse(0);
+    }
+
+    double microsPerCommand(final long ns)
+    {
+        return perCommand(ns) / NANOS_PER_MICRO;
+    }
+
+    double perCommand(final long total)
+    {
+        return acks == 0 ? Double.NaN : total / (double)acks;
+    }
+
+    /** The share of the CPUs' time that the host gave to others, from 0 to 1. */
+    double stolen()
+    {
+        return conditions.stolen();
     }
 
     /** Not a number if nothing was acknowledged: that would be no merit. */

@@ -78,7 +78,7 @@ final class Table
     {
         return result.spec().load().equals(row.load()) && result.spec().setup().isForced() == row.isForced() &&
             result.spec().setup().mtuLength() == row.mtuLength() &&
-            result.spec().setup().failOver() == row.failOver();
+            result.spec().setup().failOver() == row.failOver() && Profile.of(result.spec().setup()) == row.profile();
     }
 
     private interface Cell

@@ -41,6 +41,12 @@ public final class SynodContender implements Contender
     }
 
     @Override
+    public boolean hasEqualTimeouts()
+    {
+        return true;
+    }
+
+    @Override
     public String settings(final ClusterSetup setup)
     {
         final Properties properties = memberProperties(setup, 0);
@@ -132,6 +138,10 @@ public final class SynodContender implements Contender
         if (setup.failOver() == FailOver.FAST)
         {
             properties.putAll(Map.of("timing.heartbeatInterval", "5ms", "timing.leaderTimeout", "25ms"));
+        }
+        else if (setup.failOver() == FailOver.EQUAL)
+        {
+            properties.putAll(Map.of("timing.heartbeatInterval", "60ms", "timing.leaderTimeout", "300ms"));
         }
         properties.putAll(setup.options());
         properties.remove(STATE);

@@ -33,7 +33,9 @@ public record ClusterSetup(
         /** As it comes. */
         DEFAULT,
         /** As soon as the system can be asked to. */
-        FAST
+        FAST,
+        /** Synod's defaults for every system: a heartbeat every 60 ms, and an election after 300 ms of silence. */
+        EQUAL
     }
 
     /** The first of a member's ports, on the loopback address. Ids count from 0; {@code members} is the client. */

@@ -27,6 +27,12 @@ public interface Contender
         return true;
     }
 
+    /** Whether it implements {@link ClusterSetup.FailOver#EQUAL}. */
+    default boolean hasEqualTimeouts()
+    {
+        return false;
+    }
+
     /** What was chosen where the system leaves a choice, as its users would write it: one line for the report. */
     String settings(ClusterSetup setup);
 

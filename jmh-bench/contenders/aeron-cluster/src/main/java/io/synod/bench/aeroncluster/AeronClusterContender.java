@@ -20,8 +20,13 @@ public final class AeronClusterContender implements Contender
     @Override
     public List<String> jvmOptions()
     {
-        // As its authors run their own benchmarks.
-        return List.of("-Dagrona.disable.bounds.checks=true", "--add-opens=java.base/java.util.zip=ALL-UNNAMED");
+        return List.of("--add-opens=java.base/java.util.zip=ALL-UNNAMED");
+    }
+
+    @Override
+    public boolean hasEqualTimeouts()
+    {
+        return true;
     }
 
     @Override

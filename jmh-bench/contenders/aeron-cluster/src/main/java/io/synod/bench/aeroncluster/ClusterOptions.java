@@ -29,6 +29,8 @@ final class ClusterOptions
 
     // As fast as it stably goes. With a member dead an election always lasts its whole timeout.
     private static final int HEARTBEAT_MS = 20;
+    // Synod's default. Its default leader timeout is the same as this timeout.
+    private static final int EQUAL_HEARTBEAT_MS = 60;
     private static final int TIMEOUT_MS = 300;
     private static final int ELECTION_MS = 100;
     private static final int STATUS_MS = 10;
@@ -138,15 +140,20 @@ final class ClusterOptions
             .replicationChannel(REPLICATION_CHANNEL)
             .fileSyncLevel(syncLevel(setup))
             .errorHandler(printing("consensus module"));
-        if (setup.failOver() == ClusterSetup.FailOver.FAST)
+        if (setup.failOver() != ClusterSetup.FailOver.DEFAULT)
         {
             context
-                .leaderHeartbeatIntervalNs(TimeUnit.MILLISECONDS.toNanos(HEARTBEAT_MS))
+                .leaderHeartbeatIntervalNs(TimeUnit.MILLISECONDS.toNanos(heartbeatMs(setup)))
                 .leaderHeartbeatTimeoutNs(TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS))
                 .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(ELECTION_MS))
                 .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(STATUS_MS));
         }
         return context;
+    }
+
+    private static int heartbeatMs(final ClusterSetup setup)
+    {
+        return setup.failOver() == ClusterSetup.FailOver.EQUAL ? EQUAL_HEARTBEAT_MS : HEARTBEAT_MS;
     }
 
     ClusteredServiceContainer.Context service(final EchoService service)
@@ -187,8 +194,8 @@ final class ClusterOptions
             "service on another, which yields on the leader and backs off to 100 us on followers; client and its " +
             "driver on one thread; UDP unicast, MTU " + setup.mtuLength() + ", terms of " + termLength(setup) +
             ", windows and socket buffers of 2 MiB; fileSyncLevel " + syncLevel(setup) + " (archive, catalogue, " +
-            "cluster); one answer per command" + (setup.failOver() == ClusterSetup.FailOver.FAST ?
-            "; leader heartbeat every " + HEARTBEAT_MS + " ms, timeout " + TIMEOUT_MS + " ms, election timeout " +
-            ELECTION_MS + " ms, election status every " + STATUS_MS + " ms" : "; timeouts as they come");
+            "cluster); one answer per command" + (setup.failOver() != ClusterSetup.FailOver.DEFAULT ?
+            "; leader heartbeat every " + heartbeatMs(setup) + " ms, timeout " + TIMEOUT_MS + " ms, election " +
+            "timeout " + ELECTION_MS + " ms, election status every " + STATUS_MS + " ms" : "; default timeouts");
     }
 }

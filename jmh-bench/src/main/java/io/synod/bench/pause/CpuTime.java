@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.pause;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** CPU time in user mode and in the kernel, as Linux reports it in {@code /proc}. Zero on other systems. */
+public record CpuTime(long userNs, long systemNs)
+{
+    /** No time at all. */
+    public static final CpuTime ZERO = new CpuTime(0, 0);
+
+    /** {@code /proc} counts in hundredths of a second, whatever the kernel's timer frequency. */
+    static final long TICK_NS = 10_000_000L;
+
+    private static final Path PROC = Path.of("/proc");
+    /** Linux cuts a thread's name after 15 characters. */
+    private static final Pattern COMPILER = Pattern.compile("\\((C1 Compiler|C2 Compiler|JVMCI)");
+    /** The position of {@code utime} among the fields after the name; {@code stime} follows it. */
+    private static final int USER_FIELD = 11;
+
+    /** Whether this system reports CPU time per thread. */
+    public static boolean isAvailable()
+    {
+        return Files.isDirectory(PROC.resolve("self/task"));
+    }
+
+    /** All threads of a process; zero if it has exited. */
+    public static CpuTime ofProcess(final long pid)
+    {
+        return parse(read(PROC.resolve(pid + "/stat")));
+    }
+
+    /**
+     * The JIT compiler threads of a process. Unlike the JVM's own compilation time, this includes a compilation that
+     * is still running, which can take seconds on a busy machine.
+     */
+    public static CpuTime ofCompilers(final long pid)
+    {
+        try (Stream<Path> threads = Files.list(PROC.resolve(pid + "/task")))
+        {
+            return threads.map(thread -> read(thread.resolve("stat")))
+                .filter(stat -> COMPILER.matcher(stat).find())
+                .map(CpuTime::parse)
+                .reduce(ZERO, CpuTime::plus);
+        }
+        catch (final IOException | UncheckedIOException exited)
+        {
+            return ZERO;
+        }
+    }
+
+    private static String read(final Path stat)
+    {
+        try
+        {
+            return Files.readString(stat, StandardCharsets.ISO_8859_1);
+        }
+        catch (final IOException exited)
+        {
+            return "";
+        }
+    }
+
+    /** The name, in parentheses, may itself contain spaces and parentheses. */
+    static CpuTime parse(final String stat)
+    {
+        if (stat.isEmpty())
+        {
+            return ZERO;
+        }
+        final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return new CpuTime(
+            Long.parseLong(fields[USER_FIELD]) * TICK_NS, Long.parseLong(fields[USER_FIELD + 1]) * TICK_NS);
+    }
+
+    /** The sum of both. */
+    public CpuTime plus(final CpuTime other)
+    {
+        return new CpuTime(userNs + other.userNs, systemNs + other.systemNs);
+    }
+
+    /** The time used since an earlier reading. */
+    public CpuTime minus(final CpuTime earlier)
+    {
+        return new CpuTime(userNs - earlier.userNs, systemNs - earlier.systemNs);
+    }
+
+    /** User and system time together. */
+    public long totalNs()
+    {
+        return userNs + systemNs;
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What may have disturbed a measurement.
+ *
+ * @param stolen     share of all CPUs' time that the host gave to other virtual machines.
+ * @param others     share of all CPUs' time that other programs used.
+ * @param compiling  share of one CPU that the JIT compilers of all processes used.
+ * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
+ */
+record Conditions(WarmUp warmUp, double stolen, double others, double compiling, double rateSpread)
+{
+    private static final double MAX_STOLEN = 0.05;
+    private static final double MAX_OTHERS = 0.10;
+    private static final double MAX_COMPILING = 0.20;
+    private static final double MAX_RATE_SPREAD = 0.30;
+
+    /** The reasons to call the measurement noisy; empty if there are none. */
+    List<String> noise()
+    {
+        final List<String> reasons = new ArrayList<>();
+        addIfAbove(reasons, stolen, MAX_STOLEN, "the host stole %.0f%% of the CPU time");
+        addIfAbove(reasons, others, MAX_OTHERS, "other programs used %.0f%% of the CPU time");
+        addIfAbove(reasons, compiling, MAX_COMPILING, "the JIT used %.0f%% of a CPU");
+        addIfAbove(reasons, rateSpread, MAX_RATE_SPREAD, "the rate varied by %.0f%%");
+        return reasons;
+    }
+
+    private static void addIfAbove(final List<String> to, final double share, final double limit, final String format)
+    {
+        if (share > limit)
+        {
+            to.add(String.format(Locale.ROOT, format, 100 * share));
+        }
+    }
+
+    String describe()
+    {
+        return String.format(Locale.ROOT, "warm-up %.0f s", warmUp.seconds()) +
+            (warmUp.isCutShort() ? " (limit reached)" : "") +
+            (noise().isEmpty() ? "" : "; NOISY: " + String.join(", ", noise()));
+    }
+}

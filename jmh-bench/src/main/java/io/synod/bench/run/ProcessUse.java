@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import io.synod.bench.pause.CpuTime;
+
+/**
+ * What one process used during a measurement.
+ *
+ * @param allocated bytes in its heap.
+ */
+record ProcessUse(Role role, CpuTime cpu, long allocated)
+{
+    /** What the process was when the measurement ended. */
+    enum Role
+    {
+        LEADER, FOLLOWER, CLIENT
+    }
+}

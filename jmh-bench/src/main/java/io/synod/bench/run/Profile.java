@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.util.Map;
+
+import io.synod.bench.system.ClusterSetup;
+
+/** A named configuration of a cluster and its JVMs. {@code --set}, {@code --mtu} and {@code --jvm} override it. */
+enum Profile
+{
+    /** What the command line asks for, on top of the benchmark's tuned JVM flags and yielding threads. */
+    CUSTOM(""),
+    DEFAULT("default options"),
+    WRITTEN("default options without fsync"),
+    CREDENTIALS("default options with credentials"),
+    TUNED("tuned"),
+    TUNED_CREDENTIALS("tuned, with credentials");
+
+    /** The option of a {@link ClusterSetup} that names its profile. */
+    static final String OPTION = "bench.profile";
+    static final int ETHERNET_MTU_LENGTH = 1408;
+
+    private final String label;
+
+    Profile(final String label)
+    {
+        this.label = label;
+    }
+
+    static Profile of(final ClusterSetup setup)
+    {
+        return valueOf(setup.options().getOrDefault(OPTION, CUSTOM.name()));
+    }
+
+    String label()
+    {
+        return label;
+    }
+
+    boolean isTuned()
+    {
+        return this == CUSTOM || this == TUNED || this == TUNED_CREDENTIALS;
+    }
+
+    boolean hasCredentials()
+    {
+        return this == CREDENTIALS || this == TUNED_CREDENTIALS;
+    }
+
+    /** Options for Synod's members. */
+    Map<String, String> settings()
+    {
+        return switch (this)
+        {
+            case CUSTOM -> Map.of();
+            case DEFAULT, WRITTEN, CREDENTIALS -> Map.of("idleMode", "BACKOFF");
+            case TUNED, TUNED_CREDENTIALS -> Map.of("retention.bytes", "64m", "retention.snapshotInterval", "64m");
+        };
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides from periodic samples whether a cluster is warm: its JIT compilers are nearly idle, its rate is steady. */
+final class Steadiness
+{
+    /** The intervals between samples that are judged together. The rates of their two halves are compared. */
+    private static final int INTERVALS = 4;
+    /** Of one CPU, for the compilers of all processes together. They never stop completely. */
+    private static final double MAX_COMPILING = 0.08;
+    private static final double MAX_RATE_CHANGE = 0.15;
+
+    private final List<Sample> samples = new ArrayList<>();
+
+    private record Sample(long atNs, long acks, long compilersNs)
+    {
+        double rateSince(final Sample earlier)
+        {
+            return (acks - earlier.acks) / (double)(atNs - earlier.atNs);
+        }
+    }
+
+    /** Both counts are totals since the processes started. */
+    void add(final long atNs, final long acks, final long compilersNs)
+    {
+        samples.add(new Sample(atNs, acks, compilersNs));
+    }
+
+    boolean isSteady()
+    {
+        final int last = samples.size() - 1;
+        if (last < INTERVALS)
+        {
+            return false;
+        }
+        final Sample from = samples.get(last - INTERVALS);
+        final Sample middle = samples.get(last - INTERVALS / 2);
+        final Sample to = samples.get(last);
+        // The total falls when an idle compiler thread exits, which hides what the others did meanwhile.
+        final long compilingNs = to.compilersNs - from.compilersNs;
+        final double earlier = middle.rateSince(from);
+        return compilingNs >= 0 && compilingNs <= MAX_COMPILING * (to.atNs - from.atNs) &&
+            earlier > 0 && Math.abs(to.rateSince(middle) - earlier) <= MAX_RATE_CHANGE * earlier;
+    }
+}

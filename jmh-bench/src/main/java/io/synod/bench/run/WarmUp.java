@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.synod.bench.load.Load;
+import io.synod.bench.load.Orders;
+
+/**
+ * How the warm-up before a measurement went.
+ *
+ * @param isCutShort whether it reached its time limit before the cluster was warm.
+ */
+record WarmUp(double seconds, boolean isCutShort)
+{
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
+
+    /** Lets the clients run their load until the cluster is warm, and then tells them to measure. */
+    static WarmUp await(
+        final Processes processes, final List<Child> clients, final boolean startsWide, final Duration limit)
+    {
+        final long startNs = System.nanoTime();
+        if (startsWide)
+        {
+            awaitSteady(processes, clients, startNs + limit.toNanos() * 3 / 4);
+        }
+        clients.forEach(client -> client.tell(Orders.NARROW));
+        final boolean isSteady = awaitSteady(processes, clients, startNs + limit.toNanos());
+        clients.forEach(client -> client.tell(Orders.MEASURE));
+        return new WarmUp((System.nanoTime() - startNs) / 1e9, !isSteady);
+    }
+
+    /** The warm-up of a load that states its own time. */
+    static WarmUp fixed(final Load load)
+    {
+        return new WarmUp(load.warmUpSeconds(), false);
+    }
+
+    private static boolean awaitSteady(final Processes processes, final List<Child> clients, final long deadlineNs)
+    {
+        final Steadiness steadiness = new Steadiness();
+        while (true)
+        {
+            final long acks = clients.stream().mapToLong(WarmUp::acks).sum();
+            steadiness.add(System.nanoTime(), acks, processes.compilersNs());
+            if (steadiness.isSteady() || System.nanoTime() - deadlineNs >= 0)
+            {
+                return steadiness.isSteady();
+            }
+            clients.get(0).letRun(SAMPLE_INTERVAL);
+        }
+    }
+
+    private static long acks(final Child client)
+    {
+        client.tell(Orders.PROGRESS);
+        final String answer = client.await(Orders.PROGRESS, Processes.START_LIMIT);
+        return Long.parseLong(answer.substring(Orders.PROGRESS.length() + 1));
+    }
+}
