@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.network;
+
+import java.math.BigDecimal;
+
+/**
+ * The properties of a link, which apply to each direction.
+ *
+ * @param megabits  per second; 0 for no limit.
+ * @param maxPacket longer IP packets are silently dropped; 0 for no limit.
+ */
+public record Shape(int roundTripMs, double lossPercent, int megabits, int maxPacket)
+{
+    /** A link that only passes through the relay. */
+    public static final Shape CLEAR = of(0, 0);
+
+    /** Returns a link without limits on bandwidth and packet length. */
+    public static Shape of(final int roundTripMs, final double lossPercent)
+    {
+        return new Shape(roundTripMs, lossPercent, 0, 0);
+    }
+
+    @Override
+    public String toString()
+    {
+        final String loss = BigDecimal.valueOf(lossPercent).stripTrailingZeros().toPlainString();
+        return roundTripMs + " ms" + (lossPercent > 0 ? ", " + loss + "% loss" : "") +
+            (megabits > 0 ? ", " + megabits + " Mbit/s" : "") + (maxPacket > 0 ? ", MTU " + maxPacket : "");
+    }
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.network;
+
+import java.util.Arrays;
+
+/** The relay's counters, either since its start or as the difference of two readings. */
+public final class Traffic
+{
+    private static final int DELIVERED = 0;
+    private static final int LATE_NS = 1;
+    private static final int FIRST_LINK = 2;
+
+    private final long[] counters;
+
+    Traffic(final long[] counters)
+    {
+        this.counters = counters;
+    }
+
+    /** Returns what was counted after an earlier reading. */
+    public Traffic since(final Traffic earlier)
+    {
+        final long[] difference = new long[counters.length];
+        Arrays.setAll(difference, i -> counters[i] - earlier.counters[i]);
+        return new Traffic(difference);
+    }
+
+    /** Returns the bytes that all hosts sent to this one, including IP headers and dropped packets. */
+    public long bytesTo(final int host)
+    {
+        long bytes = 0;
+        for (int from = 0; from < Rig.HOSTS; from++)
+        {
+            bytes += counters[FIRST_LINK + from * Rig.HOSTS + host];
+        }
+        return bytes;
+    }
+
+    /** Returns the mean time by which the relay delivered packets late. */
+    public double lateMs()
+    {
+        return counters[LATE_NS] / 1e6 / Math.max(1, counters[DELIVERED]);
+    }
+}

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import io.synod.bench.network.Rig;
+import io.synod.bench.network.RigException;
+import io.synod.bench.network.Shape;
+import io.synod.protocol.ConfigException;
+
+/** Runs the selected {@link NetworkCases}, and prints a line as each one ends. */
+@Command(
+    name = "network", mixinStandardHelpOptions = true,
+    description = "Measures three members over emulated links with delay, loss, bandwidth limits and NAT, and prints " +
+    "each figure with its target. Needs root on Linux, cc and ip. Exits with 1 if a case could not be completed.")
+final class NetworkCommand implements Callable<Integer>
+{
+    /** In the order in which they run: cases that restart members or change the rig come last. */
+    enum Kind
+    {
+        baseline, saturate, narrow, single, tcp, nat, catchup, failover, mtu, snapshot, etcd, veth
+    }
+
+    @Parameters(
+        paramLabel = "CASE",
+        description = {
+            "The cases to run (default: all but etcd and veth):",
+            "baseline: saturating load without delay",
+            "saturate: the same for each --rtt and --loss",
+            "narrow: the same on 2 Mbit/s",
+            "single: one command at a time",
+            "tcp: a TCP flow shares 20 Mbit/s",
+            "nat: a client's NAT mapping changes (needs nft)",
+            "catchup, snapshot: a member returns",
+            "failover: the leader is killed",
+            "mtu: packets above 1,400 bytes are dropped",
+            "etcd: etcd under the saturating load",
+            "veth: throughput without the relay (needs ethtool)" })
+    private Set<Kind> kinds = EnumSet.range(Kind.baseline, Kind.snapshot);
+
+    @Mixin
+    private NetworkOptions options;
+
+    @Spec
+    private CommandSpec spec;
+
+    private NetworkCases cases;
+    private PrintWriter results;
+    private int completed;
+    private int missed;
+    private int failed;
+
+    @Override
+    public Integer call() throws IOException
+    {
+        check();
+        final Path directory = options.out.toAbsolutePath();
+        RunDirectory.create(directory);
+        try (PrintWriter file = new PrintWriter(Files.newBufferedWriter(directory.resolve("network.txt")));
+            Rig rig = Rig.create(directory);
+            NetworkCases opened = new NetworkCases(options, new RigProcesses(rig, directory, options.jvmOptions)))
+        {
+            results = file;
+            cases = opened;
+            print("synod bench " + String.join(" ", spec.root().commandLine().getParseResult().originalArgs()));
+            EnumSet.copyOf(kinds).forEach(kind -> run(kind, rig));
+            print(completed + " cases completed, " + missed + " of them missed a target; " + failed +
+                " failed. Logs and metrics are in " + directory);
+        }
+        catch (final RigException ex)
+        {
+            throw new RunFailure(ex.getMessage());
+        }
+        return failed == 0 ? 0 : 1;
+    }
+
+    private void check()
+    {
+        options.check();
+        final List<String> programs = kinds.stream().flatMap(kind -> switch (kind)
+        {
+            case nat -> Stream.of("nft");
+            case etcd -> Stream.of("etcd");
+            case veth -> Stream.of("ethtool");
+            default -> Stream.<String>empty();
+        }).toList();
+        Rig.obstacle(programs).ifPresent(obstacle ->
+        {
+            throw new ConfigException(obstacle);
+        });
+        if (kinds.contains(Kind.etcd) && !Files.isDirectory(options.contenders.resolve("etcd/target/contender")))
+        {
+            throw new ConfigException("etcd needs its Java client: run ./mvnw -Pcontenders -DskipTests package");
+        }
+    }
+
+    private void run(final Kind kind, final Rig rig)
+    {
+        final int distanceMs = options.distanceMs;
+        final List<Shape> distances = options.roundTrips.stream().map(ms -> Shape.of(ms, 0)).toList();
+        final Shape shared = new Shape(distanceMs, 0, 20, 0);
+        final Shape tunnel = new Shape(distanceMs, 0, 0, 1400);
+        switch (kind)
+        {
+            case baseline -> saturate(kind, Shape.CLEAR);
+            case saturate ->
+                options.roundTrips.forEach(ms -> options.losses.forEach(loss -> saturate(kind, Shape.of(ms, loss))));
+            case narrow -> saturate(kind, new Shape(distanceMs, 0, 2, 0));
+            case single -> distances.forEach(shape -> report("single, " + shape, () -> cases.single(shape)));
+            case tcp -> options.tcpAlgorithms.forEach(tcp ->
+                report("tcp " + tcp + ", " + shared, () -> cases.shareWithTcp(shared, tcp)));
+            case nat -> report("nat, " + distanceMs + " ms", cases::nat);
+            case catchup -> report("catchup, " + distanceMs + " ms", cases::catchUp);
+            case failover -> distances.forEach(shape -> report("failover, " + shape, () -> cases.failOver(shape)));
+            case mtu -> report("mtu, " + tunnel, () -> cases.smallMtu(tunnel));
+            case snapshot -> report("snapshot, " + distanceMs + " ms", cases::snapshot);
+            case etcd ->
+            {
+                cases.close();
+                options.tcpAlgorithms.forEach(tcp -> options.losses.forEach(loss -> etcd(tcp, loss)));
+            }
+            case veth ->
+            {
+                cases.close();
+                rig.bypassRelay();
+                options.payloads.forEach(length -> report("veth, " + length + " B", () -> cases.overVeth(length)));
+            }
+            default -> throw new IllegalStateException("unknown case " + kind);
+        }
+    }
+
+    private void saturate(final Kind kind, final Shape shape)
+    {
+        options.payloads.forEach(length ->
+            report(kind + ", " + shape + ", " + length + " B", () -> cases.saturate(shape, length)));
+    }
+
+    private void etcd(final String tcp, final double loss)
+    {
+        final Shape shape = Shape.of(options.distanceMs, loss);
+        options.payloads.forEach(length ->
+            report("etcd with " + tcp + ", " + shape + ", " + length + " B", () -> cases.etcd(shape, length, tcp)));
+    }
+
+    private void report(final String title, final Supplier<Figures> measurement)
+    {
+        try
+        {
+            final Figures figures = measurement.get();
+            completed++;
+            missed += figures.hasMissed() ? 1 : 0;
+            print(title + ": " + figures);
+        }
+        catch (final RunFailure ex)
+        {
+            failed++;
+            print(title + ": FAILED: " + ex.getMessage());
+            cases.close();
+        }
+    }
+
+    private void print(final String line)
+    {
+        for (final PrintWriter out : List.of(spec.commandLine().getOut(), results))
+        {
+            out.println(line);
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import picocli.CommandLine.Option;
+
+import io.synod.protocol.ConfigException;
+
+/** The options of {@code synod bench network}. */
+final class NetworkOptions
+{
+    @Option(
+        names = "--payload", split = ",", paramLabel = "BYTES", defaultValue = "100,1024,1000000",
+        description = "Command sizes (default: ${DEFAULT-VALUE}).")
+    List<Integer> payloads;
+
+    @Option(
+        names = "--rtt", split = ",", paramLabel = "MS", defaultValue = "2,80,150",
+        description = "Round trips for saturate, single and failover (default: ${DEFAULT-VALUE}).")
+    List<Integer> roundTrips;
+
+    @Option(
+        names = "--distance", paramLabel = "MS", defaultValue = "80",
+        description = "Round trip for the other cases, and for the throughput targets (default: ${DEFAULT-VALUE}).")
+    int distanceMs;
+
+    @Option(
+        names = "--loss", split = ",", paramLabel = "PERCENT", defaultValue = "0,1",
+        description = "Packet loss in each direction, for saturate and etcd (default: ${DEFAULT-VALUE}).")
+    List<Double> losses;
+
+    @Option(
+        names = "--seconds", defaultValue = "10",
+        description = "Measured seconds per load (default: ${DEFAULT-VALUE}).")
+    int seconds;
+
+    @Option(
+        names = "--ramp", paramLabel = "SECONDS", defaultValue = "3",
+        description = "Time for which each load runs before its rate and gaps are measured. Elections always count " +
+        "(default: ${DEFAULT-VALUE}).")
+    int rampSeconds;
+
+    @Option(
+        names = "--warm-up", paramLabel = "SECONDS", defaultValue = "15",
+        description = "JIT warm-up of a new cluster (default: ${DEFAULT-VALUE}).")
+    int warmUpSeconds;
+
+    @Option(
+        names = "--transfer", paramLabel = "MB", defaultValue = "100",
+        description = "Size of the missed log and of the snapshot, up to 400 (default: ${DEFAULT-VALUE}).")
+    int transferMegabytes;
+
+    @Option(
+        names = "--window", defaultValue = "1024",
+        description = "Commands in flight for veth (default: ${DEFAULT-VALUE}).")
+    int window;
+
+    @Option(
+        names = "--tcp", split = ",", paramLabel = "NAME", defaultValue = "cubic",
+        description = "TCP congestion control algorithms for tcp and etcd, such as cubic,bbr " +
+        "(default: ${DEFAULT-VALUE}).")
+    List<String> tcpAlgorithms;
+
+    @Option(
+        names = "--set", paramLabel = "NAME=VALUE",
+        description = "Sets an option on Synod's members; transport.* and keys also apply to clients.")
+    Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(names = "--jvm", paramLabel = "OPTION", description = "JVM option for each member and client.")
+    List<String> jvmOptions = List.of();
+
+    @Option(
+        names = "--build", paramLabel = "JAR",
+        description = "The synod.jar of another build, from 0.0.3 on, for members and clients.")
+    Path build;
+
+    @Option(
+        names = "--out", paramLabel = "DIR",
+        description = "Directory for results, logs and journals (default: a timestamped directory in bench-results/).")
+    Path out = Path.of(
+        "bench-results",
+        LocalDateTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")));
+
+    @Option(
+        names = "--contenders", paramLabel = "DIR",
+        defaultValue = "${sys:synod.bench.contenders:-jmh-bench/contenders}", hidden = true)
+    Path contenders;
+
+    void check()
+    {
+        payloads.forEach(payload -> checkRange("--payload", payload, 8, 1 << 20));
+        roundTrips.forEach(roundTrip -> checkRange("--rtt", roundTrip, 0, 2000));
+        losses.forEach(loss -> checkRange("--loss", loss, 0, 50));
+        checkRange("--distance", distanceMs, 0, 2000);
+        checkRange("--seconds", seconds, 1, 3600);
+        checkRange("--ramp", rampSeconds, 0, 3600);
+        checkRange("--warm-up", warmUpSeconds, 0, 3600);
+        checkRange("--transfer", transferMegabytes, 1, 400);
+        checkRange("--window", window, 1, 32 * 1024);
+        if (!tcpAlgorithms.stream().allMatch(name -> name.matches("\\w+")))
+        {
+            throw new ConfigException("--tcp=" + String.join(",", tcpAlgorithms) + " must list names such as cubic");
+        }
+        if (build != null && !Files.isReadable(build))
+        {
+            throw new ConfigException("--build: cannot read " + build);
+        }
+    }
+
+    private static void checkRange(final String name, final Number value, final int min, final int max)
+    {
+        if (!(value.doubleValue() >= min && value.doubleValue() <= max))
+        {
+            throw new ConfigException(name + "=" + value + " must be in [" + min + ", " + max + "]");
+        }
+    }
+
+    String classPath()
+    {
+        return (build == null ? "" : build + File.pathSeparator) + System.getProperty("java.class.path");
+    }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.time.Duration;
+
+import io.synod.bench.network.RigWriter;
+import io.synod.bench.network.RigWriter.Interval;
+
+/** Controls a {@link RigWriter} process. */
+record RigClient(Child process) implements AutoCloseable
+{
+    /** Starts a load. A rate of 0 means no limit. */
+    void write(final int length, final int inFlight, final int perSecond)
+    {
+        RigProcesses.ask(process, "write " + length + " " + inFlight + " " + perSecond);
+    }
+
+    /** Returns the acknowledgements since the previous mark. */
+    Interval mark()
+    {
+        return Interval.parse(RigProcesses.ask(process, "mark"));
+    }
+
+    Interval measure(final int seconds)
+    {
+        mark();
+        letRun(seconds);
+        return mark();
+    }
+
+    void letRun(final int seconds)
+    {
+        process.letRun(Duration.ofSeconds(seconds));
+    }
+
+    long acknowledged()
+    {
+        return RigProcesses.askNumber(process, "acknowledged");
+    }
+
+    /** Waits until this many more commands are acknowledged. */
+    void awaitMore(final long commands)
+    {
+        final long goal = acknowledged() + commands;
+        RigProcesses.await(commands + " commands are acknowledged", process, () -> acknowledged() >= goal);
+    }
+
+    /** Stops the load, and waits for the commands in flight. */
+    void finish()
+    {
+        RigProcesses.await(
+            "all commands are acknowledged", process, () -> RigProcesses.askNumber(process, "stop") == 0);
+    }
+
+    @Override
+    public void close()
+    {
+        process.close();
+    }
+}
