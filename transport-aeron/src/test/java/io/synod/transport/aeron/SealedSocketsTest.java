@@ -313,8 +313,10 @@ final class SealedSocketsTest
         final MemberAddresses members = Sockets.members("127.0.0.1", 3);
         final MemberAddresses byRelay = MemberAddresses.parse(
             members.address(0) + ",1=127.0.0.1:" + members.address(2).port());
+        // With longer terms, a slow path makes the sender change streams, and frames may then overtake each other.
+        final TransportConfig oneStream = ofMembers.withPeerTermLength(1 << 20);
         try (Relay relay = new Relay(members.address(2).port(), members.address(1).port());
-            Member left = new Member(ofMembers, byRelay, 0);
+            Member left = new Member(oneStream, byRelay, 0);
             Member right = new Member(ofMembers, MemberAddresses.parse(
                 members.address(0) + "," + members.address(1)), 1))
         {
