@@ -46,6 +46,8 @@ public final class TransportDriver implements AutoCloseable
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
     private KeyWatch keyWatch;
+    /** Null if there are no keys. */
+    private AutoCloseable warmUp;
     /** Null if the driver runs on another thread than the caller of {@link #doWork}. */
     private final SocketSleeper sleeper;
     private final ProbeResponder probes;
@@ -130,6 +132,7 @@ public final class TransportDriver implements AutoCloseable
                 directory, mediaDriver, sleeper, probes, sealed, routes, clock, errors);
             driver.files = DriverFilesKeeper.start(directory, errors);
             driver.keyWatch = sealed == null ? null : new KeyWatch(Path.of(config.keys()), sealed, errors);
+            driver.warmUp = sealed == null ? null : CipherWarmUp.OF_THIS_JVM.request(errors);
             return driver;
         }
         catch (final RuntimeException ex)
@@ -324,7 +327,7 @@ public final class TransportDriver implements AutoCloseable
             isClosed = true;
             try
             {
-                CloseHelper.closeAll(keyWatch, files, aeron, mediaDriver, sleeper);
+                CloseHelper.closeAll(warmUp, keyWatch, files, aeron, mediaDriver, sleeper);
             }
             finally
             {

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench;
+
+import java.util.concurrent.TimeUnit;
+
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+import io.synod.transport.keys.SessionPair;
+
+/**
+ * The cost of credentials for one datagram, from a direct buffer to a direct buffer: session lookup, AES-GCM and replay
+ * protection. A datagram can be opened only once, so the cost of opening is the difference between the two results.
+ */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Warmup(iterations = 3, time = 1)
+@Measurement(iterations = 5, time = 1)
+@Fork(1)
+public class EncryptionBenchmark
+{
+    /** The datagram's content, in bytes. */
+    @Param({"100", "1408", "8192"})
+    private int length;
+
+    private SessionPair pair;
+
+    /** Completes the handshake. */
+    @Setup
+    public void connect()
+    {
+        pair = new SessionPair(length);
+    }
+
+    /** The sender's work. */
+    @Benchmark
+    public int seal()
+    {
+        return pair.seal(length);
+    }
+
+    /** The work of the sender and the receiver. */
+    @Benchmark
+    public int sealAndOpen()
+    {
+        pair.seal(length);
+        return pair.open();
+    }
+}

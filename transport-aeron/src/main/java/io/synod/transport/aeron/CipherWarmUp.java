@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import org.agrona.ErrorHandler;
+
+import io.synod.transport.keys.SessionPair;
+
+/**
+ * Makes the JIT compile AES-GCM before the first burst of traffic. HotSpot uses the CPU's AES and carry-less
+ * multiplication instructions only in code that C2 has compiled, which takes thousands of calls. Until then, the cipher
+ * is about 50 times slower. Short datagrams count as calls just like long ones, and cost far less.
+ * <p>
+ * One background thread works in short slices, and only while a media driver with credentials is open. It stops after
+ * a number of datagrams that only compiled code reaches in that many slices, or when the slices are used up.
+ */
+final class CipherWarmUp
+{
+    static final int MAX_DATAGRAMS = 60_000;
+    static final CipherWarmUp OF_THIS_JVM = new CipherWarmUp(
+        TimeUnit.SECONDS.toNanos(1), hasC2(System.getProperty("java.vm.info", "")) ? 1000 : 0);
+
+    private static final long SLICE_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    /** Leaves the CPU to the compilers. Must be short: HotSpot drops a queued method that is not called for 50 ms. */
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final int MAX_LENGTH = 8192;
+
+    private final long delayNs;
+    /** Null if none is running. The next three fields belong to this thread while it runs. */
+    private Thread thread;
+    private int slicesLeft;
+    private int datagrams;
+    private SessionPair pair;
+    private int users;
+
+    /** The delay gives startup the CPU first, and lets a short command exit before the warm-up begins. */
+    CipherWarmUp(final long delayNs, final int maxSlices)
+    {
+        this.delayNs = delayNs;
+        slicesLeft = maxSlices;
+    }
+
+    /** False for {@code -XX:TieredStopAtLevel=1}, {@code -Xint} and their equivalents. */
+    private static boolean hasC2(final String vmInfo)
+    {
+        return !vmInfo.contains("emulated-client") && !vmInfo.contains("interpreted mode");
+    }
+
+    /** Starts or resumes the warm-up unless it is complete. Close the result once, when the cipher is not needed. */
+    synchronized AutoCloseable request(final ErrorHandler errorHandler)
+    {
+        if (thread == null && !isComplete())
+        {
+            final Thread started = new Daemon("synod-warm-up").newThread(() -> run(errorHandler));
+            started.start();
+            thread = started;
+        }
+        users++;
+        return this::release;
+    }
+
+    private synchronized void release()
+    {
+        if (--users == 0)
+        {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private void run(final ErrorHandler errorHandler)
+    {
+        LockSupport.parkNanos(delayNs);
+        while (continues())
+        {
+            try
+            {
+                runSlice();
+            }
+            catch (final RuntimeException | OutOfMemoryError ex)
+            {
+                slicesLeft = 0;
+                errorHandler.onError(new IllegalStateException(
+                    "cannot warm up the cipher, so encryption is slow for the first few thousand datagrams", ex));
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    private synchronized boolean continues()
+    {
+        if (users == 0 || isComplete())
+        {
+            thread = null;
+            pair = null;
+        }
+        return thread != null;
+    }
+
+    private boolean isComplete()
+    {
+        return slicesLeft == 0 || datagrams == MAX_DATAGRAMS;
+    }
+
+    private void runSlice()
+    {
+        if (pair == null)
+        {
+            pair = new SessionPair(MAX_LENGTH);
+        }
+        final long startNs = System.nanoTime();
+        do
+        {
+            pair.seal(lengthOf(datagrams));
+            pair.open();
+        }
+        while (++datagrams < MAX_DATAGRAMS && System.nanoTime() - startNs < SLICE_NS);
+        slicesLeft--;
+    }
+
+    /** Mostly short, with and without a partial last block. Newer JDKs have separate code for long inputs. */
+    private static int lengthOf(final int datagram)
+    {
+        return datagram % 509 == 0 ? MAX_LENGTH : (datagram % 5 == 0 ? 512 : 8) + datagram % 8 * 8;
+    }
+
+    /** How many datagrams were sealed and opened. Exact only while no thread is running. */
+    synchronized int datagrams()
+    {
+        return datagrams;
+    }
+
+    synchronized boolean isRunning()
+    {
+        return thread != null;
+    }
+}

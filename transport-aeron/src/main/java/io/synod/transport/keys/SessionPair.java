@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.keys;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Both ends of a session in one process, with a new secret and no socket. Its datagrams take the same code as those of
+ * a media driver, so it serves to warm up that code and to measure it.
+ */
+public final class SessionPair
+{
+    /** Only a name for the other end: nothing is sent there. */
+    private static final InetSocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+
+    private final Keys keys = Keys.create();
+    private final Sessions sender = new Sessions(keys);
+    private final Sessions receiver = new Sessions(keys);
+    private final Queue<ByteBuffer> letters = new ArrayDeque<>();
+    private final Sessions.Socket socket = (letter, to) -> letters.add(letter);
+    private final ByteBuffer plain;
+    private final ByteBuffer sealed;
+
+    /** Completes the handshake. Datagrams may then have up to {@code maxLength} bytes of content. */
+    public SessionPair(final int maxLength)
+    {
+        plain = ByteBuffer.allocateDirect(maxLength);
+        sealed = ByteBuffer.allocateDirect(maxLength + Session.OVERHEAD);
+        sender.sessionWith(plain, ADDRESS, socket, 0);
+        deliverLetter(receiver);
+        deliverLetter(sender);
+    }
+
+    private void deliverLetter(final Sessions to)
+    {
+        final ByteBuffer letter = letters.remove();
+        to.open(letter, 0, letter.limit(), letter, ADDRESS, socket, null, 0);
+    }
+
+    /** Seals the next datagram, and returns its length on the wire. */
+    public int seal(final int length)
+    {
+        sender.seal(plain.clear().limit(length), ADDRESS, socket, sealed, 0);
+        return sealed.limit();
+    }
+
+    /** Opens the datagram that was sealed last, which is possible once, and returns the length of its content. */
+    public int open()
+    {
+        if (receiver.open(sealed, 0, sealed.limit(), plain, ADDRESS, socket, null, 0) == null)
+        {
+            throw new IllegalStateException("the datagram was rejected");
+        }
+        return plain.position();
+    }
+}
