@@ -24,6 +24,7 @@ import io.synod.processes.FreePorts;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -96,7 +97,7 @@ class LargeTableTest
         final byte[] longestKey = new byte[LargeMap.MAX_KEY_LENGTH];
         map.put(longestKey, longest).get();
         assertArrayEquals(longest, map.get(longestKey).get().orElseThrow());
-        assertEquals(IllegalArgumentException.class, failureOf(map.put(new byte[0], longest)).getClass());
+        assertInstanceOf(IllegalArgumentException.class, failureOf(map.put(new byte[0], longest)));
         assertEquals("a key of 4097 bytes must have 1 to 4096", failureOf(map.get(new byte[4097])).getMessage());
         assertTrue(failureOf(map.put(bytes("x"), new byte[longest.length + 1])).getMessage()
             .endsWith("bytes must have at most " + longest.length));

@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
+import io.synod.failure.Reason;
+
 /**
  * A replicated log that puts the commands of all clients into one total order. It is implemented by the embedded
  * {@code SynodNode} and the remote {@code SynodClient}, both in {@code io.synod.node}.
@@ -350,7 +352,7 @@ public interface OrderedLog extends AutoCloseable
             {
                 if (appender.obstacle() == Appender.CLOSED)
                 {
-                    throw new IllegalStateException("the log was closed");
+                    throw new SynodException(Reason.CLOSED, "the log was closed");
                 }
                 if (System.nanoTime() - startNs >= timeoutNs)
                 {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
 /**
  * Reports that a state machine threw an exception, which is this exception's cause, or did not read a snapshot to its
  * end. The member has stopped, because the state may be partly updated. The message explains how to recover.
  */
-public final class StateMachineFault extends RuntimeException
+public final class StateMachineFault extends RuntimeException implements SynodFailure
 {
     private static final long serialVersionUID = 1;
 
@@ -32,5 +35,11 @@ public final class StateMachineFault extends RuntimeException
     public long sequence()
     {
         return sequence;
+    }
+
+    @Override
+    public Reason reason()
+    {
+        return Reason.FAULTED;
     }
 }

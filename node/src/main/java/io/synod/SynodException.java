@@ -19,6 +19,7 @@ public class SynodException extends IllegalStateException implements SynodFailur
     private static final long serialVersionUID = 1;
 
     private final Reason reason;
+    private final boolean isUnsafe;
 
     /**
      * Creates an exception without a cause.
@@ -30,6 +31,7 @@ public class SynodException extends IllegalStateException implements SynodFailur
     {
         super(message);
         this.reason = Objects.requireNonNull(reason, "reason must not be null");
+        isUnsafe = false;
     }
 
     /**
@@ -41,8 +43,26 @@ public class SynodException extends IllegalStateException implements SynodFailur
      */
     public SynodException(final Reason reason, final String message, final Throwable cause)
     {
+        this(reason, message, cause, false);
+    }
+
+    private SynodException(final Reason reason, final String message, final Throwable cause, final boolean isUnsafe)
+    {
         super(message, cause);
         this.reason = Objects.requireNonNull(reason, "reason must not be null");
+        this.isUnsafe = isUnsafe;
+    }
+
+    /**
+     * Returns an exception for an operation that may have taken effect, whatever the reason of its failure.
+     *
+     * @param reason  why the operation failed.
+     * @param message names the cause and the next step.
+     * @param cause   may be null.
+     */
+    public static SynodException unsafeToRetry(final Reason reason, final String message, final Throwable cause)
+    {
+        return new SynodException(reason, message, cause, true);
     }
 
     /**
@@ -95,5 +115,11 @@ public class SynodException extends IllegalStateException implements SynodFailur
     public final Reason reason()
     {
         return reason;
+    }
+
+    @Override
+    public boolean isRetrySafe()
+    {
+        return !isUnsafe && SynodFailure.super.isRetrySafe();
     }
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
 /**
  * Signals that the disk has failed, or that a file is damaged or missing. The member stops without retrying, because
  * the contents of the disk are unknown after a failed fsync.
  */
-public final class StorageFault extends RuntimeException
+public final class StorageFault extends RuntimeException implements SynodFailure
 {
     private static final long serialVersionUID = 1;
 
@@ -49,5 +52,11 @@ public final class StorageFault extends RuntimeException
     public long position()
     {
         return position;
+    }
+
+    @Override
+    public Reason reason()
+    {
+        return Reason.FAULTED;
     }
 }

@@ -10,6 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.feed.BatchCursor;
 import io.synod.feed.EntryReader;
 import io.synod.protocol.BatchDescriptor;
@@ -263,7 +265,7 @@ public final class Applier
     {
         if (!isApplying || isAnswered)
         {
-            throw new IllegalStateException(isApplying ?
+            throw new SynodException(Reason.MISUSE, isApplying ?
                 "command " + batch.sequence() + " already has a reply: call reply at most once per command" :
                 "no command is being applied: call reply only during onCommand");
         }

@@ -12,7 +12,9 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.backup.RestoreMark;
+import io.synod.failure.Reason;
 import io.synod.handle.OpenHandles;
 import io.synod.hosting.ApplierAgent;
 import io.synod.hosting.ApplierMailbox;
@@ -247,7 +249,7 @@ public final class Member implements AutoCloseable
     {
         if (isMachineHosted || options.retention().isLimited())
         {
-            throw new IllegalStateException("member " + config.memberId() + " truncates its log " +
+            throw new SynodException(Reason.MISUSE, "member " + config.memberId() + " truncates its log " +
                 (isMachineHosted ? "up to the snapshots of its state machine: releaseThrough is only for logs " +
                 "without a state machine" :
                     "according to retention.bytes and retention.age: unset them to use releaseThrough"));
@@ -274,7 +276,7 @@ public final class Member implements AutoCloseable
         if (isClosed)
         {
             subscription.close();
-            throw new IllegalStateException("the node of member " + config.memberId() + " was closed");
+            throw new SynodException(Reason.CLOSED, "the node of member " + config.memberId() + " was closed");
         }
         return subscription;
     }

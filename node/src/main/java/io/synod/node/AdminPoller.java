@@ -9,12 +9,15 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
+import io.synod.SynodException;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.futures.LogFutures;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 import io.synod.transport.aeron.MemberAddresses;
 
 /** Who polls the connection of an administrator. */
@@ -46,7 +49,8 @@ sealed interface AdminPoller extends AutoCloseable
             }
             catch (final ExecutionException ex)
             {
-                throw new IllegalStateException(ex.getCause().getMessage(), ex.getCause());
+                final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+                throw SynodException.unsafeToRetry(reason, ex.getCause().getMessage(), ex.getCause());
             }
             finally
             {
@@ -97,7 +101,7 @@ sealed interface AdminPoller extends AutoCloseable
         {
             if (client.obstacle() == Appender.CLOSED)
             {
-                throw new IllegalStateException(
+                throw new SynodException(Reason.CLOSED,
                     "this ClusterAdmin was closed, or could not connect to the other members");
             }
             call.begin().accept(client.core().admin());

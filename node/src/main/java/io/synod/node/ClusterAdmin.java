@@ -10,11 +10,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
+import io.synod.SynodException;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.client.AdminRequests.Sender;
 import io.synod.client.PositionSaver;
 import io.synod.client.futures.LogFutures;
 import io.synod.diagnosis.MemberAnswer;
+import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Proposal;
 import io.synod.session.Claimant;
@@ -207,7 +209,8 @@ public final class ClusterAdmin implements AutoCloseable
                 Duration.ofNanos(next.timeNs() - next.savedNs()));
             if (all.put(next.name(), position) != null)
             {
-                throw new IllegalStateException("the leader runs a release before 0.1.0, which cannot list these " +
+                throw new SynodException(Reason.UNSUPPORTED,
+                    "the leader runs a release before 0.1.0, which cannot list these " +
                     "subscriptions: it returned '" + next.name() + "' twice. Upgrade the leader");
             }
             next = positionBehind(next.name(), timeoutNs - (System.nanoTime() - startNs));

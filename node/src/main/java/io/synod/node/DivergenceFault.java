@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
 /**
  * Reports that members have different states after the same commands. The state machine is not deterministic: it
  * depends on something like a clock, a random number or the iteration order of a hash map.
  */
-public final class DivergenceFault extends RuntimeException
+public final class DivergenceFault extends RuntimeException implements SynodFailure
 {
     private static final long serialVersionUID = 1;
 
@@ -29,5 +32,11 @@ public final class DivergenceFault extends RuntimeException
     public long sequence()
     {
         return sequence;
+    }
+
+    @Override
+    public Reason reason()
+    {
+        return Reason.FAULTED;
     }
 }

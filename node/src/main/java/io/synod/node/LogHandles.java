@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import io.synod.SynodException;
 import io.synod.client.futures.LogFutures;
+import io.synod.failure.Reason;
 import io.synod.handle.CloseOnce;
 import io.synod.handle.Closing;
 import io.synod.handle.Handle;
@@ -47,7 +49,7 @@ final class LogHandles
     {
         if (isClosed)
         {
-            throw new IllegalStateException(log + " was closed");
+            throw new SynodException(Reason.CLOSED, log + " was closed");
         }
     }
 

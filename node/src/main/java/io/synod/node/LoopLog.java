@@ -11,10 +11,12 @@ import io.synod.CommandHandler;
 import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.LoopPolling;
+import io.synod.failure.Reason;
 import io.synod.handle.Handle;
 
 /**
@@ -99,7 +101,7 @@ public final class LoopLog extends FutureLog
     {
         if (isClosed)
         {
-            throw new IllegalStateException("the log on this event loop was closed");
+            throw new SynodException(Reason.CLOSED, "the log on this event loop was closed");
         }
     }
 

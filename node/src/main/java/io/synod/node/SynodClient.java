@@ -45,6 +45,7 @@ public final class SynodClient extends FutureLog
         threads = PollingThreads.ofClient(config.transport());
         channels = new SharedChannels(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);
+        channels.probeSilentMembers(config.clusterName());
     }
 
     /**

@@ -18,6 +18,7 @@ import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.annotation.Internal;
+import io.synod.SynodException;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
@@ -26,6 +27,7 @@ import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
+import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.http.MemberNumbers;
 import io.synod.http.MemberPages;
@@ -234,7 +236,7 @@ public final class SynodNode extends FutureLog
         final Throwable fault = fault();
         if (fault != null)
         {
-            throw new IllegalStateException(
+            throw new SynodException(Reason.FAULTED,
                 "the node of member " + config.memberId() + " has stopped because of a fault: " +
                 fault.getMessage(), fault);
         }
@@ -509,7 +511,8 @@ public final class SynodNode extends FutureLog
     {
         if (process.isInside())
         {
-            throw new IllegalStateException("the node of member " + config.memberId() + " cannot be closed from " +
+            throw new SynodException(Reason.MISUSE,
+                "the node of member " + config.memberId() + " cannot be closed from " +
                 "inside a handler of its subscriptions or its state machine: use another thread");
         }
         handles.close(futures, () -> Closing.closeAll(watch, process, pages));

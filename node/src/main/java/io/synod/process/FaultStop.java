@@ -5,8 +5,10 @@ import java.util.function.BooleanSupplier;
 
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpIdleStrategy;
 
 /**
  * Stops an agent at its first exception. AgentRunner would call it again after most exceptions, but no step may follow
@@ -19,9 +21,8 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class FaultStop implements Agent
 {
-    /** Marked as expected, so that the runner does not report it. */
     private final AgentTerminationException stop =
-        new AgentTerminationException("this thread has ended by a fault, or another one of the node has", true);
+        new AgentTerminationException("this thread has ended by a fault, or another one of the node has");
 
     private final Agent agent;
     private final IdleStrategy idleStrategy;
@@ -43,6 +44,21 @@ public final class FaultStop implements Agent
         this.idleStrategy = idleStrategy;
         this.faults = faults;
         this.isFaulted = isFaulted;
+    }
+
+    /** Returns a runner for this agent, which does not report the exception that stops it as a fault. */
+    public AgentRunner newRunner()
+    {
+        return new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onRunnerError, null, this);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Only this instance is meant.
+    private void onRunnerError(final Throwable error)
+    {
+        if (error != stop)
+        {
+            faults.onError(error);
+        }
     }
 
     @Override

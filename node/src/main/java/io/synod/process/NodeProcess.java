@@ -21,7 +21,6 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -29,6 +28,8 @@ import org.agrona.concurrent.errors.DistinctErrorLog;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateTable;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.hosting.ApplierMailbox;
 import io.synod.journal.Durability;
@@ -200,8 +201,7 @@ public final class NodeProcess implements AutoCloseable
 
     private void addRunner(final Agent agent, final IdleStrategy idleStrategy)
     {
-        runners.add(new AgentRunner(NoOpIdleStrategy.INSTANCE, faults::onError, null,
-            new FaultStop(agent, idleStrategy, faults::onError, () -> faults.fault() != null)));
+        runners.add(new FaultStop(agent, idleStrategy, faults::onError, () -> faults.fault() != null).newRunner());
     }
 
     /**
@@ -403,7 +403,7 @@ public final class NodeProcess implements AutoCloseable
         {
             if (thread.isAlive())
             {
-                throw new IllegalStateException(thread.getName() + " did not stop: the files of member " +
+                throw new SynodException(Reason.TIMED_OUT, thread.getName() + " did not stop: the files of member " +
                     config.member().memberId() + " stay open");
             }
         }
@@ -437,7 +437,7 @@ public final class NodeProcess implements AutoCloseable
         }
         catch (final InterruptedException ex)
         {
-            throw new IllegalStateException("interrupted while the node was closing", ex);
+            throw new SynodException(Reason.INTERRUPTED, "interrupted while the node was closing", ex);
         }
     }
 }

@@ -124,7 +124,7 @@ final class NodeLogTest
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
         {
             final CompletableFuture<Long> waiting = client.append(new byte[1]);
-            lines.await("WARNING append has waited for 5 s, and is still waiting: there is no leader");
+            lines.await("WARNING append has waited for 5 s, and is still waiting: no member is reachable");
             assertFalse(waiting.isDone());
         }
     }

@@ -175,8 +175,7 @@ final class FaultRegisterTest
                 return "synod-test";
             }
         };
-        final AgentRunner runner = new AgentRunner(NoOpIdleStrategy.INSTANCE, error -> told.set(null), null,
-            new FaultStop(agent, idleStrategy, told::set));
+        final AgentRunner runner = new FaultStop(agent, idleStrategy, told::set).newRunner();
         AgentRunner.startOnThread(runner).join();
 
         assertSame(problem, told.get());

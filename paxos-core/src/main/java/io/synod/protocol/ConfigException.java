@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
 /** Signals an invalid configuration. The message names the option, its value and the limit. Nothing has been opened. */
-public final class ConfigException extends RuntimeException
+public final class ConfigException extends RuntimeException implements SynodFailure
 {
     private static final long serialVersionUID = 1L;
 
@@ -20,6 +23,7 @@ public final class ConfigException extends RuntimeException
     }
 
     private final Prospect prospect;
+    private final Reason reason;
 
     public ConfigException(final String message)
     {
@@ -28,12 +32,30 @@ public final class ConfigException extends RuntimeException
 
     public ConfigException(final Prospect prospect, final String message)
     {
+        this(prospect, Reason.INVALID_CONFIG, message);
+    }
+
+    private ConfigException(final Prospect prospect, final Reason reason, final String message)
+    {
         super(message);
         this.prospect = prospect;
+        this.reason = reason;
+    }
+
+    /** Returns an exception for credentials that lack the right to an operation. */
+    public static ConfigException notPermitted(final String message)
+    {
+        return new ConfigException(Prospect.WRONG, Reason.NOT_PERMITTED, message);
     }
 
     public Prospect prospect()
     {
         return prospect;
+    }
+
+    @Override
+    public Reason reason()
+    {
+        return reason;
     }
 }

@@ -16,6 +16,8 @@ import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
 /**
  * The log of a simulated process: commands and queries go through one production core, and the futures are done in
@@ -147,7 +149,7 @@ final class SimLog implements ProgramLog, ClientListener
 
     private static RuntimeException notSent()
     {
-        return new IllegalStateException("the log was closed before this was sent");
+        return new SynodException(Reason.CLOSED, "the log was closed before this was sent");
     }
 
     private void connect()

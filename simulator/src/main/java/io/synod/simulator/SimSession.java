@@ -12,11 +12,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
-import io.synod.Appender;
 import io.synod.Consistency;
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
+import io.synod.failure.Reason;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
 
@@ -76,7 +77,7 @@ final class SimSession implements AckHandler
         public void onRefused(final long queryId, final long reason)
         {
             listener.onNoAnswer(
-                client, (int)queries.remove(queryId), new IllegalStateException(Appender.describe(reason)));
+                client, (int)queries.remove(queryId), SynodException.of(reason));
         }
     };
     private long sessionBefore;
@@ -159,7 +160,7 @@ final class SimSession implements AckHandler
         }
         else
         {
-            listener.onNoAnswer(client, number, new IllegalStateException(Appender.describe(queryId)));
+            listener.onNoAnswer(client, number, SynodException.of(queryId));
         }
     }
 
@@ -199,7 +200,7 @@ final class SimSession implements AckHandler
         requests.stream().filter(request -> !request.hasEnded()).forEach(
             request -> listener.onNoAnswer(client, request.number, unknown));
         queries.values().forEach(
-            number -> listener.onNoAnswer(client, (int)(long)number, new IllegalStateException(reason)));
+            number -> listener.onNoAnswer(client, (int)(long)number, new SynodException(Reason.CLOSED, reason)));
         queries.clear();
     }
 

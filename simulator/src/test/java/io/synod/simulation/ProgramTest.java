@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.simulator.ProgramLog;
 
@@ -255,7 +256,7 @@ class ProgramTest
             final CompletableFuture<byte[]> before = host.log().submit(ONE_MORE);
             host.log().close();
             return before.handle((answer, thrown) -> thrown.getClass())
-                .thenAccept(type -> assertEquals(IllegalStateException.class, type))
+                .thenAccept(type -> assertEquals(SynodException.class, type))
                 .thenCompose(checked -> host.log().submit(ONE_MORE))
                 .handle((answer, thrown) -> thrown.getMessage())
                 .thenAccept(message -> assertHas(message, "the log was closed"));

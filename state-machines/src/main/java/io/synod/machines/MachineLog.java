@@ -13,6 +13,8 @@ import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
 /**
@@ -181,7 +183,8 @@ public final class MachineLog implements OrderedLog
         return (answer, reason) ->
         {
             final String refusal = reason == null ? NoMachine.textOf(answer) : null;
-            return refusal == null ? next.apply(answer, reason) : next.apply(null, new IllegalStateException(refusal));
+            return refusal == null ? next.apply(answer, reason) :
+                next.apply(null, new SynodException(Reason.NO_STATE_MACHINE, refusal));
         };
     }
 
@@ -190,7 +193,7 @@ public final class MachineLog implements OrderedLog
         final String refusal = NoMachine.textOf(answer);
         if (refusal != null)
         {
-            throw new IllegalStateException(refusal);
+            throw new SynodException(Reason.NO_STATE_MACHINE, refusal);
         }
         return answer;
     }

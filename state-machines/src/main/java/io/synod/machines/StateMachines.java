@@ -16,6 +16,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
 /**
@@ -63,7 +65,8 @@ public final class StateMachines implements ReplicatedStateMachine
     {
         if (isStarted)
         {
-            throw new IllegalStateException("the state machine '" + name + "' is too late: add it before the node " +
+            throw new SynodException(Reason.MISUSE,
+                "the state machine '" + name + "' is too late: add it before the node " +
                 "is launched");
         }
         final HostedMachine added = new HostedMachine(MachineName.of(name), machine);

@@ -4,6 +4,9 @@ package io.synod.map;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
 /** What Chronicle Map needs, and says only by errors that name something else. */
 final class ChronicleNeeds
 {
@@ -37,14 +40,16 @@ final class ChronicleNeeds
         }
         catch (final ClassNotFoundException ex)
         {
-            throw new IllegalStateException("a MapMachine needs the dependency net.openhft:chronicle-map, which is " +
+            throw new SynodException(Reason.INVALID_CONFIG,
+                "a MapMachine needs the dependency net.openhft:chronicle-map, which is " +
                 "not on the class path; see the Javadoc of MapMachine", ex);
         }
         final List<String> missing = new ArrayList<>();
         for (final String[] opened : OPENED)
         {
             final Module module = ModuleLayer.boot().findModule(opened[0]).orElseThrow(() ->
-                new IllegalStateException("a MapMachine needs a JDK: this JVM has no module " + opened[0]));
+                new SynodException(Reason.INVALID_CONFIG,
+                    "a MapMachine needs a JDK: this JVM has no module " + opened[0]));
             if (!module.isOpen(opened[1], chronicle))
             {
                 missing.add("--add-opens " + opened[0] + "/" + opened[1] + "=" +
@@ -53,7 +58,8 @@ final class ChronicleNeeds
         }
         if (!missing.isEmpty())
         {
-            throw new IllegalStateException("the JVM was started without flags that a MapMachine needs: add " +
+            throw new SynodException(Reason.INVALID_CONFIG,
+                "the JVM was started without flags that a MapMachine needs: add " +
                 String.join(" ", missing) + " to the command, before -jar or the main class");
         }
     }

@@ -14,6 +14,8 @@ import java.util.function.Function;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
 /**
@@ -254,13 +256,14 @@ public final class LargeMap
         final String advice = NoMachine.adviceFor(answer, LargeMap.class);
         if (advice != null)
         {
-            throw new IllegalStateException(advice);
+            throw new SynodException(Reason.NO_STATE_MACHINE, advice);
         }
         if (answer.length == 0 || answer[0] < Message.DONE || answer[0] > Message.REFUSED ||
             answer[0] == Message.NOT_DONE && answer.length > 1)
         {
-            throw new IllegalStateException(
-                "unexpected response: check that the members host a MapMachine of this release or an earlier one");
+            throw SynodException.unsafeToRetry(Reason.UNDECODABLE,
+                "unexpected response: check that the members host a MapMachine of this release or an earlier one",
+                null);
         }
         return ByteBuffer.wrap(answer);
     }
@@ -273,7 +276,8 @@ public final class LargeMap
             case Message.DONE -> true;
             case Message.NOT_DONE -> false;
             case Message.FULL -> throw new MapFullException(Message.readText(answer));
-            default -> throw new IllegalStateException("the members rejected the request: " + Message.readText(answer));
+            default -> throw new SynodException(Reason.REJECTED,
+                "the members rejected the request: " + Message.readText(answer));
         };
     }
 }

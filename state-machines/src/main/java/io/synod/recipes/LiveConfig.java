@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.store.Change;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
@@ -191,7 +193,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     {
         if (texts == null)
         {
-            throw new IllegalStateException(prefix + " is not available yet: the cluster has not responded, and " +
+            throw new SynodException(Reason.UNREACHABLE,
+                prefix + " is not available yet: the cluster has not responded, and " +
                 "there is no local copy. Call awaitConnected first");
         }
         return own.all();

@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.failure.Reason;
 import io.synod.store.HeldLease;
 import io.synod.store.Refusal;
 import io.synod.store.Store;
@@ -147,7 +149,8 @@ final class Outcomes
         {
             throw interrupted;
         }
-        return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
+        return cause instanceof RuntimeException known ? known : SynodException.unsafeToRetry(
+            cause instanceof InterruptedException ? Reason.INTERRUPTED : Reason.FAULTED, cause.toString(), cause);
     }
 
     /** Retries a task until its outcome is known. Only for tasks that are safe to repeat. */
@@ -213,6 +216,6 @@ final class Outcomes
 
     static IllegalStateException closed()
     {
-        return new IllegalStateException("the store was closed");
+        return new SynodException(Reason.CLOSED, "the store was closed");
     }
 }

@@ -14,7 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.failure.Reason;
 
 /** Renews the leases of a store, all that are due with one command. */
 final class LeaseKeeper
@@ -160,7 +162,7 @@ final class LeaseKeeper
         {
             // It was requested just before the store was closed, and would never be ended.
             revoke(lease);
-            throw new IllegalStateException("the store was closed");
+            throw new SynodException(Reason.CLOSED, "the store was closed");
         }
         leases.put(lease, askedNs);
         if (timer == null)

@@ -14,7 +14,9 @@ import java.util.function.Function;
 import io.synod.Appender;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
 /** Sends requests to the store, and reads the answers. */
@@ -56,9 +58,27 @@ final class StoreLog
     <T> CompletableFuture<T> submit(final byte[] command, final Answer<T> answer)
     {
         final BiFunction<byte[], Throwable, CompletableFuture<T>> next =
-            (bytes, thrown) -> thrown == null ? read(bytes, answer, Refusal.ANSWER_TOO_LONG) : explain(thrown);
+            (bytes, thrown) -> thrown == null ? readResult(bytes, answer) : explain(thrown);
         return threads == null ? started(() -> log.submit(command, next)) :
             send(() -> log.submitAsync(command), () -> log.submit(command, next), next);
+    }
+
+    /** Long values are fetched by further queries. If one of those fails, the command has still been applied. */
+    private <T> CompletableFuture<T> readResult(final byte[] bytes, final Answer<T> answer)
+    {
+        final CompletableFuture<T> result = read(bytes, answer, Refusal.ANSWER_TOO_LONG);
+        return result.isDone() && !result.isCompletedExceptionally() ? result :
+            result.exceptionallyCompose(ex -> CompletableFuture.failedFuture(afterApplying(Futures.causeOf(ex))));
+    }
+
+    private static Throwable afterApplying(final Throwable cause)
+    {
+        final String message = "the change was applied, but its result could not be fetched: " + cause.getMessage();
+        if (cause instanceof UnknownOutcomeException)
+        {
+            return new UnknownOutcomeException(Reason.RESULT_LOST, message).initCause(cause);
+        }
+        return cause instanceof SynodException ? new SynodException(Reason.RESULT_LOST, message, cause) : cause;
     }
 
     private <T> CompletableFuture<T> send(
@@ -68,7 +88,7 @@ final class StoreLog
     {
         if (threads.executor().isShutdown())
         {
-            return CompletableFuture.failedFuture(new IllegalStateException("the store was closed"));
+            return CompletableFuture.failedFuture(new SynodException(Reason.CLOSED, "the store was closed"));
         }
         return started(atOnce)
             .<CompletionStage<T>>handle((bytes, thrown) ->
@@ -108,13 +128,20 @@ final class StoreLog
         }
         return query(new byte[]{Request.STATUS}, Consistency.LINEARIZABLE, (revision, in) -> null)
             .orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .handle((answer, why) -> isWithoutMachine(why) ? why : thrown)
+            .handle((answer, why) -> isWithoutMachine(why) ? withoutMachine() : thrown)
             .thenCompose(CompletableFuture::failedFuture);
     }
 
     private static boolean isWithoutMachine(final Throwable why)
     {
-        return why != null && Appender.describe(Appender.NO_STATE_MACHINE).equals(Futures.causeOf(why).getMessage());
+        return SynodException.failureOf(why).filter(failure -> failure.reason() == Reason.NO_STATE_MACHINE).isPresent();
+    }
+
+    /** The command may be in the log, where a state machine that is added later would apply it. */
+    private static SynodException withoutMachine()
+    {
+        return SynodException.unsafeToRetry(
+            Reason.NO_STATE_MACHINE, Appender.describe(Appender.NO_STATE_MACHINE), null);
     }
 
     CompletableFuture<Void> submitWithoutAnswer(final byte[] command)

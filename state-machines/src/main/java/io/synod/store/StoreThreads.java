@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
 /**
  * Time and threads of a {@link Store}: one that does the work of all watches, leases and locks and never waits, and
  * others that call listeners, which may wait.
@@ -53,7 +56,7 @@ record StoreThreads(
         }
         catch (final RejectedExecutionException ex)
         {
-            throw new IllegalStateException("the store was closed", ex);
+            throw new SynodException(Reason.CLOSED, "the store was closed", ex);
         }
     }
 

@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.synod.Consistency;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
 /**
  * The watches of a store. Those that are up to date ask together; one that begins in the past, or whose listener is
@@ -45,7 +47,7 @@ final class Watches implements AutoCloseable
         }
         if (isClosed)
         {
-            throw new IllegalStateException("the store is closed");
+            throw new SynodException(Reason.CLOSED, "the store is closed");
         }
         final Watch watch = new Watch(range, fromRevision, hasOld, listener, threads.listeners());
         open.add(watch);

@@ -13,7 +13,9 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
 import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
 import io.synod.tree.TreeRequest.Position;
 
 /**
@@ -181,7 +183,7 @@ public final class TreeCopy implements AutoCloseable
         }
         catch (final MalformedRecordException noTree)
         {
-            onFailure(new IllegalStateException("the members host no ZooKeeper tree", noTree));
+            onFailure(new SynodException(Reason.NO_STATE_MACHINE, "the members host no ZooKeeper tree", noTree));
             return;
         }
         leastSequence = copy.sequence();

@@ -37,6 +37,7 @@ public final class ClientConnection implements AutoCloseable
     private final SharedChannels shared;
     private final ClientIdentity identity;
     private final AeronMemberLinks links;
+    private final WaitWatch waits;
     private final long seed = newConnectionId();
     private final FrameInbox answers = new FrameInbox(MAX_REPLIES_LENGTH);
     private FrameTaker repliesTaker;
@@ -59,6 +60,7 @@ public final class ClientConnection implements AutoCloseable
         this.shared = shared;
         this.identity = identity;
         links = new AeronMemberLinks(shared, identity);
+        waits = new WaitWatch(shared);
         renew();
     }
 
@@ -127,6 +129,11 @@ public final class ClientConnection implements AutoCloseable
     public AeronMemberLinks links()
     {
         return links;
+    }
+
+    WaitWatch waits()
+    {
+        return waits;
     }
 
     MemberAddresses addresses()

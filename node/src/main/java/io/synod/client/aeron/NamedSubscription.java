@@ -16,9 +16,11 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.PositionSaver;
+import io.synod.failure.Reason;
 import io.synod.handle.Handle;
 import io.synod.handle.UsedHandle;
 import io.synod.protocol.Proposal;
@@ -132,11 +134,17 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         final Throwable cause = fault.get();
         if (cause != null)
         {
-            throw new AgentTerminationException(cause);
+            throw new TransportStoppedException(cause);
         }
         workedNs = nowNs;
         core.onTime(nowNs);
-        return connection.work() + connection.pollReplies() + core.work();
+        final int workCount = connection.work() + connection.pollReplies() + core.work();
+        if (connection.waits().isDue(nowNs))
+        {
+            final long obstacle = position.isWaiting() ? core.members().obstacle() : 0;
+            connection.waits().update(nowNs, "a named subscription", obstacle, core.members());
+        }
+        return workCount;
     }
 
     private void checkOwner()
@@ -145,7 +153,8 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         {
             // The next poll asks again.
             position.save(name, nextSequence());
-            throw new IllegalStateException("named subscription '" + name + "' belongs to another client. Use " +
+            throw new SynodException(Reason.NOT_PERMITTED,
+                "named subscription '" + name + "' belongs to another client. Use " +
                 "another name, or have an administrator run 'synod subscriptions assign " + name + " CLIENT'");
         }
     }
@@ -157,14 +166,16 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         {
             // The next poll asks again.
             position.save(name, nextSequence());
-            throw new IllegalStateException("named subscription '" + name + "' cannot be saved: a member runs an " +
+            throw new SynodException(Reason.UNSUPPORTED,
+                "named subscription '" + name + "' cannot be saved: a member runs an " +
                 "older release without named subscriptions. Upgrade all members; 'synod status' lists them");
         }
         if (position.refusal() == Proposal.SUBSCRIPTION_LIMIT)
         {
             // The next poll asks again.
             position.save(name, nextSequence());
-            throw new IllegalStateException("the cluster has reached its limit of " + SavedPositions.MAX_NAMES +
+            throw new SynodException(Reason.LIMIT_REACHED,
+                "the cluster has reached its limit of " + SavedPositions.MAX_NAMES +
                 " named subscriptions, so '" + name +
                 "' cannot be added: remove an unused one with 'synod subscriptions remove NAME'");
         }

@@ -59,7 +59,7 @@ final class OpenChannels
     {
         if (config.driverMode() == DriverMode.EXTERNAL && !TransportDriver.isRunning(config.driverDirectory()))
         {
-            throw new AgentTerminationException("the media driver in transport.driverDirectory=" +
+            throw new TransportStoppedException("the media driver in transport.driverDirectory=" +
                 config.driverDirectory() +
                 " is no longer running: restart it, or close this client and use another node");
         }

@@ -56,6 +56,8 @@ public final class RemoteClient extends UsedHandle implements Appender
     /** The fault that has stopped the node of this appender; null while the node runs. */
     private final Supplier<Throwable> fault;
     private Request offered = COMMAND;
+    private boolean isAppender;
+    private boolean areCommandsWaiting;
     /** When {@link #prepareClose} asked for the end of the session; 0 if it did not. */
     private long preparedNs;
 
@@ -112,6 +114,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     public RemoteClient asAppender()
     {
         core.wantSession();
+        isAppender = true;
         return this;
     }
 
@@ -119,6 +122,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     public RemoteClient asSubmitter()
     {
         core.wantReplies();
+        isAppender = true;
         offered = COMMAND_WITH_REPLY;
         return this;
     }
@@ -200,14 +204,45 @@ public final class RemoteClient extends UsedHandle implements Appender
         final Throwable cause = fault.get();
         if (cause != null)
         {
-            throw new AgentTerminationException(cause);
+            throw new TransportStoppedException(cause);
         }
     }
 
     private int hear(final AckHandler handler, final AnswerHandler answerHandler)
     {
-        core.onTime(clock.nanoTime(), handler, answerHandler);
-        return connection.pollReplies();
+        final long nowNs = clock.nanoTime();
+        core.onTime(nowNs, handler, answerHandler);
+        final int workCount = connection.pollReplies();
+        if (connection.waits().isDue(nowNs))
+        {
+            watchWait(nowNs);
+        }
+        return workCount;
+    }
+
+    private void watchWait(final long nowNs)
+    {
+        if (isAppender || areCommandsWaiting)
+        {
+            connection.waits().update(nowNs, isAppender ? "an appender" : "append", core.obstacle(), core.members());
+        }
+        else
+        {
+            final long obstacle = core.queries().waiting() > 0 ? core.queries().obstacle() : 0;
+            connection.waits().update(nowNs, "a query", obstacle, core.members());
+        }
+    }
+
+    /** Records whether the polling thread has commands whose wait should be logged if it takes long. */
+    public void onCommandsWaiting(final boolean areWaiting)
+    {
+        areCommandsWaiting = areWaiting;
+    }
+
+    /** Why requests are waiting. Any thread may call this. */
+    public WaitCause waitCause()
+    {
+        return connection.waits().cause();
     }
 
     /** For the thread that polls, between two polls. */

@@ -11,10 +11,14 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.client.ClientTimes;
+import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
+import io.synod.failure.Reason;
 import io.synod.handle.Handle;
 import io.synod.handle.UsedHandle;
+import io.synod.protocol.MemberSet;
 
 /** A subscription over Aeron. The thread that polls it does all its work. Any thread may close it. */
 public final class RemoteSubscription extends UsedHandle implements Subscription
@@ -55,7 +59,8 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         try
         {
             final long before = core.nextSequence();
-            core.onTime(clock.nanoTime(), limit);
+            final long nowNs = clock.nanoTime();
+            core.onTime(nowNs, limit);
             connection.work();
             connection.pollReplies();
             if (limit > 0)
@@ -63,6 +68,10 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
                 connection.pollCommands();
             }
             core.work();
+            if (connection.waits().isDue(nowNs))
+            {
+                connection.waits().update(nowNs, "a subscription", obstacle(), core.members());
+            }
             final int handed = (int)(core.nextSequence() - before);
             if (handed == 0 && core.isTruncated())
             {
@@ -80,10 +89,18 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         }
     }
 
+    /** A subscription needs no leader, only a member that serves it. */
+    private long obstacle()
+    {
+        final Members members = core.members();
+        return members.nextServing(Members.NOBODY, MemberSet.EMPTY) == Members.NOBODY ? members.obstacle() : 0;
+    }
+
     /** What a subscription throws whose cluster was replaced by another one. */
     static IllegalStateException replaced()
     {
-        return new IllegalStateException("the members now belong to a new cluster, perhaps restored from a backup, " +
+        return new SynodException(Reason.CLUSTER_REPLACED,
+            "the members now belong to a new cluster, perhaps restored from a backup, " +
             "whose log may differ from what was read. Subscribe again, from a command that both clusters have");
     }
 

@@ -39,6 +39,7 @@ public final class SharedChannels
     private final ClientIdentity identity;
     private final MemberAddresses configured;
     private final ClusterNews news = new ClusterNews();
+    private final WaitDiagnosis diagnosis = new WaitDiagnosis();
     private final FrameHandler answers = this::onAnswer;
 
     /** Held by the thread that works for all connections. Guards all that follows. */
@@ -105,6 +106,12 @@ public final class SharedChannels
         return new SharedChannels(config, members, identity, threads, (client, present) -> own.isApart() ?
             new ClientChannels(client, config, present, own) :
             new ClientChannels(client, config, present, own.host(), own.told().memberId()));
+    }
+
+    /** Probes the members to explain a wait during which none of them responds. */
+    public void probeSilentMembers(final String clusterName)
+    {
+        diagnosis.probeWith(new SilenceProbe(clusterName, config.keys()));
     }
 
     /** Ignores what members say of who the members are. Call this before the first connection. */
@@ -356,6 +363,11 @@ public final class SharedChannels
     }
 
     // Called by any connection at any time.
+
+    WaitDiagnosis diagnosis()
+    {
+        return diagnosis;
+    }
 
     ClusterNews news()
     {

@@ -5,8 +5,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import io.synod.SynodException;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.failure.Reason;
 
 /** The calls of administrators, from any thread to the one that polls. That runs one after the other. */
 final class AdminQueue
@@ -55,8 +57,11 @@ final class AdminQueue
     {
         for (Pending pending = added.poll(); pending != null; pending = added.poll())
         {
-            pending.over.completeExceptionally(new IllegalStateException(
-                fault == null ? "the log was closed" : "the connection has failed: " + fault.getMessage(), fault));
+            // The request may have been sent already.
+            pending.over.completeExceptionally(fault == null ?
+                SynodException.unsafeToRetry(Reason.CLOSED, "the log was closed", null) :
+                SynodException.unsafeToRetry(
+                    Reason.FAULTED, "the connection has failed: " + fault.getMessage(), fault));
         }
     }
 

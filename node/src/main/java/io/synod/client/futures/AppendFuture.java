@@ -8,6 +8,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import io.synod.client.aeron.WaitCause;
 
 /**
  * The future of a command: of its sequence, or of its answer. It completes in two steps. The thread that polls the
@@ -16,7 +19,7 @@ import java.util.concurrent.TimeoutException;
  *
  * @param <T> what it gives.
  */
-final class AppendFuture<T> extends CompletableFuture<T>
+final class AppendFuture<T> extends ExplainedFuture<T>
 {
     /**
      * For waiting threads only: has no callbacks. The first outcome counts, also if the application completes the
@@ -30,9 +33,11 @@ final class AppendFuture<T> extends CompletableFuture<T>
      *
      * @param room gets the permit back when the callbacks begin, so that the number of waiting callbacks is limited,
      *             too.
+     * @param waitCause explains timeouts.
      */
-    AppendFuture(final Semaphore room)
+    AppendFuture(final Semaphore room, final Supplier<WaitCause> waitCause)
     {
+        super(waitCause);
         this.room = room;
     }
 
@@ -94,8 +99,7 @@ final class AppendFuture<T> extends CompletableFuture<T>
     }
 
     @Override
-    public T get(final long timeout, final TimeUnit unit)
-        throws InterruptedException, ExecutionException, TimeoutException
+    T await(final long timeout, final TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException
     {
         return outcome.get(timeout, unit);
     }

@@ -11,6 +11,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import io.synod.Consistency;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.WaitCause;
 
 /** The connection that all futures of a log share, until a fault ends it. One thread polls it. */
 final class FutureClient implements Agent, AutoCloseable
@@ -21,7 +22,7 @@ final class FutureClient implements Agent, AutoCloseable
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
     private final Pollers.Polled polled;
-    private RemoteClient client;
+    private volatile RemoteClient client;
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
     private volatile boolean isResting;
 
@@ -33,9 +34,15 @@ final class FutureClient implements Agent, AutoCloseable
     FutureClient(final Supplier<RemoteClient> clients, final Pollers pollers, final Callbacks callbacks)
     {
         this.clients = clients;
-        commands = new RequestQueue(callbacks);
-        queries = new RequestQueue(callbacks);
+        commands = new RequestQueue(callbacks, this::waitCause);
+        queries = new RequestQueue(callbacks, this::waitCause);
         polled = pollers.start(this, () -> isResting, this::onError);
+    }
+
+    private WaitCause waitCause()
+    {
+        final RemoteClient started = client;
+        return started == null ? WaitCause.CONNECTING : started.waitCause();
     }
 
     private void onError(final Throwable error)
@@ -115,6 +122,7 @@ final class FutureClient implements Agent, AutoCloseable
     {
         // Before the poll, which lets it leave.
         final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle());
+        client.onCommandsWaiting(!commands.isResting());
         final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
         commands.wakeCallbacks();
         queries.wakeCallbacks();

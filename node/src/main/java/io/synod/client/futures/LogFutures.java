@@ -164,7 +164,7 @@ public final class LogFutures implements AutoCloseable
 
     private static <T> CompletableFuture<T> tooLong(final byte[] query)
     {
-        return CompletableFuture.failedFuture(new IllegalArgumentException("a query of " + query.length +
+        return CompletableFuture.failedFuture(new TooLongException("a query of " + query.length +
             " bytes is longer than " + ReplicatedStateMachine.Query.MAX_LENGTH +
             ": shorten it, or submit it as a command"));
     }

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NoOpIdleStrategy;
 
 import io.synod.process.FaultStop;
 import io.synod.transport.aeron.Daemon;
@@ -34,8 +33,7 @@ final class OwnThread implements Pollers
         {
             idleStrategy = idleStrategies.get();
         }
-        final FaultStop guarded = new FaultStop(agent, idleStrategy, onError::accept);
-        final AgentRunner runner = new AgentRunner(NoOpIdleStrategy.INSTANCE, onError::accept, null, guarded);
+        final AgentRunner runner = new FaultStop(agent, idleStrategy, onError::accept).newRunner();
         AgentRunner.startOnThread(runner, new Daemon("synod-client"));
         return new Run(runner, idleStrategy, isResting);
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -21,8 +22,11 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.Consistency;
+import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.WaitCause;
+import io.synod.failure.Reason;
 
 /**
  * The commands of all threads, or their queries, from the call to the outcome of the future. At most
@@ -52,6 +56,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
     }
 
     private final Callbacks callbacks;
+    private final Supplier<WaitCause> waitCause;
     private final Queue<Request<?>> added = new ConcurrentLinkedQueue<>();
     private final Room room = new Room();
     /** The fault that has ended it; null if there was none. */
@@ -62,7 +67,6 @@ final class RequestQueue implements AckHandler, AnswerHandler
     // Of the thread that polls.
 
     private final Long2ObjectHashMap<Request<?>> sent = new Long2ObjectHashMap<>();
-    private final WaitWarning waitWarning = new WaitWarning();
     private RemoteClient client;
     private boolean hasSettled;
     /** Taken from the queue, but not sent yet. */
@@ -72,9 +76,11 @@ final class RequestQueue implements AckHandler, AnswerHandler
      * Starts empty.
      *
      * @param callbacks runs what applications attach to the futures.
+     * @param waitCause explains timeouts.
      */
-    RequestQueue(final Callbacks callbacks)
+    RequestQueue(final Callbacks callbacks, final Supplier<WaitCause> waitCause)
     {
+        this.waitCause = waitCause;
         this.callbacks = callbacks;
     }
 
@@ -107,7 +113,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         final byte[] bytes, final Consistency consistency, final Outcome<T> outcome, final Pollers.Polled polled)
     {
         final Request<T> request = newRequest(bytes, consistency, outcome);
-        return room.tryAcquire() ? add(request, polled) : CompletableFuture.failedFuture(new RejectedExecutionException(
+        return room.tryAcquire() ? add(request, polled) : CompletableFuture.failedFuture(new BackPressureException(
             "nothing was sent: " + MAX_WAITING +
             " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
     }
@@ -115,7 +121,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
     private <T> Request<T> newRequest(final byte[] bytes, final Consistency consistency, final Outcome<T> outcome)
     {
         return new Request<>(new UnsafeBuffer(Objects.requireNonNull(bytes, "command must not be null")), consistency,
-            outcome, new AppendFuture<>(room));
+            outcome, new AppendFuture<>(room, waitCause));
     }
 
     private <T> CompletableFuture<T> add(final Request<T> request, final Pollers.Polled polled)
@@ -170,14 +176,14 @@ final class RequestQueue implements AckHandler, AnswerHandler
     {
         final Throwable cause = fault;
         return cause == null ?
-            new IllegalStateException("the log was closed before this command was sent") :
-            new IllegalStateException(
+            new SynodException(Reason.CLOSED, "the log was closed before this command was sent") :
+            new SynodException(Reason.FAULTED,
             "this command was not sent, because the client has failed: " + cause.getMessage(), cause);
     }
 
-    private RuntimeException unknown(final String message)
+    private RuntimeException unknown(final Reason reason, final String message)
     {
-        final RuntimeException unknown = new UnknownOutcomeException(message);
+        final RuntimeException unknown = new UnknownOutcomeException(reason, message);
         unknown.initCause(fault);
         return unknown;
     }
@@ -284,7 +290,8 @@ final class RequestQueue implements AckHandler, AnswerHandler
     {
         if (obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT)
         {
-            refuseUnsent(new IllegalStateException("this command was not sent: " + Appender.describe(obstacle)));
+            refuseUnsent(new SynodException(
+                SynodException.of(obstacle).reason(), "this command was not sent: " + Appender.describe(obstacle)));
         }
         int workCount = 0;
         if (next == null)
@@ -295,14 +302,6 @@ final class RequestQueue implements AckHandler, AnswerHandler
         {
             next = added.poll();
             workCount++;
-        }
-        if (obstacle == 0 || isResting())
-        {
-            waitWarning.reset();
-        }
-        else
-        {
-            waitWarning.onWaiting(obstacle, System.nanoTime());
         }
         return workCount;
     }
@@ -331,7 +330,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
 
     private RuntimeException tooLong(final Request<?> request)
     {
-        return new IllegalArgumentException("a command of " + request.bytes().capacity() +
+        return new TooLongException("a command of " + request.bytes().capacity() +
             " bytes is longer than maxCommandLength=" + client.maxCommandLength() + ": " +
             Appender.describe(Appender.TOO_LONG));
     }
@@ -367,7 +366,11 @@ final class RequestQueue implements AckHandler, AnswerHandler
             final Iterator<Request<?>> left = sent.values().iterator();
             while (left.hasNext())
             {
-                fail(left.next(), unknown("the appender was closed before this command was acknowledged"));
+                final Request<?> request = left.next();
+                fail(request, request.consistency() == null ?
+                    unknown(Reason.UNKNOWN_OUTCOME, "the appender was closed before this command was acknowledged") :
+                    unknown(fault == null ? Reason.CLOSED : Reason.FAULTED,
+                        "the connection was closed before this query was answered"));
                 left.remove();
             }
             return true;
@@ -420,7 +423,8 @@ final class RequestQueue implements AckHandler, AnswerHandler
     @Override
     public void onAnswerLost(final long requestId)
     {
-        failSent(requestId, unknown("the command is in the log, but the result of request " + requestId +
+        failSent(requestId, unknown(Reason.RESULT_LOST,
+            "the command is in the log, but the result of request " + requestId +
             " is lost: its session has closed, the leader hosts no state machine, or too many long results were in " +
             "flight for the members to retain it"));
     }
@@ -428,7 +432,8 @@ final class RequestQueue implements AckHandler, AnswerHandler
     @Override
     public void onUnknown(final long requestId)
     {
-        failSent(requestId, unknown("the session closed before request " + requestId + " was acknowledged"));
+        failSent(requestId,
+            unknown(Reason.UNKNOWN_OUTCOME, "the session closed before request " + requestId + " was acknowledged"));
     }
 
     @Override
@@ -436,7 +441,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
     {
         final Request<?> request = sent.get(requestId);
         failSent(requestId, reason == Appender.TOO_LONG && request != null ? tooLong(request) :
-            new IllegalStateException(Appender.describe(reason)));
+            SynodException.of(reason));
     }
 
     /** The answer may have come before. */

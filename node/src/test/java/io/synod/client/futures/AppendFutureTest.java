@@ -7,6 +7,8 @@ import java.util.concurrent.Semaphore;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.client.aeron.WaitCause;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -16,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class AppendFutureTest
 {
     private final Semaphore room = new Semaphore(0);
-    private final AppendFuture<Long> future = new AppendFuture<>(room);
+    private final AppendFuture<Long> future = new AppendFuture<>(room, () -> WaitCause.NONE);
     private final CompletableFuture<Long> callback = future.thenApply(sequence -> sequence + 1);
 
     @Test

@@ -12,6 +12,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.synod.client.aeron.WaitCause;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,7 +26,7 @@ final class CallbackThreadsTest
 
     private AppendFuture<Long> settled(final long sequence)
     {
-        final AppendFuture<Long> future = new AppendFuture<>(room);
+        final AppendFuture<Long> future = new AppendFuture<>(room, () -> WaitCause.NONE);
         future.settle(sequence);
         return future;
     }

@@ -28,10 +28,7 @@ record InvokedAgent(AgentInvoker invoker, ErrorHandler errorHandler)
         }
         catch (final AgentTerminationException ex)
         {
-            if (!ex.isExpected())
-            {
-                errorHandler.onError(ex);
-            }
+            errorHandler.onError(ex);
             invoker.close();
         }
         catch (final Throwable ex)

@@ -66,6 +66,13 @@ public final class Probe
      */
     public record Reply(int memberId, String clusterName, long notMet, Alarm alarm)
     {
+        /** Whether the member belongs to a cluster, as far as the part of the name that fits into a reply shows. */
+        public boolean isOf(final String name)
+        {
+            final String sent = new String(printable(name, MAX_NAME_LENGTH), StandardCharsets.US_ASCII);
+            return clusterName.equals(Alarm.causeOf(sent));
+        }
+
         /** A buffer to be sent. */
         ByteBuffer encode(final long nonce)
         {

@@ -102,7 +102,7 @@ public record Party(String name, Set<Right> rights, String prefix)
     {
         if (!may(right))
         {
-            throw new ConfigException("keys: '" + this + "' has no right to " + right.word() +
+            throw ConfigException.notPermitted("keys: '" + this + "' has no right to " + right.word() +
                 ": 'synod keys client " + name + " --may ...' creates credentials with other rights");
         }
     }
@@ -117,8 +117,8 @@ public record Party(String name, Set<Right> rights, String prefix)
         require(right);
         if (!prefix.isEmpty())
         {
-            throw new ConfigException("keys: '" + this + "' may use only store keys with the prefix '" + prefix +
-                "', not the log itself: create credentials without --prefix for that");
+            throw ConfigException.notPermitted("keys: '" + this + "' may use only store keys with the prefix '" +
+                prefix + "', not the log itself: create credentials without --prefix for that");
         }
     }
 

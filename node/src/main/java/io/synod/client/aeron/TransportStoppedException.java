@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import org.agrona.concurrent.AgentTerminationException;
+
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/** The node or the external media driver that a connection depends on has stopped. */
+final class TransportStoppedException extends AgentTerminationException implements SynodFailure
+{
+    private static final long serialVersionUID = 1;
+
+    TransportStoppedException(final Throwable fault)
+    {
+        super(fault);
+    }
+
+    TransportStoppedException(final String message)
+    {
+        super(message);
+    }
+
+    @Override
+    public Reason reason()
+    {
+        return Reason.FAULTED;
+    }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * Why a connection makes no progress.
+ *
+ * @param text names the cause and the next step.
+ */
+public record WaitCause(Reason reason, String text)
+{
+    /** The connection has no known problem. */
+    public static final WaitCause NONE = new WaitCause(Reason.TIMED_OUT,
+        "the client knows of no obstacle. Allow more time, and run 'synod doctor' if this persists");
+
+    static final WaitCause NO_LEADER = new WaitCause(Reason.NO_LEADER,
+        "there is no leader that this client and a majority of the members can reach. Start the members that are " +
+        "down; 'synod doctor' lists them");
+
+    /** No member has responded, and the reason is not known yet. */
+    public static final WaitCause CONNECTING = new WaitCause(Reason.UNREACHABLE,
+        "no member has responded yet. Allow more time, or run 'synod doctor'");
+
+    /** The cause for a code of {@link io.synod.Appender}. */
+    static WaitCause of(final long obstacle)
+    {
+        final SynodException described = SynodException.of(obstacle);
+        return new WaitCause(described.reason(), described.getMessage());
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.lang.System.Logger.Level;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.failure.Reason;
+import io.synod.transport.aeron.Daemon;
+import io.synod.transport.aeron.MemberAddresses;
+
+/**
+ * Probes silent members and logs long waits, on behalf of all connections of a client, so that a thousand appenders
+ * cause one probe and one warning. Probes and loggers can block, so they run on short-lived threads. Thread-safe.
+ */
+final class WaitDiagnosis
+{
+    private static final long PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
+
+    private final Map<Reason, Long> warnedNs = new EnumMap<>(Reason.class);
+    /** Null for the connections of a node, whose own log reports the state of its peers. */
+    private volatile SilenceProbe probe;
+    private boolean isProbing;
+    /** Null until the first probe has finished. */
+    private WaitCause found;
+    private long foundNs;
+
+    void probeWith(final SilenceProbe newProbe)
+    {
+        probe = newProbe;
+    }
+
+    boolean canProbe()
+    {
+        return probe != null;
+    }
+
+    /**
+     * Returns why no member responds, as far as that is known, and starts the next probe if it is due.
+     *
+     * @param wasServed whether the members have accepted the connection before.
+     * @param sinceNs   when the silence began; earlier findings are out of date.
+     */
+    synchronized WaitCause ofSilence(
+        final MemberAddresses members, final boolean wasServed, final long sinceNs, final long nowNs)
+    {
+        final boolean isKnown = found != null && foundNs - sinceNs >= 0;
+        if (!isProbing && (!isKnown || nowNs - foundNs >= PROBE_INTERVAL_NS))
+        {
+            isProbing = true;
+            Daemon.start("synod-client-probe", () -> probe(members, wasServed));
+        }
+        return isKnown ? found : WaitCause.CONNECTING;
+    }
+
+    private void probe(final MemberAddresses members, final boolean wasServed)
+    {
+        WaitCause cause = WaitCause.CONNECTING;
+        try
+        {
+            cause = probe.find(members, wasServed);
+        }
+        finally
+        {
+            onFound(cause);
+        }
+    }
+
+    private synchronized void onFound(final WaitCause cause)
+    {
+        found = cause;
+        foundNs = System.nanoTime();
+        isProbing = false;
+    }
+
+    /** Logs a wait, unless one with the same reason was logged recently. */
+    synchronized void warn(final String who, final long waitedNs, final WaitCause cause, final long nowNs)
+    {
+        final Long lastNs = warnedNs.get(cause.reason());
+        if (lastNs == null || nowNs - lastNs >= WARNING_INTERVAL_NS)
+        {
+            warnedNs.put(cause.reason(), nowNs);
+            Daemon.start("synod-client-log", () -> System.getLogger("io.synod").log(Level.WARNING, who +
+                " has waited for " + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s, and is still waiting: " +
+                cause.text()));
+        }
+    }
+}
