@@ -44,6 +44,14 @@
             <artifactId>jmh-core</artifactId>
         </dependency>
         <dependency>
+            <!-- So that users can compile their own benchmarks with benchmarks.jar alone. -->
+            <groupId>org.openjdk.jmh</groupId>
+            <artifactId>jmh-generator-annprocess</artifactId>
+            <version>${jmh.version}</version>
+            <scope>runtime</scope>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
         </dependency>

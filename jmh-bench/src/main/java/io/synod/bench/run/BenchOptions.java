@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Option;
 
@@ -64,6 +65,12 @@ final class BenchOptions extends ClusterOptions
     @Option(names = "--clients", defaultValue = "1",
         description = "Number of client processes (default: ${DEFAULT-VALUE}).")
     private int clients;
+
+    /** Whether the command line says which systems to run. */
+    boolean namesContenders()
+    {
+        return isWithoutSynod || !against.isEmpty();
+    }
 
     List<String> contenders()
     {
@@ -162,8 +169,8 @@ final class BenchOptions extends ClusterOptions
         final Map<String, String> its = new LinkedHashMap<>();
         settings().forEach((name, value) ->
         {
-            final String owner =
-                against.stream().filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
+            final String owner = Stream.concat(against.stream(), Stream.of(Mark.RIVAL))
+                .filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
             if (owner.equals(contender) || SYNODS.contains(contender) && "synod".equals(owner) ||
                 name.startsWith("bench."))
             {

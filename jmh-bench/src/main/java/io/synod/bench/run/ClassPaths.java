@@ -37,6 +37,12 @@ final class ClassPaths
         return path.append(System.getProperty("java.class.path")).toString();
     }
 
+    /** Whether a contender with libraries of its own has been built. */
+    boolean isBuilt(final String contender)
+    {
+        return !jars(contender).isEmpty();
+    }
+
     /** The contender, for what it says of itself. */
     Contender load(final String name)
     {

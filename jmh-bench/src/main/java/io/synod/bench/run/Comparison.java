@@ -44,6 +44,11 @@ final class Comparison
         this.contenders = contenders.stream().map(classPaths::load).toList();
     }
 
+    List<Contender> contenders()
+    {
+        return contenders;
+    }
+
     /** All that were measured so far. */
     List<Result> results()
     {

@@ -39,6 +39,12 @@ record Conditions(WarmUp warmUp, double stolen, double others, double compiling,
         }
     }
 
+    /** Whether it was noisy, or began before the cluster was warm. */
+    boolean isDisturbed()
+    {
+        return warmUp.isCutShort() || !noise().isEmpty();
+    }
+
     String describe()
     {
         return String.format(Locale.ROOT, "warm-up %.0f s", warmUp.seconds()) +

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -23,47 +21,51 @@ abstract class LoadCommand implements Callable<Integer>
     /** The loads, in the order of the table. */
     abstract List<Case> cases(BenchOptions of);
 
+    /** The systems, in the order of the table's columns. */
+    List<String> contenders(final BenchOptions of)
+    {
+        return of.contenders();
+    }
+
+    /** Leaders to kill in one failover run. */
+    int kills(final BenchOptions of)
+    {
+        return FailOverCommand.KILLS;
+    }
+
+    final void warn(final String text)
+    {
+        spec.commandLine().getErr().println(text);
+    }
+
     @Override
     public final Integer call()
     {
         options.check();
         final List<Case> cases = cases(options);
-        final List<String> contenders = options.contenders();
-        final Comparison comparison = new Comparison(options, contenders, spec.commandLine().getOut());
+        final PrintWriter screen = spec.commandLine().getOut();
+        final Comparison comparison = new Comparison(options, contenders(options), screen);
+        final Report report = new Report(options, Report.command(spec), comparison, cases);
         try
         {
-            Files.createDirectories(options.out());
-            try
-            {
-                comparison.run(cases, options.rounds());
-            }
-            finally
-            {
-                // What ends a long comparison early does not take what it has measured.
-                if (!comparison.results().isEmpty())
-                {
-                    report(contenders, cases, comparison.results());
-                }
-            }
+            // Saved after each measurement, so that even a run that is killed leaves what it has measured.
+            comparison.run(cases, options.rounds(), kills(options), report::writeTables);
         }
-        catch (final IOException ex)
+        finally
         {
-            throw new UncheckedIOException(options.out() + " cannot be written", ex);
+            if (!comparison.results().isEmpty())
+            {
+                screen.println();
+                screen.println(report.writeTables());
+                report.writePlots();
+                screen.println("written to " + options.out());
+            }
         }
         if (comparison.results().isEmpty())
         {
-            spec.commandLine().getErr().println("nothing was measured");
+            warn("nothing was measured");
             return 1;
         }
         return 0;
-    }
-
-    private void report(final List<String> contenders, final List<Case> cases, final List<Result> results)
-        throws IOException
-    {
-        final String text = new Report(options, Report.command(spec)).write(contenders, cases, results);
-        spec.commandLine().getOut().println();
-        spec.commandLine().getOut().println(text);
-        spec.commandLine().getOut().println("written to " + options.out());
     }
 }

@@ -37,7 +37,7 @@ record Mark(double limit, boolean isLeast, boolean isRatio)
             case RATE -> new Mark(isHeavy ? MIN_OF_HEAVY_RATE : MIN_OF_RATE, true, true);
             case CPU -> isHeavy ? null : mostOf(MAX_OF_CPU);
             case WORST_RECOVERY -> new Mark(row.failOver() == FailOver.FAST ? MAX_FAST_MS : MAX_MS, false, false);
-            case RECOVERY -> null;
+            case RECOVERY, ALLOCATION -> null;
         };
     }
 

@@ -13,6 +13,7 @@ enum Metric
     P99("p99, us", "%,.1f"),
     RATE("commands/s", "%,.0f"),
     CPU("CPU s a million", "%.2f"),
+    ALLOCATION("bytes allocated", "%.1f"),
     RECOVERY("median, ms", "%,.1f"),
     WORST_RECOVERY("worst, ms", "%,.1f");
 
@@ -43,6 +44,7 @@ enum Metric
             case P99 -> result.micros(99);
             case RATE -> result.rate();
             case CPU -> result.cpuSecondsPerMillion();
+            case ALLOCATION -> result.allocatedByMemberPerCommand();
             case RECOVERY -> result.recoveryMillis();
             case WORST_RECOVERY -> result.worstRecoveryMillis();
         };
@@ -66,7 +68,12 @@ enum Metric
 
     double median(final List<Result> results)
     {
-        final double[] sorted = sorted(results);
+        return medianOfSorted(sorted(results));
+    }
+
+    /** Not a number if there are none. */
+    static double medianOfSorted(final double[] sorted)
+    {
         if (sorted.length == 0)
         {
             return Double.NaN;

@@ -27,7 +27,7 @@ import io.synod.bench.load.Load;
 /**
  * Pictures for light and dark pages, SVG without a background: latency by percentile for each load, all rounds of a
  * contender as one line; latency by rate for loads that go by the clock, if they are more than two; and throughput by
- * length of commands, if there is more than one.
+ * length of commands, if there is more than one, for each profile.
  */
 final class Plots
 {
@@ -55,12 +55,18 @@ final class Plots
         throws IOException
     {
         writeByRate(out, of(cases, Load.Kind.OPEN), contenders, results);
-        writeByLength(out, of(cases, Load.Kind.WINDOW), contenders, results);
+        for (final Profile profile : Profile.values())
+        {
+            final List<Case> its = of(cases, Load.Kind.WINDOW).stream()
+                .filter(row -> row.profile() == profile && (profile == Profile.CUSTOM || row.load().window() > 1))
+                .toList();
+            writeByLength(out, its, contenders, results);
+        }
         int number = 0;
         for (final Case row : cases)
         {
             number++;
-            if (row.load().kind() != Load.Kind.FAIL_OVER)
+            if (row.load().kind() != Load.Kind.FAIL_OVER && !measured(List.of(row), contenders, results).isEmpty())
             {
                 ChartEncoder.saveChart(
                     byPercentile(row, contenders, results), out.resolve("latency-" + number).toString(), FORMAT);
@@ -73,6 +79,15 @@ final class Plots
         return cases.stream()
             .filter(row -> row.load().kind() == kind)
             .sorted(Comparator.comparingDouble(row -> row.load().rate()))
+            .toList();
+    }
+
+    /** The contenders that have a result for each of the cases. */
+    private static List<String> measured(
+        final List<Case> cases, final List<String> contenders, final List<Result> results)
+    {
+        return contenders.stream()
+            .filter(name -> cases.stream().noneMatch(row -> Table.of(row, name, results).isEmpty()))
             .toList();
     }
 
@@ -116,26 +131,30 @@ final class Plots
         throws IOException
     {
         final List<String> lengths = cases.stream().map(row -> row.load().payload() + " bytes").toList();
-        if (lengths.size() < 2 || lengths.stream().distinct().count() != lengths.size())
+        final List<String> shown = measured(cases, contenders, results);
+        if (lengths.size() < 2 || lengths.stream().distinct().count() != lengths.size() || shown.isEmpty())
         {
             return;
         }
+        final Profile profile = cases.get(0).profile();
         final CategoryChart chart = new CategoryChartBuilder().width(WIDTH).height(HEIGHT)
-            .title("Thousand commands a second, by length").build();
+            .title("Thousand commands per second, " + profile.label()).build();
         style(chart.getStyler(), contenders.size());
         chart.getStyler().setAvailableSpaceFill(0.8).setLabelsVisible(true).setLabelsFontColorAutomaticEnabled(false)
             .setLabelsFontColor(INK).setLabelsPosition(1.08);
         double greatest = 1;
-        for (final String contender : contenders)
+        for (final String contender : shown)
         {
             final List<Double> rates = cases.stream()
                 .map(row -> (double)Math.round(Metric.RATE.median(Table.of(row, contender, results)) / 1000)).toList();
-            chart.addSeries(contender, lengths, rates);
+            chart.addSeries(Summary.title(contender), lengths, rates);
             greatest = Math.max(greatest, Collections.max(rates));
         }
         // Room for the figures above the bars.
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(greatest * 1.15).setYAxisTicksVisible(false);
-        ChartEncoder.saveChart(chart, out.resolve("throughput").toString(), FORMAT);
+        final String suffix = profile == Profile.CUSTOM || profile == Profile.DEFAULT ? "" :
+            "-" + profile.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        ChartEncoder.saveChart(chart, out.resolve("throughput" + suffix).toString(), FORMAT);
     }
 
     private static XYChart byPercentile(final Case row, final List<String> contenders, final List<Result> results)

@@ -95,15 +95,34 @@ final class Processes implements AutoCloseable
 
     private Child start(final Class<?> main, final String name, final String... args)
     {
-        final List<String> options = new ArrayList<>(jvmOptions);
-        options.addAll(contender.jvmOptions());
         final List<String> all = new ArrayList<>(List.of(specFile.toString()));
         all.addAll(List.of(args));
         final Child child = new Child(
-            JavaProcess.command(options, classPath, main.getName(), all.toArray(String[]::new)),
+            JavaProcess.command(options(jvmOptions, contender), classPath, main.getName(), all.toArray(String[]::new)),
             spec.setup().directory().resolve(name + ".log"));
         names.put(child.process().pid(), name);
         return child;
+    }
+
+    private static List<String> options(final List<String> jvmOptions, final Contender contender)
+    {
+        return Stream.concat(jvmOptions.stream(), contender.jvmOptions().stream()).toList();
+    }
+
+    /** Every flag that a member's or client's JVM gets, including those that it takes from the environment. */
+    static String describeFlags(final List<String> jvmOptions, final Contender contender)
+    {
+        final List<String> command = JavaProcess.command(options(jvmOptions, contender), "", "").command();
+        final StringBuilder flags = new StringBuilder("`");
+        flags.append(String.join(" ", command.subList(1, command.lastIndexOf("-cp")))).append('`');
+        for (final String variable : List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"))
+        {
+            if (System.getenv(variable) != null)
+            {
+                flags.append(", `").append(variable).append('=').append(System.getenv(variable)).append('`');
+            }
+        }
+        return flags.toString();
     }
 
     List<Child> members()

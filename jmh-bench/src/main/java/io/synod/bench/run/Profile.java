@@ -9,7 +9,7 @@ import io.synod.bench.system.ClusterSetup;
 enum Profile
 {
     /** What the command line asks for, on top of the benchmark's tuned JVM flags and yielding threads. */
-    CUSTOM(""),
+    CUSTOM("tuned"),
     DEFAULT("default options"),
     WRITTEN("default options without fsync"),
     CREDENTIALS("default options with credentials"),

@@ -2,73 +2,126 @@
 package io.synod.bench.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import picocli.CommandLine.Model.CommandSpec;
 
-import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.Contender;
+import io.synod.member.Release;
 
 /** What a comparison leaves behind: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. */
 final class Report
 {
     private final BenchOptions options;
     private final String command;
+    private final Comparison comparison;
+    private final List<Case> cases;
+    private final List<String> names;
 
-    /** A report, not yet written, of the command that was run. */
-    Report(final BenchOptions options, final String command)
+    /** A report, not yet written, of the command that is running. */
+    Report(final BenchOptions options, final String command, final Comparison comparison, final List<Case> cases)
     {
         this.options = options;
         this.command = command;
+        this.comparison = comparison;
+        this.cases = cases;
+        names = comparison.contenders().stream().map(Contender::name).toList();
     }
 
-    String write(final List<String> contenders, final List<Case> cases, final List<Result> results) throws IOException
+    /** Writes what has been measured so far, and returns the text of {@code report.md}. */
+    String writeTables()
     {
-        final Path out = options.out();
-        JsonLines.write(out.resolve("results.jsonl"), results);
-        HistogramFile.write(out.resolve("latencies.hlog"), cases, contenders, results);
-        Plots.write(out, cases, contenders, results);
-        final String text = text(contenders, cases, results);
-        Files.writeString(out.resolve("report.md"), text);
+        final String text = text(comparison.results());
+        try
+        {
+            JsonLines.write(options.out().resolve("results.jsonl"), comparison.results());
+            Files.writeString(options.out().resolve("report.md"), text);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(options.out() + " cannot be written", ex);
+        }
         return text;
     }
 
-    private String text(final List<String> contenders, final List<Case> cases, final List<Result> results)
+    void writePlots()
     {
-        final StringBuilder text = new StringBuilder();
-        text.append(new Table(contenders).of(cases, results)).append('\n');
-        text.append("Medians of ").append(options.rounds()).append(", least and most; ");
-        text.append(options.members()).append(" members and ").append(options.clients());
-        text.append(options.clients() == 1 ? " client" : " clients").append(", a process each; ");
-        text.append(options.seconds()).append(" s each; ");
-        text.append(machine()).append(". `");
-        text.append(command).append("`\n\n");
-        settings(contenders, results).forEach((name, settings) ->
-            settings.forEach(each -> text.append("- ").append(name).append(": ").append(each).append('\n')));
-        return text.toString();
+        try
+        {
+            HistogramFile.write(options.out().resolve("latencies.hlog"), cases, names, comparison.results());
+            Plots.write(options.out(), cases, names, comparison.results());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(options.out() + " cannot be written", ex);
+        }
     }
 
-    private Map<String, List<String>> settings(final List<String> contenders, final List<Result> results)
+    private String text(final List<Result> results)
     {
-        final Map<String, List<String>> settings = new LinkedHashMap<>();
-        for (final String name : contenders)
+        final Summary summary = new Summary(names, cases, results);
+        return section("Summary", summary.medians(options.hasOverrides())) +
+            section("Targets", Targets.table(cases, results)) +
+            section("Medians and ranges", new Table(names).of(cases, results)) +
+            section("CPU time and allocation per command", summary.costs()) +
+            section("Disturbed runs", disturbances(results)) +
+            section("Method", method(results) + "\n" + settings(results));
+    }
+
+    private static String section(final String title, final String body)
+    {
+        return body.isEmpty() ? "" : "## " + title + "\n\n" + body + "\n";
+    }
+
+    private String disturbances(final List<Result> results)
+    {
+        final StringBuilder text = new StringBuilder();
+        for (final Case row : cases)
         {
-            final List<String> its = settings.computeIfAbsent(name, key -> new ArrayList<>());
-            for (final Result result : results)
+            names.stream().flatMap(name -> Table.of(row, name, results).stream())
+                .filter(each -> each.conditions().isDisturbed())
+                .forEach(each -> text.append("- round ").append(each.round()).append(", ")
+                    .append(each.spec().contender()).append(", ").append(row.describe()).append(": ")
+                    .append(each.conditions().describe()).append('\n'));
+        }
+        return text + comparison.failures().stream().map(each -> "- FAILED: " + each + "\n")
+            .collect(Collectors.joining());
+    }
+
+    private String method(final List<Result> results)
+    {
+        final int rounds = results.stream().mapToInt(Result::round).max().orElse(0);
+        final long noisy = results.stream().filter(each -> !each.conditions().noise().isEmpty()).count();
+        final long cutShort = results.stream().filter(each -> each.conditions().warmUp().isCutShort()).count();
+        return "Synod " + Release.NAME + "; " + machine() + ". Medians of " + rounds + " alternating " +
+            (rounds == 1 ? "round" : "rounds") + " of " + options.seconds() + " s; " + options.members() +
+            " members and " + options.clients() + (options.clients() == 1 ? " client" : " clients") +
+            ", a process each. Of " + results.size() + " measurements, " + noisy + " were noisy, and " + cutShort +
+            " began at the warm-up limit.\n\n`" + command + "`\n";
+    }
+
+    private String settings(final List<Result> results)
+    {
+        final Set<String> lines = new LinkedHashSet<>();
+        for (final Case row : cases)
+        {
+            for (final Contender contender : comparison.contenders())
             {
-                final ClusterSetup setup = result.spec().setup();
-                final String text = options.classPaths().load(name).settings(setup);
-                if (result.spec().contender().equals(name) && !its.contains(text))
+                final String start = "- " + contender.name() + ", " + row.profile().label() + ": ";
+                for (final Result result : Table.of(row, contender.name(), results))
                 {
-                    its.add(text);
+                    lines.add(start + contender.settings(result.spec().setup()) + "\n");
+                    lines.add(start + "JVM flags " +
+                        Processes.describeFlags(options.jvmOptions(row.profile()), contender) + "\n");
                 }
             }
         }
-        return settings;
+        return String.join("", lines);
     }
 
     /** As it was typed in, without what stands before the command's name. */

@@ -78,7 +78,8 @@ abstract class SynodCommand implements Callable<Integer>
         // Gigabytes of journals. Where it failed they stay, with the logs.
         IoUtil.delete(directory.toFile(), false);
         final String text = found + "\n" + options.members() + " members; " + Report.machine() + ". `" +
-            Report.command(spec) + "`\n\n- " + contender.settings(setup) + "\n";
+            Report.command(spec) + "`\n\n- " + contender.settings(setup) + "\n- JVM flags: " +
+            Processes.describeFlags(jvmOptions, contender) + "\n";
         Files.writeString(options.out().resolve("report.md"), text);
         spec.commandLine().getOut().println(text);
         spec.commandLine().getOut().println("written to " + options.out());

@@ -18,7 +18,8 @@ final class Table
 
     String of(final List<Case> cases, final List<Result> results)
     {
-        final boolean isMarked = contenders.get(0).equals("synod") && contenders.contains(Mark.RIVAL);
+        final boolean isMarked = contenders.get(0).equals("synod") && contenders.contains(Mark.RIVAL) &&
+            cases.stream().allMatch(row -> row.profile() == Profile.CUSTOM);
         line("| |", name -> " " + name + " |", name -> " of " + name + " |", isMarked ? " shall be |" : "");
         line("|---|", name -> "---|", name -> "---|", isMarked ? "---|" : "");
         for (final Case row : cases)

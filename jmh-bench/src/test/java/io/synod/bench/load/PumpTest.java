@@ -153,6 +153,32 @@ final class PumpTest
     }
 
     @Test
+    void aLaterLoadContinuesTheNumbersAndMeasuresWhenItIsTold()
+    {
+        client.acked = 7;
+        final Pump pump = new Pump(client, Load.closed(8, Load.UNTIL_WARM, 100), System.nanoTime(), 7);
+        pump.measureFrom(System.nanoTime());
+        pump.turn(System.nanoTime());
+        pump.turn(System.nanoTime());
+        assertEquals(7, client.taken.element());
+        assertEquals(100, pump.inFlight());
+
+        pump.narrow(System.nanoTime());
+        client.ackable = 100;
+        pump.turn(System.nanoTime());
+        assertEquals(100, pump.acksThatCount());
+        pump.measureFrom(System.nanoTime());
+        client.ackable = 1;
+        pump.turn(System.nanoTime());
+
+        assertEquals(108, pump.acks());
+        assertEquals(0, pump.inFlight());
+        assertEquals(1, pump.acksThatCount());
+        assertEquals(1, pump.latencies().getTotalCount());
+        assertEquals(4, pump.rateSpread(), "all acknowledgements are in one quarter");
+    }
+
+    @Test
     void anAckThatComesTwiceIsAFault()
     {
         final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 2, 0, 0, 1), System.nanoTime());

@@ -24,6 +24,7 @@ final class StolenTimeTest
         assertEquals(0, stolen.share(), "no time has passed");
         Files.writeString(file, "cpu  130 10 60 1020 5 0 7 70 60 0\ncpu0 130 10 60 1020 5 0 7 70 60 0\n");
         assertEquals(0.3, stolen.share(), 1e-9);
+        assertEquals(0.15, stolen.shareOfOthers(250_000_000L), 1e-9, "40 ticks in user mode, of which 25 are ours");
     }
 
     @Test

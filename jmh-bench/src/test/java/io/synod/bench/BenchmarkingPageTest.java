@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.testkit.JavaProcess;
+import io.synod.testkit.LoopbackPorts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Compiles and runs the example of docs/programming/benchmarking.md with the page's own commands. */
+@Tag("once")
+@Tag("slow")
+final class BenchmarkingPageTest
+{
+    private static final Path PAGES = Path.of("..", "docs", "programming");
+    private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    private static final String ADDRESS = "127.0.0.1:20110";
+
+    @TempDir
+    private Path project;
+
+    @Test
+    void theExampleMeasuresTheTutorialsBankAndWritesJson() throws Exception
+    {
+        final String page = Files.readString(PAGES.resolve("benchmarking.md"));
+        final String tutorial = Files.readString(PAGES.resolve("state-machines.md"));
+        assertTrue(page.contains(ADDRESS), "the address that is replaced here");
+        save(tutorial, "src/main", "Bank");
+        save(tutorial, "src/main", "Requests");
+        save(page.replace(ADDRESS, "127.0.0.1:" + LoopbackPorts.find(1)[0]), "src/jmh", "BankBenchmark");
+
+        run(page, "javac ", "-J-XX:TieredStopAtLevel=1");
+        run(page, "java ", "-wi 0 -i 1 -r 100ms -foe true");
+
+        final String json = Files.readString(project.resolve("bank.json"));
+        assertEquals(List.of("latency", "pipelined"), all("\"bank.BankBenchmark.(\\w+)\"", json));
+        final List<String> scores = all("\"score\" : ([^,]+),", json);
+        assertEquals(2, scores.stream().filter(score -> Double.parseDouble(score) > 0).count(), json);
+    }
+
+    private static List<String> all(final String regex, final String text)
+    {
+        return Pattern.compile(regex).matcher(text).results().map(each -> each.group(1)).toList();
+    }
+
+    private void save(final String page, final String root, final String name) throws IOException
+    {
+        final Matcher blocks = JAVA.matcher(page);
+        final String source = blocks.results().map(each -> each.group(1))
+            .filter(block -> Pattern.compile("class " + name + "\\b").matcher(block).find()).findFirst().orElseThrow();
+        final Path directory = Files.createDirectories(project.resolve(root + "/java/bank"));
+        Files.writeString(directory.resolve(name + ".java"), source);
+    }
+
+    private void run(final String page, final String program, final String more) throws Exception
+    {
+        final String line = page.lines().filter(each -> each.startsWith(program)).findFirst().orElseThrow();
+        final List<String> command = Stream.of((line + " " + more).split(" "))
+            .map(word -> word.replace("benchmarks.jar", System.getProperty("java.class.path")))
+            .collect(Collectors.toList());
+        command.set(0, Path.of(JavaProcess.java()).resolveSibling(command.get(0)).toString());
+        final ProcessBuilder builder = new ProcessBuilder(command).directory(project.toFile());
+        // JMH refuses to run while another JMH process holds its lock file in the temporary directory.
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Djmh.ignoreLock=true");
+        final JavaProcess process = new JavaProcess(program, project.resolve("output"));
+        process.start(builder);
+        assertTrue(process.awaitEnd(150), process::toString);
+        assertEquals(0, process.process().exitValue(), process::toString);
+    }
+}
