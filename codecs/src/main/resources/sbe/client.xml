@@ -323,6 +323,7 @@
         <field name="lostPerMillion" id="6" type="int32" description="Of the recent bytes"/>
         <field name="reducedMtuLength" id="7" type="int32" description="If the path drops longer datagrams; otherwise 0"/>
         <field name="receiveBufferLimit" id="8" type="int32" description="If the system grants less than asked; otherwise 0"/>
+        <field name="offloadedBytes" id="9" type="int64" description="Sent with UDP offload; -1 while that is off"/>
     </sbe:message>
 
     <sbe:message name="Commands" id="41" description="A part of an entry of the order, for a subscription">

@@ -14,7 +14,7 @@ import io.synod.transport.client.MemberStatus;
 @Internal
 public final class LinkWords
 {
-    private static final String ROW = "%-7s %10s %8s %12s %14s";
+    private static final String ROW = "%-7s %10s %8s %12s %14s %12s";
     /** From this round-trip time on, a small receive buffer limits the bytes in flight noticeably. */
     private static final long DISTANT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -32,14 +32,15 @@ public final class LinkWords
             return;
         }
         out.println();
-        out.println(String.format(ROW, "link", "round trip", "loss", "sent", "retransmitted"));
+        out.println(String.format(ROW, "link", "round trip", "loss", "sent", "retransmitted", "UDP offload"));
         for (final MemberAnswer answer : reporting)
         {
             for (final LinkStatus link : answer.status().links)
             {
                 out.println(String.format(ROW, answer.address().memberId() + " -> " + link.peerId(), roundTrip(link),
                     String.format(Locale.ROOT, "%.1f %%", 100 * link.lossRatio()), StatusWords.bytes(link.sentBytes()),
-                    StatusWords.bytes(link.resentBytes())));
+                    StatusWords.bytes(link.resentBytes()),
+                    link.offloadedBytes() == LinkStatus.NO_OFFLOAD ? "off" : "on"));
             }
         }
         for (final MemberAnswer answer : reporting)

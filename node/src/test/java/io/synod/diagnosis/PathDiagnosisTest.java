@@ -27,8 +27,8 @@ final class PathDiagnosisTest
     private static List<MemberAnswer> cluster(final long sent, final long resent, final int mtu, final int buffer)
     {
         return List.of(
-            answer(0, new LinkStatus(1, ROUND_TRIP_NS, 12_000, sent, resent, mtu, 0)),
-            answer(1, new LinkStatus(0, ROUND_TRIP_NS, 0, 0, 0, 0, buffer)));
+            answer(0, new LinkStatus(1, ROUND_TRIP_NS, 12_000, sent, resent, mtu, 0, 0)),
+            answer(1, new LinkStatus(0, ROUND_TRIP_NS, 0, 0, 0, 0, buffer, LinkStatus.NO_OFFLOAD)));
     }
 
     private static Answer answer(final int memberId, final LinkStatus link)

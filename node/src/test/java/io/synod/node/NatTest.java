@@ -4,7 +4,6 @@ package io.synod.node;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -75,11 +74,9 @@ final class NatTest
             return new ReceiveEndpoint(channel, dispatcher, status, context)
             {
                 @Override
-                public InetSocketAddress receive(final ByteBuffer buffer)
+                protected boolean losesDatagram(final InetSocketAddress source)
                 {
-                    final InetSocketAddress source = super.receive(buffer);
-                    return source == null || channel.remoteData().getPort() != 0 || source.getPort() == natPort ?
-                        source : null;
+                    return channel.remoteData().getPort() == 0 && source.getPort() != natPort;
                 }
             };
         }

@@ -119,6 +119,7 @@ final class StatusJson
         json.writeNumberField("retransmittedBytes", link.resentBytes());
         json.writeNumberField("reducedMtuLength", link.reducedMtuLength());
         json.writeNumberField("receiveBufferLimit", link.receiveBufferLimit());
+        json.writeNumberField("offloadedBytes", link.offloadedBytes());
         json.writeEndObject();
     }
 

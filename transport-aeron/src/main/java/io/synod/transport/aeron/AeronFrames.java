@@ -93,7 +93,7 @@ final class AeronFrames
             // Only the header of a padding frame is sent.
             isPadding = typeAt(datagram, offset) == HeaderFlyweight.HDR_TYPE_PAD && offset + DATA_HEADER == length;
             if (frameLength < DATA_HEADER || frameLength > LogBufferDescriptor.TERM_MAX_LENGTH - termOffset - offset ||
-                !continuesStream(datagram, offset, termOffset))
+                !continuesStream(datagram, 0, offset))
             {
                 return INVALID;
             }
@@ -102,19 +102,21 @@ final class AeronFrames
         return offset == length || isPadding ? offset : INVALID;
     }
 
-    private static boolean continuesStream(final DirectBuffer datagram, final int offset, final int termOffset)
+    /** Whether the header at an offset is that of data or padding, in the same term as the first and in its place. */
+    static boolean continuesStream(final DirectBuffer datagram, final int first, final int offset)
     {
         final int type = typeAt(datagram, offset);
         return (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) &&
-            intAt(datagram, offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET) == termOffset + offset &&
-            isAsInFirstFrame(datagram, offset, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET) &&
-            isAsInFirstFrame(datagram, offset, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET) &&
-            isAsInFirstFrame(datagram, offset, DataHeaderFlyweight.TERM_ID_FIELD_OFFSET);
+            intAt(datagram, offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET) ==
+                intAt(datagram, first + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET) + offset - first &&
+            isSame(datagram, first, offset, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET) &&
+            isSame(datagram, first, offset, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET) &&
+            isSame(datagram, first, offset, DataHeaderFlyweight.TERM_ID_FIELD_OFFSET);
     }
 
-    private static boolean isAsInFirstFrame(final DirectBuffer datagram, final int offset, final int field)
+    private static boolean isSame(final DirectBuffer datagram, final int first, final int offset, final int field)
     {
-        return datagram.getInt(offset + field) == datagram.getInt(field);
+        return datagram.getInt(offset + field) == datagram.getInt(first + field);
     }
 
     private static boolean hasFrame(final DirectBuffer datagram, final int length, final int headerLength)
@@ -155,7 +157,7 @@ final class AeronFrames
         return offset >= 0 && offset < LogBufferDescriptor.TERM_MAX_LENGTH && offset % FRAME_ALIGNMENT == 0;
     }
 
-    private static int typeAt(final DirectBuffer datagram, final int offset)
+    static int typeAt(final DirectBuffer datagram, final int offset)
     {
         return datagram.getShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, LITTLE_ENDIAN) & 0xFFFF;
     }

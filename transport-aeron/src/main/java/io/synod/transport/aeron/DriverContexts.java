@@ -67,7 +67,8 @@ final class DriverContexts
         final SocketSleeper sleeper,
         final ProbeResponder probes,
         final SealedSockets sealed,
-        final RouteSockets routes)
+        final RouteSockets routes,
+        final BurstSender bursts)
     {
         final MediaDriver.Context context = new MediaDriver.Context();
         // Ask only for what the system grants: otherwise the launch would fail, with a warning on System.err.
@@ -123,8 +124,8 @@ final class DriverContexts
             .reResolutionCheckIntervalNs(TimeUnit.SECONDS.toNanos(1))
             .counterValuesBufferLength(COUNTER_VALUES_LENGTH)
             .errorHandler(errorHandler);
-        setSockets(context, sleeper, probes, sealed, routes);
-        setThreads(context, config.driverMode());
+        setSockets(context, sleeper, probes, sealed, routes, bursts);
+        setThreads(context, config.driverMode(), bursts);
         return context;
     }
 
@@ -147,7 +148,8 @@ final class DriverContexts
         final SocketSleeper sleeper,
         final ProbeResponder probes,
         final SealedSockets sealed,
-        final RouteSockets routes)
+        final RouteSockets routes,
+        final BurstSender bursts)
     {
         final SetupBudget budget = new SetupBudget();
         final SendChannelEndpointSupplier senders =
@@ -164,7 +166,7 @@ final class DriverContexts
                     senders.newInstance(channel, status, driver) : new RoutedEndpoint(route, channel, status, driver);
                 if (socket instanceof SendEndpoint own)
                 {
-                    own.use(sleeper, sealed, route == null ? budget : null);
+                    own.use(sleeper, sealed, route == null ? budget : null, bursts);
                 }
                 else if (sealed != null)
                 {
@@ -177,7 +179,7 @@ final class DriverContexts
                 final ReceiveChannelEndpoint socket = receivers.newInstance(channel, dispatcher, status, driver);
                 if (socket instanceof ReceiveEndpoint own)
                 {
-                    own.use(sleeper, probes, sealed, routes, budget);
+                    own.use(sleeper, probes, sealed, routes, budget, bursts != null);
                 }
                 else if (sealed != null)
                 {
@@ -213,7 +215,7 @@ final class DriverContexts
         }
     }
 
-    private static void setThreads(final MediaDriver.Context context, final DriverMode mode)
+    private static void setThreads(final MediaDriver.Context context, final DriverMode mode, final BurstSender bursts)
     {
         final ThreadingMode threadingMode = switch (mode)
         {
@@ -227,9 +229,9 @@ final class DriverContexts
             .conductorThreadFactory(new Daemon("synod-driver-conductor"))
             .senderThreadFactory(new Daemon("synod-driver-sender"))
             .receiverThreadFactory(new Daemon("synod-driver-receiver"))
-            .sharedIdleStrategy(backOff())
+            .sharedIdleStrategy(bursts == null ? backOff() : bursts.before(backOff()))
             .conductorIdleStrategy(new SleepingMillisIdleStrategy(1))
-            .senderIdleStrategy(backOff())
+            .senderIdleStrategy(bursts == null ? backOff() : bursts.before(backOff()))
             .receiverIdleStrategy(backOff())
             // Looks up names, which may take seconds, so that the duty cycle does not wait. It is rarely busy.
             .asyncExecutorEnabled(true)

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.synod.transport.client.LinkStatus;
+
 /**
  * The traffic to one destination. Its streams share a {@link CongestionWindow}.
  * <p>
@@ -29,8 +31,9 @@ final class PathFlow
     /** An echo releases a burst of the bytes between two probes. The queues of a distant path may be short. */
     private static final int PROBES_PER_FAR_WINDOW = 64;
     private static final int MIN_DATAGRAMS_PER_PROBE = 3;
-    /** A probe and its echo cost as much CPU time as two datagrams, and on a local network the CPU is the limit. */
-    private static final int MAX_DATAGRAMS_PER_PROBE = 128;
+    /** On a local network without loss the CPU is the limit, and a probe with its echo costs as much as a burst. */
+    private static final int PROBES_PER_CLEAR_WINDOW = 3;
+    private static final int MAX_DATAGRAMS_PER_PROBE = 256;
     private static final int MAX_DATAGRAMS_PER_FAR_PROBE = 24;
     private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MIN_PROBE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -47,6 +50,8 @@ final class PathFlow
 
     private final AtomicLong sentBytes = new AtomicLong();
     private final AtomicLong resentBytes = new AtomicLong();
+    private final AtomicLong offloadedBytes = new AtomicLong();
+    private volatile boolean hasOffload;
     private volatile boolean isLossy;
     private volatile boolean dropsLongDatagrams;
     private volatile double lossRate;
@@ -90,6 +95,16 @@ final class PathFlow
         isLossy = true;
     }
 
+    /** Whether the socket can send bursts, and how many bytes it has just sent in one. */
+    void onOffload(final boolean isOn, final int bytes)
+    {
+        if (hasOffload != isOn)
+        {
+            hasOffload = isOn;
+        }
+        offloadedBytes.setRelease(offloadedBytes.getPlain() + bytes);
+    }
+
     void onLongDatagramsDropped()
     {
         dropsLongDatagrams = true;
@@ -98,9 +113,9 @@ final class PathFlow
     /** Whether enough bytes or time have passed since the last probe. */
     boolean isProbeDue(final long nowNs)
     {
-        final long spacing = isFar() ?
-            Math.min(window.length() / PROBES_PER_FAR_WINDOW, (long)MAX_DATAGRAMS_PER_FAR_PROBE * window.mtuLength()) :
-            Math.min(window.length() / PROBES_PER_WINDOW, (long)MAX_DATAGRAMS_PER_PROBE * window.mtuLength());
+        final int probes = isFar() ? PROBES_PER_FAR_WINDOW : isLossy ? PROBES_PER_WINDOW : PROBES_PER_CLEAR_WINDOW;
+        final long datagrams = isFar() ? MAX_DATAGRAMS_PER_FAR_PROBE : MAX_DATAGRAMS_PER_PROBE;
+        final long spacing = Math.min(window.length() / probes, datagrams * window.mtuLength());
         final long unprobed = window.sent() - probedThrough;
         return unprobed >= Math.max(spacing, (long)MIN_DATAGRAMS_PER_PROBE * window.mtuLength()) ||
             window.inFlight() > 0 && nowNs - probedNs >= PROBE_INTERVAL_NS;
@@ -178,6 +193,12 @@ final class PathFlow
     long sentBytes()
     {
         return sentBytes.get();
+    }
+
+    /** For any thread. See {@link LinkStatus#offloadedBytes}. */
+    long offloadedBytes()
+    {
+        return hasOffload ? offloadedBytes.get() : LinkStatus.NO_OFFLOAD;
     }
 
     /** For any thread. */

@@ -191,7 +191,8 @@ public final class PeerChannels implements FrameSink, AutoCloseable
             {
                 links.add(new LinkStatus(peerId, path.window.roundTrip.averageNs(),
                     (int)(path.lossRate() * LinkStatus.MILLION), path.sentBytes(), path.resentBytes(),
-                    path.dropsLongDatagrams() ? StreamFlow.SAFE_MTU_LENGTH : 0, receiveBufferLimit));
+                    path.dropsLongDatagrams() ? StreamFlow.SAFE_MTU_LENGTH : 0, receiveBufferLimit,
+                    path.offloadedBytes()));
             }
         }
         return links;

@@ -25,12 +25,26 @@ import io.synod.transport.keys.Session;
  * The socket of a receiver, whose datagrams wake the media driver's thread. It is read only if it has one. Also replies
  * to probes and passes on the datagrams of return routes, which are not for Aeron.
  * <p>
+ * Aeron's poller would take one datagram per cycle. So {@link #receive} handles all datagrams itself, and goes on while
+ * long ones arrive.
+ * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
  * Aeron's invalid packets unless it may be an ordinary duplicate.
  */
 @Internal
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
+    /** After a read of this length, more is probably waiting. After a shorter one, trying would only add latency. */
+    private static final int LONG_READ = 1024;
+    /** Per cycle, so that the member's own work gets its turn. */
+    private static final int MAX_BYTES = 256 << 10;
+    /** More than Linux coalesces, so that a forged datagram cannot cause much more work than a real read. */
+    private static final int MAX_PIECES = 128;
+
+    private final UnsafeBuffer frame = new UnsafeBuffer();
+    private final DataHeaderFlyweight data = new DataHeaderFlyweight();
+    private final SetupFlyweight setup = new SetupFlyweight();
+    private final RttMeasurementFlyweight probe = new RttMeasurementFlyweight();
     private final CachedNanoClock clock;
     private final AtomicCounter invalidPackets;
     private final AtomicCounter overRuns;
@@ -47,6 +61,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private SocketSleeper.Ear ear;
     /** Who sent the latest datagram. */
     private Session session;
+    /** Whether one read may return several datagrams. */
+    private boolean isCoalescing;
 
     /** A socket that is not open yet. */
     public ReceiveEndpoint(
@@ -69,8 +85,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final ProbeResponder newProbes,
         final SealedSockets newSealed,
         final RouteSockets newRoutes,
-        final SetupBudget newBudget)
+        final SetupBudget newBudget,
+        final boolean hasOffload)
     {
+        isCoalescing = hasOffload;
         budget = newBudget;
         routes = newRoutes;
         sleeper = newSleeper;
@@ -82,35 +100,101 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     public void openDatagramChannel(final AtomicCounter statusIndicator)
     {
         super.openDatagramChannel(statusIndicator);
+        isCoalescing = isCoalescing && UdpOffload.tryCoalesce(receiveDatagramChannel);
         ear = sleeper == null ? null : sleeper.hear(receiveDatagramChannel);
         probes.listen(receiveDatagramChannel);
         routes.listen(receiveDatagramChannel);
     }
 
+    /** Handles what has arrived. The buffer's position then tells Aeron how much work that was. */
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
-        final InetSocketAddress source = ear == null || ear.takeReady() ? super.receive(buffer) : null;
-        if (source == null || routes.forward(buffer, source, receiveDatagramChannel))
+        final InetSocketAddress first = ear == null || ear.takeReady() ? super.receive(buffer) : null;
+        int bytes = 0;
+        InetSocketAddress source = first;
+        while (source != null)
         {
-            return null;
+            final int length = buffer.position();
+            bytes += length;
+            onRead(buffer, length, source);
+            source = length >= LONG_READ && bytes < MAX_BYTES ? super.receive(buffer) : null;
+        }
+        buffer.clear().position(Math.min(bytes, buffer.capacity()));
+        return first;
+    }
+
+    /** Leaves nothing to Aeron's poller, because {@link #receive} has handled it. */
+    @Override
+    public boolean isValidFrame(final UnsafeBuffer buffer, final int length)
+    {
+        return false;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The poller has one buffer.
+    private void onRead(final ByteBuffer buffer, final int limit, final InetSocketAddress source)
+    {
+        if (frame.byteBuffer() != buffer)
+        {
+            frame.wrap(buffer);
+            data.wrap(frame);
+            setup.wrap(frame);
+            probe.wrap(frame);
+        }
+        int offset = 0;
+        int pieces = 0;
+        do
+        {
+            final int length = isCoalescing ? Coalesced.lengthAt(frame, offset, limit) : limit;
+            if (offset > 0)
+            {
+                // A datagram is expected at the start of the buffer. This overwrites only what has been handled.
+                frame.putBytes(0, frame, offset, length);
+            }
+            onDatagram(buffer.clear().position(length), source);
+            offset += length;
+        }
+        while (offset < limit && ++pieces < MAX_PIECES);
+    }
+
+    /** Whether to lose a datagram that has arrived. For sockets that simulate a faulty network. */
+    protected boolean losesDatagram(final InetSocketAddress source)
+    {
+        return false;
+    }
+
+    /** Handles a datagram that ends at the buffer's position. */
+    private void onDatagram(final ByteBuffer buffer, final InetSocketAddress source)
+    {
+        if (losesDatagram(source) || routes.forward(buffer, source, receiveDatagramChannel))
+        {
+            return;
         }
         if (sealed != null)
         {
             session = sealed.open(buffer, source, receiveDatagramChannel);
             if (session == null)
             {
-                return null;
+                return;
             }
         }
-        return probes.take(buffer, source, receiveDatagramChannel) ||
-            routes.take(buffer, source, receiveDatagramChannel) ? null : source;
-    }
-
-    @Override
-    public boolean isValidFrame(final UnsafeBuffer buffer, final int length)
-    {
-        return counted(AeronFrames.isWellFormed(buffer, length)) && super.isValidFrame(buffer, length);
+        final int length = buffer.position();
+        if (!probes.take(buffer, source, receiveDatagramChannel) &&
+            !routes.take(buffer, source, receiveDatagramChannel) &&
+            counted(AeronFrames.isWellFormed(frame, length)) && super.isValidFrame(frame, length))
+        {
+            switch (AeronFrames.typeAt(frame, 0))
+            {
+                case HeaderFlyweight.HDR_TYPE_DATA, HeaderFlyweight.HDR_TYPE_PAD ->
+                    onDataPacket(data, frame, length, source, 0);
+                case HeaderFlyweight.HDR_TYPE_SETUP -> onSetupMessage(setup, frame, length, source, 0);
+                case HeaderFlyweight.HDR_TYPE_RTTM -> onRttMeasurement(probe, frame, length, source, 0);
+                default ->
+                {
+                    // The other kinds are for senders.
+                }
+            }
+        }
     }
 
     private boolean counted(final boolean isValid)

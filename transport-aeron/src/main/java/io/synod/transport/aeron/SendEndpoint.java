@@ -36,13 +36,17 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * threads share a processor.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
- * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion.
+ * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion. A
+ * stream with a backlog is left to {@link BurstSender}.
  */
 @Internal
 public class SendEndpoint extends SendChannelEndpoint
 {
     /** Much shorter than the time that it takes to send {@link TransportConfig#receiverWindowLength()} bytes. */
     private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
+    /** After a burst was rejected, datagrams are sent one by one for this long. The route or the device may change. */
+    private static final long BURST_PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final CachedNanoClock clock;
     private final AtomicCounter invalidPackets;
@@ -64,6 +68,9 @@ public class SendEndpoint extends SendChannelEndpoint
     private long nextReceiveNs;
     /** Null if the receivers of its streams need no verification. */
     private SetupBudget budget;
+    /** Null if UDP offload is not available. */
+    private BurstSender bursts;
+    private long nextBurstNs;
 
     /** A socket that is not open yet. */
     public SendEndpoint(
@@ -74,13 +81,23 @@ public class SendEndpoint extends SendChannelEndpoint
         invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         naks = context.systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
         nextReceiveNs = clock.nanoTime();
+        nextBurstNs = clock.nanoTime();
         directory = context.aeronDirectory();
         path = connectAddress == null ? null : new PathFlow(clock.nanoTime());
     }
 
     /** What it needs of its media driver. Each may be null. */
-    final void use(final SocketSleeper newSleeper, final SealedSockets newSealed, final SetupBudget newBudget)
+    final void use(
+        final SocketSleeper newSleeper,
+        final SealedSockets newSealed,
+        final SetupBudget newBudget,
+        final BurstSender newBursts)
     {
+        bursts = newBursts;
+        if (path != null)
+        {
+            path.onOffload(bursts != null, 0);
+        }
         budget = newBudget;
         sleeper = newSleeper;
         sealed = newSealed;
@@ -110,6 +127,7 @@ public class SendEndpoint extends SendChannelEndpoint
         final StreamFlow flow = streams.remove(key);
         if (flow != null)
         {
+            flow.isDeferred = false;
             flow.path.streams.remove(flow);
             StreamFlows.remove(directory, key);
         }
@@ -162,7 +180,35 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return buffer.remaining();
         }
-        return flow == null ? emit(buffer, null, address) : flow.send(buffer, address);
+        if (flow == null)
+        {
+            return emit(buffer, null, address);
+        }
+        final boolean isDeferred = bursts != null && !bursts.isUsedBy(this) && clock.nanoTime() - nextBurstNs >= 0 &&
+            flow.hasBacklog(buffer) && bursts.tryDefer(this, flow);
+        return isDeferred ? 0 : flow.send(buffer, address);
+    }
+
+    /** The time of the sender's current cycle. */
+    final long nowNs()
+    {
+        return clock.nanoTime();
+    }
+
+    /** Returns false if the socket takes nothing now. The address is null if the socket is connected. */
+    final boolean sendBurst(final Burst burst, final InetSocketAddress address)
+    {
+        final int bytes = burst.offloadedLength();
+        final Burst.Outcome outcome = burst.send(sendDatagramChannel, address);
+        if (path != null && bytes > 0 && outcome != Burst.Outcome.BLOCKED)
+        {
+            path.onOffload(outcome == Burst.Outcome.SENT, outcome == Burst.Outcome.SENT ? bytes : 0);
+        }
+        if (outcome == Burst.Outcome.REJECTED)
+        {
+            nextBurstNs = clock.nanoTime() + BURST_PAUSE_NS;
+        }
+        return outcome != Burst.Outcome.BLOCKED;
     }
 
     /** Seals a datagram in a session, or for the address if the session is null, and sends it. */
@@ -175,8 +221,16 @@ public class SendEndpoint extends SendChannelEndpoint
         }
         final ByteBuffer datagram = sealed == null || sendDatagramChannel == null ? buffer :
             sealed.seal(buffer, session, address == null ? connectAddress : address, sendDatagramChannel);
-        return datagram != null && (address == null ? super.send(datagram) : super.send(datagram, address)) > 0 ?
-            length : 0;
+        return datagram != null && write(datagram, address) ? length : 0;
+    }
+
+    private boolean write(final ByteBuffer datagram, final InetSocketAddress address)
+    {
+        if (bursts != null && bursts.isUsedBy(this))
+        {
+            return bursts.add(datagram, address);
+        }
+        return (address == null ? super.send(datagram) : super.send(datagram, address)) > 0;
     }
 
     @Override

@@ -35,8 +35,10 @@ final class StreamFlow
 
     final PathFlow path;
     final SentStream stream;
+    final NetworkPublication publication;
+    /** Whether {@link BurstSender} sends this stream at the end of the current cycle. */
+    boolean isDeferred;
 
-    private final NetworkPublication publication;
     private final Socket socket;
     private final ByteBuffer probeBuffer;
     private final RttMeasurementFlyweight probe;
@@ -111,6 +113,22 @@ final class StreamFlow
             onSent(length, position);
         }
         return sent;
+    }
+
+    /** Whether Aeron's datagram could start a burst: more data follows it in its term, and the window has room. */
+    boolean hasBacklog(final ByteBuffer datagram)
+    {
+        final int length = datagram.remaining();
+        final int limit = datagram.limit();
+        if (length <= PathFlow.SHORT_LENGTH || 2 * length > Burst.MAX_LENGTH || limit == datagram.capacity() ||
+            isResending || !path.allows(length))
+        {
+            return false;
+        }
+        // The buffer is the whole term, in which a frame gets a positive length when it is complete.
+        final boolean isFollowed = SentStream.intAt(datagram.limit(datagram.capacity()), length) > 0;
+        datagram.limit(limit);
+        return isFollowed;
     }
 
     private void onSent(final int length, final long position)

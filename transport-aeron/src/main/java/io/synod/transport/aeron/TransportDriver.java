@@ -50,6 +50,8 @@ public final class TransportDriver implements AutoCloseable
     private AutoCloseable warmUp;
     /** Null if the driver runs on another thread than the caller of {@link #doWork}. */
     private final SocketSleeper sleeper;
+    /** Null without UDP offload, or if the driver is not started here. */
+    private BurstSender bursts;
     private final ProbeResponder probes;
     /** Null if there are no keys. */
     final SealedSockets sealed;
@@ -126,10 +128,12 @@ public final class TransportDriver implements AutoCloseable
         try
         {
             sleeper = config.driverMode() == DriverMode.INVOKER ? new SocketSleeper() : null;
+            final BurstSender bursts = BurstSender.ifAvailable(errors);
             mediaDriver = MediaDriver.launch(DriverContexts.driver(
-                config, directory, clock, errors, sleeper, probes, sealed, routes));
+                config, directory, clock, errors, sleeper, probes, sealed, routes, bursts));
             final TransportDriver driver = new TransportDriver(
                 directory, mediaDriver, sleeper, probes, sealed, routes, clock, errors);
+            driver.bursts = bursts;
             driver.files = DriverFilesKeeper.start(directory, errors);
             driver.keyWatch = sealed == null ? null : new KeyWatch(Path.of(config.keys()), sealed, errors);
             driver.warmUp = sealed == null ? null : CipherWarmUp.OF_THIS_JVM.request(errors);
@@ -233,9 +237,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Runs the driver several times while it moves many bytes. Each run receives only one datagram of a socket and
-     * sends one of a stream. Commands that are received together are also processed together, which needs fewer system
-     * calls for each.
+     * Runs the driver several times while it moves many bytes. Each run receives only one short datagram of a socket
+     * and sends one of a stream. Commands that are received together are also processed together, which needs fewer
+     * system calls for each.
      */
     private int driveOn()
     {
@@ -247,7 +251,7 @@ public final class TransportDriver implements AutoCloseable
             {
                 sleeper.listen();
             }
-            moved = driverAgent.step();
+            moved = driverAgent.step() + (bursts == null || !driverAgent.isRunning() ? 0 : bursts.doWork());
             work += moved;
             if (sleeper != null && moved > 0)
             {

@@ -13,6 +13,7 @@ package io.synod.transport.client;
  *                           datagrams; 0 if it has not.
  * @param receiveBufferLimit the size of the member's own receive buffer in bytes, if the operating system has granted
  *                           less than {@code transport.socketBufferLength}; otherwise 0.
+ * @param offloadedBytes     the bytes sent with several datagrams per system call, or {@link #NO_OFFLOAD}.
  */
 public record LinkStatus(
     int peerId,
@@ -21,8 +22,12 @@ public record LinkStatus(
     long sentBytes,
     long resentBytes,
     int reducedMtuLength,
-    int receiveBufferLimit)
+    int receiveBufferLimit,
+    long offloadedBytes)
 {
+    /** The value of {@link #offloadedBytes} while UDP offload is turned off, missing, or rejected on this link. */
+    public static final long NO_OFFLOAD = -1;
+
     /** The value of {@link #lostPerMillion} if everything is lost. */
     public static final int MILLION = 1_000_000;
 

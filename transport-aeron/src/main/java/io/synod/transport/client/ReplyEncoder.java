@@ -260,7 +260,8 @@ public final class ReplyEncoder implements ReplyOutbox
             .peerId(status.peerId())
             .lostPerMillion(status.lostPerMillion())
             .reducedMtuLength(status.reducedMtuLength())
-            .receiveBufferLimit(status.receiveBufferLimit());
+            .receiveBufferLimit(status.receiveBufferLimit())
+            .offloadedBytes(status.offloadedBytes());
         return head.send(LinkStatusEncoder.TEMPLATE_ID, LinkStatusEncoder.BLOCK_LENGTH, linkStatus.limit());
     }
 

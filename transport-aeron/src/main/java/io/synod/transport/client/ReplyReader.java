@@ -390,13 +390,14 @@ final class ReplyReader
             return FrameError.MEMBER;
         }
         if (link.roundTripNs() < 0 || link.sentBytes() < 0 || link.resentBytes() < 0 || link.lostPerMillion() < 0 ||
-            link.lostPerMillion() > LinkStatus.MILLION || link.reducedMtuLength() < 0 || link.receiveBufferLimit() < 0)
+            link.lostPerMillion() > LinkStatus.MILLION || link.reducedMtuLength() < 0 ||
+            link.receiveBufferLimit() < 0 || link.offloadedBytes() < LinkStatus.NO_OFFLOAD)
         {
             return FrameError.RANGE;
         }
         inbox.onLinkStatus(memberId, link.nonce(), new LinkStatus(link.peerId(), link.roundTripNs(),
             link.lostPerMillion(), link.sentBytes(), link.resentBytes(), link.reducedMtuLength(),
-            link.receiveBufferLimit()));
+            link.receiveBufferLimit(), link.offloadedBytes()));
         return FrameError.NONE;
     }
 

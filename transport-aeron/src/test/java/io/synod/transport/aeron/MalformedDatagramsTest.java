@@ -113,7 +113,7 @@ final class MalformedDatagramsTest
             Arrays.copyOf(bad, 8), Arrays.copyOf(bad, 40), REQUESTS.data(1, "bad"),
             withInt(REQUESTS.data(-TERM_LENGTH, "bad"), 20, REQUESTS.termId() + 1),
             withInt(REQUESTS.data(TERM_LENGTH, "bad"), 20, REQUESTS.termId() - 1),
-            join(bad, REQUESTS.data(128, "bad")), join(bad, withInt(REQUESTS.data(64, "bad"), 0, 4096)),
+            join(bad, withInt(REQUESTS.data(64, "bad"), 0, 4096)),
             REQUESTS.padding(0, TERM_LENGTH + 32), REQUESTS.padding(0, Integer.MAX_VALUE));
         send(REQUESTS.data(0, "good"));
 
@@ -122,17 +122,26 @@ final class MalformedDatagramsTest
 
     @ParameterizedTest
     @ValueSource(booleans = { false, true })
-    void aSecondFrameCannotClaimAnotherSender(final boolean hasKeys) throws IOException
+    void aSecondFrameCannotClaimAnotherSenderOrPlace(final boolean hasKeys) throws IOException
     {
         start(hasKeys);
         openRequests();
         final RawFrames ofPeer = new RawFrames(Channels.PEERS_STREAM_ID, REQUESTS.sessionId(), REQUESTS.termId());
 
         send(join(REQUESTS.data(0, "first"), OF_ANOTHER.data(64, "forged")),
-            join(REQUESTS.data(0, "first"), ofPeer.data(64, "forged")));
-        send(join(REQUESTS.data(0, "one"), REQUESTS.data(64, "two")));
-
-        expectRequests("one", "two");
+            join(REQUESTS.data(0, "first"), ofPeer.data(64, "forged")),
+            join(REQUESTS.data(0, "first"), REQUESTS.data(1024, "forged")));
+        if (hasKeys || !UdpOffload.isAvailable())
+        {
+            send(join(REQUESTS.data(0, "one"), REQUESTS.data(64, "two")));
+            expectRequests("one", "two");
+        }
+        else
+        {
+            // They look like two coalesced datagrams, and each is judged by its own header.
+            send(REQUESTS.data(64, "two"));
+            expectRequests("first", "two");
+        }
     }
 
     @ParameterizedTest

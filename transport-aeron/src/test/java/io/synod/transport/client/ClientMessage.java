@@ -227,7 +227,7 @@ enum ClientMessage
 
     private static LinkStatus linkStatus()
     {
-        return new LinkStatus(2, 80_000_000, 10_000, 1 << 20, 1408, 1152, 212_992);
+        return new LinkStatus(2, 80_000_000, 10_000, 1 << 20, 1408, 1152, 212_992, 1 << 19);
     }
 
     static LogStatus logStatus()

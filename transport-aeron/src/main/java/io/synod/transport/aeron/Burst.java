@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+
+import io.aeron.driver.Configuration;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+
+/**
+ * Datagrams for one destination that go out in one system call. The kernel cuts the bytes at equal distances, so all
+ * datagrams but the last have the same length. On the wire they are the same as if each had been sent alone.
+ */
+final class Burst
+{
+    static final int MAX_LENGTH = Configuration.MAX_UDP_PAYLOAD_LENGTH;
+
+    /** What became of a burst. */
+    enum Outcome
+    {
+        SENT,
+
+        /** The socket takes nothing now. The burst is kept. */
+        BLOCKED,
+
+        /** The kernel or the device does not segment this, so each datagram was sent alone, or lost. */
+        REJECTED
+    }
+
+    private final ByteBuffer bytes = BufferUtil.allocateDirectAligned(MAX_LENGTH, BitUtil.CACHE_LINE_LENGTH);
+    private int segmentLength;
+    private int count;
+
+    boolean isEmpty()
+    {
+        return count == 0;
+    }
+
+    /** The bytes that the kernel has to segment: none if there is only one datagram. */
+    int offloadedLength()
+    {
+        return count > 1 ? bytes.position() : 0;
+    }
+
+    /** Copies the remaining bytes of a datagram. Returns false if the burst has to be sent first. */
+    boolean tryAdd(final ByteBuffer datagram)
+    {
+        final int length = datagram.remaining();
+        if (count == 0)
+        {
+            segmentLength = length;
+        }
+        else if (length > segmentLength || bytes.position() < count * segmentLength || length > bytes.remaining() ||
+            count == UdpOffload.MAX_SEGMENTS)
+        {
+            return false;
+        }
+        bytes.put(datagram);
+        count++;
+        return true;
+    }
+
+    /** Sends the datagrams, if there are any. The address is null if the socket is connected. */
+    Outcome send(final DatagramChannel socket, final InetSocketAddress address)
+    {
+        final int length = bytes.position();
+        Outcome outcome;
+        try
+        {
+            outcome = count == 0 || sendSegmented(socket, address, length) ? Outcome.SENT : Outcome.BLOCKED;
+        }
+        catch (final PortUnreachableException ex)
+        {
+            // This reports an earlier datagram.
+            outcome = Outcome.BLOCKED;
+        }
+        catch (final IOException ex)
+        {
+            sendEach(socket, address, length);
+            outcome = Outcome.REJECTED;
+        }
+        bytes.clear();
+        if (outcome == Outcome.BLOCKED)
+        {
+            bytes.position(length);
+        }
+        else
+        {
+            count = 0;
+        }
+        return outcome;
+    }
+
+    private boolean sendSegmented(final DatagramChannel socket, final InetSocketAddress address, final int length)
+        throws IOException
+    {
+        bytes.limit(length).position(0);
+        if (count == 1)
+        {
+            return write(socket, address);
+        }
+        UdpOffload.segment(socket, segmentLength);
+        try
+        {
+            return write(socket, address);
+        }
+        finally
+        {
+            // Otherwise the kernel would cut a longer datagram too, whoever sends it.
+            UdpOffload.segment(socket, 0);
+        }
+    }
+
+    private void sendEach(final DatagramChannel socket, final InetSocketAddress address, final int length)
+    {
+        try
+        {
+            for (int offset = 0; offset < length; offset += segmentLength)
+            {
+                bytes.limit(Math.min(length, offset + segmentLength)).position(offset);
+                write(socket, address);
+            }
+        }
+        catch (final IOException ex)
+        {
+            // The receiver asks for what is lost, and Aeron reports the error if it lasts.
+            bytes.clear();
+        }
+    }
+
+    private boolean write(final DatagramChannel socket, final InetSocketAddress address) throws IOException
+    {
+        // A socket is not connected for a moment if its destination's name has moved.
+        return (address != null ? socket.send(bytes, address) : socket.isConnected() ? socket.write(bytes) : 0) > 0;
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.keys;
+
+import org.agrona.DirectBuffer;
+
+import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
+import static java.nio.ByteOrder.BIG_ENDIAN;
+
+/**
+ * Finds where an encrypted datagram ends if another one may follow it in the same buffer. It has no length field, but
+ * each begins with one of two 8-byte patterns, which ciphertext contains by chance at one place in 2^63.
+ */
+public final class SealedLength
+{
+    private static final int TYPE_SHIFT = 24;
+    private static final long LETTER = (long)Letter.MAGIC << Integer.SIZE | (long)Letter.TYPE << TYPE_SHIFT;
+    private static final long IN_SESSION = (long)Letter.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
+
+    /** Aeron's control frames are shorter than this, and multiples of 4 bytes. Its data comes in multiples of 32. */
+    private static final int CONTROL_LENGTH = 64;
+
+    private SealedLength()
+    {
+    }
+
+    /** Whether the 8 bytes at an offset begin an encrypted datagram. */
+    public static boolean startsAt(final DirectBuffer buffer, final int offset)
+    {
+        final long head = buffer.getLong(offset, BIG_ENDIAN);
+        return head == IN_SESSION || head == LETTER;
+    }
+
+    /** The length of the encrypted datagram at an offset: up to the next one, or to the limit. */
+    public static int of(final DirectBuffer buffer, final int offset, final int limit)
+    {
+        final boolean isLetter = buffer.getLong(offset, BIG_ENDIAN) == LETTER;
+        int length = Session.OVERHEAD;
+        while (length <= limit - offset - Long.BYTES)
+        {
+            if (startsAt(buffer, offset + length))
+            {
+                return length;
+            }
+            length += isLetter ? 1 : length < Session.OVERHEAD + CONTROL_LENGTH ? Integer.BYTES : FRAME_ALIGNMENT;
+        }
+        return limit - offset;
+    }
+}
