@@ -4,8 +4,8 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids from 1 on, answers from 21 on; what belongs to subscriptions has ids from 41 on and a stream of its
-    own, so that a client that is slow to read commands still gets its acknowledgements.
+    Requests have ids 1 to 20, answers 21 to 40 and from 44 on; the data of subscriptions has ids 41 to 43 and a separate
+    stream, so that a client that is slow to read commands still gets its acknowledgements.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
@@ -144,6 +144,12 @@
                  description="Gives a named subscription to another client; the leader answers with SavedPosition">
         <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
         <data name="nameAndOwner" id="2" type="body" description="The subscription, a blank, and the client; ASCII"/>
+    </sbe:message>
+
+    <sbe:message name="AskStart" id="20" description="Asks where a subscription starts; answered with StartFound">
+        <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
+        <field name="timeNs" id="2" type="int64" description="Replicated time to find; -1: the end of the log, from the leader"/>
+        <data name="name" id="3" type="body" description="With -1, the subscription whose position is wanted; may be empty"/>
     </sbe:message>
 
     <sbe:message name="MemberState" id="21"
@@ -347,5 +353,11 @@
         <field name="position" id="2" type="int64" description="Where this part stands in the file"/>
         <field name="refusal" id="3" type="int32" description="0, or why no more will come"/>
         <data name="part" id="4" type="body" description="Of the file"/>
+    </sbe:message>
+
+    <sbe:message name="StartFound" id="44" description="The answer to AskStart, on the stream of answers">
+        <field name="nonce" id="1" type="int64" description="Of the request"/>
+        <field name="sequence" id="2" type="Sequence" description="Where to start; none while the member is still looking"/>
+        <field name="savedSequence" id="3" type="Sequence" description="The saved position of the name; may be none"/>
     </sbe:message>
 </sbe:messageSchema>

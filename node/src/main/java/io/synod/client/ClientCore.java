@@ -20,6 +20,7 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SessionEnd;
 import io.synod.transport.client.SnapshotAnswer;
+import io.synod.transport.client.StartFound;
 
 /**
  * The connection of a client to all members: its session if it has one, its queries, and the requests of an
@@ -491,6 +492,12 @@ public final class ClientCore extends MemberCore
     public void onStatus(final int memberId, final long nonce, final MemberStatus status)
     {
         admin.onStatus(memberId, nonce, status);
+    }
+
+    @Override
+    public void onStartFound(final int memberId, final long nonce, final StartFound found)
+    {
+        admin.onReply(memberId, nonce, found);
     }
 
     @Override

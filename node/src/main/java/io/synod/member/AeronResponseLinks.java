@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongUnaryOperator;
 
 import org.agrona.CloseHelper;
@@ -14,6 +15,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.agrona.concurrent.SystemNanoClock;
 
+import io.synod.feed.TimeSearch;
 import io.synod.server.Feeds;
 import io.synod.server.ResponseLinks;
 import io.synod.server.RightsCheck;
@@ -116,6 +118,8 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     private final List<Order> late = new ArrayList<>();
     /** Messages to the feeder's thread, which alone polls them. */
     final Queue<Order> orders = new OneToOneConcurrentArrayQueue<>(ORDERS);
+    /** Searches for the feeder's thread; a connection has one at a time. */
+    final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
     /** The feeder's thread, which sleeps while it has nothing to send and no order. */
     final Sleeper feeder = new Sleeper();
     /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
@@ -270,6 +274,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         {
             order(new Order(Kind.SUBSCRIBE, connectionId, outbox, subscriptionId, fromSequence, 0, null));
         }
+    }
+
+    @Override
+    public void search(final TimeSearch search)
+    {
+        searches.add(search);
+        feeder.wake();
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
+import io.synod.feed.TimeSearch;
 import io.synod.retention.BackupSender;
 import io.synod.retention.SnapshotCourier;
 
@@ -20,6 +21,7 @@ final class FeederAgent implements Agent
 {
     private static final long HEARTBEAT_NS = 200_000_000L;
 
+    private final EntryReader reader;
     private final FeedTable feeds;
     private final AeronResponseLinks links;
     private final MemberMetrics metrics;
@@ -39,6 +41,7 @@ final class FeederAgent implements Agent
         final NanoClock clock,
         final Runnable onWork)
     {
+        this.reader = reader;
         this.feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS);
         this.links = links;
         this.metrics = metrics;
@@ -62,6 +65,12 @@ final class FeederAgent implements Agent
         final long nowNs = clock.nanoTime();
         disk.work(nowNs);
         final long decided = metrics.get(Metric.DECIDED_THROUGH);
+        final TimeSearch search = links.searches.poll();
+        if (search != null)
+        {
+            search.run(reader, metrics.get(Metric.DECIDED_THROUGH));
+            workCount++;
+        }
         workCount += courier.work(nowNs) + feeds.work(decided, nowNs) + backups.work(decided, nowNs);
         if (workCount > 0)
         {

@@ -5,8 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
+import io.synod.CommandHandler;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.Party.Right;
 
@@ -21,10 +24,26 @@ public abstract class FutureLog implements OrderedLog
     /** Set once, before anybody has this object. */
     abstract LogFutures futures();
 
+    /** Refuses if this process may not read the log. */
+    abstract Starts starts();
+
     /** Refuses what the keys of this process do not allow. */
     void require(final Right right)
     {
         // A member may do everything.
+    }
+
+    @Override
+    public Subscription subscribe(final Start start, final CommandHandler handler)
+    {
+        return Starts.needsLookup(start) ?
+            starts().subscribe(start, handler) : OrderedLog.super.subscribe(start, handler);
+    }
+
+    @Override
+    public Subscription subscribe(final String name, final Start start, final CommandHandler handler)
+    {
+        return starts().subscribe(name, start, handler);
     }
 
     @Override

@@ -106,6 +106,12 @@ public final class LoopLog extends FutureLog
     }
 
     @Override
+    Starts starts()
+    {
+        return node.starts();
+    }
+
+    @Override
     LogFutures futures()
     {
         return futures;

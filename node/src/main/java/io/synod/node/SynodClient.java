@@ -7,6 +7,7 @@ import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Querier;
 import io.synod.Subscription;
+import io.synod.client.AdminRequests;
 import io.synod.client.Members;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
@@ -108,6 +109,13 @@ public final class SynodClient extends FutureLog
     {
         return handles.keep(RemoteClient.over(channels.newConnection(), config.times(), Members.NOBODY,
             config.maxCommandLength(), handles::remove, () -> null));
+    }
+
+    @Override
+    Starts starts()
+    {
+        party.requireLog(Right.READ);
+        return new Starts(this, this::newClient, AdminRequests.ALL, Starts.TIMEOUT);
     }
 
     @Override

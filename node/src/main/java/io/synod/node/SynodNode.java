@@ -211,6 +211,12 @@ public final class SynodNode extends FutureLog
     }
 
     @Override
+    Starts starts()
+    {
+        return new Starts(this, this::newClient, config.memberId(), Starts.TIMEOUT);
+    }
+
+    @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);

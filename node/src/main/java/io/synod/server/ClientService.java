@@ -37,6 +37,7 @@ public final class ClientService implements RequestInbox
     private final SessionWatch watch;
     private final DueReplies replies;
     private final PositionReplies positions;
+    private final StartLookups starts;
     private final LeaderNews leaderNews;
     private final ClientPaces paces;
     private long nowNs;
@@ -63,6 +64,7 @@ public final class ClientService implements RequestInbox
         leaderNews = new LeaderNews(replica, services);
         replies = new DueReplies(replica, config, services);
         positions = new PositionReplies(replica, services);
+        starts = new StartLookups(replica, connections, positions, feeds);
         paces = new ClientPaces(services::onHeldBack);
     }
 
@@ -76,7 +78,7 @@ public final class ClientService implements RequestInbox
         nowNs = now;
         connections.onTime(nowNs);
         tellLeadership();
-        return watch.work(nowNs) + connections.tell(replies, replica.isJournalFull());
+        return watch.work(nowNs) + starts.work() + connections.tell(replies, replica.isJournalFull());
     }
 
     private void tellLeadership()
@@ -402,6 +404,16 @@ public final class ClientService implements RequestInbox
         {
             // If there is no room the answer is lost, and the client asks again.
             positions.tellNext(connection, nonce, after);
+        }
+    }
+
+    @Override
+    public void onAskStart(final long connectionId, final long nonce, final long timeNs, final String name)
+    {
+        final Connection connection = heard(connectionId);
+        if (connection != null)
+        {
+            starts.onRequest(connection, nonce, timeNs, name);
         }
     }
 

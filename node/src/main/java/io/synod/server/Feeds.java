@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
+import io.synod.feed.TimeSearch;
+
 /** Takes the requests of clients for subscriptions and backups, which another thread serves. */
 public interface Feeds
 {
@@ -10,6 +12,9 @@ public interface Feeds
      * @param fromSequence first command to send, at least 1.
      */
     void subscribe(long connectionId, long subscriptionId, long fromSequence);
+
+    /** Runs a search soon, on a thread that may wait for the disk. */
+    void search(TimeSearch search);
 
     /** Closes a subscription. */
     void unsubscribe(long connectionId, long subscriptionId);

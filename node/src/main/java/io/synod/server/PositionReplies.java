@@ -66,6 +66,12 @@ record PositionReplies(Replica replica, MemberServices services)
             nonce, position(name.getStringWithoutLengthAscii(0, name.capacity()), i), 0);
     }
 
+    /** The decided position of a name; 0 if it has none. */
+    long nextSequence(final String name)
+    {
+        return position(name, replica.positions().find(bytes(name), 0, name.length())).nextSequence();
+    }
+
     private SavedPosition position(final String name, final int i)
     {
         final SavedPositions positions = replica.positions();

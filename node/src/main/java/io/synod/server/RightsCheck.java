@@ -259,6 +259,15 @@ public final class RightsCheck implements RequestInbox
     }
 
     @Override
+    public void onAskStart(final long connectionId, final long nonce, final long timeNs, final String name)
+    {
+        if (begin(connectionId) && mayReadLog())
+        {
+            next.onAskStart(connectionId, nonce, timeNs, name);
+        }
+    }
+
+    @Override
     public void onSavePosition(
         final long connectionId, final long nonce, final String name, final long nextSequence)
     {

@@ -181,6 +181,12 @@ final class Said implements MemberLinks
         }
 
         @Override
+        public boolean sendAskStart(final long nonce, final long timeNs, final String name)
+        {
+            return say("askStart " + timeNs + " " + name);
+        }
+
+        @Override
         public boolean sendAssignSubscription(final long nonce, final String name, final String owner)
         {
             return say("assign " + name + " " + owner);

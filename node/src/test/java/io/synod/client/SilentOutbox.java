@@ -97,6 +97,12 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
+    public boolean sendAskStart(final long nonce, final long timeNs, final String name)
+    {
+        return true;
+    }
+
+    @Override
     public boolean sendAssignSubscription(final long nonce, final String name, final String owner)
     {
         return true;

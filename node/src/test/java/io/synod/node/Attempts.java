@@ -270,6 +270,12 @@ final class Attempts
         return () -> reader.all("onCommands", 1L).size() == before;
     }
 
+    BooleanSupplier askStart(final Line target, final long timeNs)
+    {
+        line.sendOn(target, to -> to.sendAskStart(1, timeNs, ""));
+        return gets(target, "onStartFound", 1L);
+    }
+
     BooleanSupplier askPosition()
     {
         final Line own = ownLine();

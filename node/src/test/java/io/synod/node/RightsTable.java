@@ -71,6 +71,9 @@ final class RightsTable
         new Row("Unsubscribe", "its own subscription", READ_LOG, a -> a.unsubscribe(a.ownReader())),
         new Row("Unsubscribe", "another client's subscription", NOBODY, a -> a.unsubscribe(a.othersLine())),
 
+        new Row("AskStart", "a time", READ_LOG, a -> a.askStart(a.ownLine(), 0)),
+        new Row("AskStart", "the end of the log", READ_LOG, a -> a.askStart(a.ownLine(), -1)),
+        new Row("AskStart", "on another client's connection", NOBODY, a -> a.askStart(a.othersLine(), 0)),
         new Row("AskPosition", "the list of names", READ_LOG, Attempts::askPosition),
         new Row("SavePosition", "a new name", READ_LOG, a -> a.savePosition(a.newName(), 2)),
         new Row("SavePosition", "moves its own name", READ_LOG, a -> a.savePosition(a.ownName(), 2)),

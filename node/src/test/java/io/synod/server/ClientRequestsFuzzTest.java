@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.desk.DeskConfig;
+import io.synod.feed.TimeSearch;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.quorum.Membership;
@@ -67,6 +68,8 @@ class ClientRequestsFuzzTest extends FuzzTarget
             script(client -> client.sendTakeSnapshot(1)),
             script(client -> client.sendAskBackup(1, 1, 1 << 20)),
             script(client -> client.sendSavePosition(3, "billing", 0)),
+            script(client -> client.sendAskStart(4, -1, "billing")),
+            script(client -> client.sendAskStart(5, 1_000, "")),
             script(client -> client.sendAssignSubscription(3, "billing", "accounts")),
             script(client -> client.sendAskPosition(3, "")),
             script(client -> client.sendAskMachine(3, -1, COMMAND, 0, 8)),
@@ -171,6 +174,12 @@ class ClientRequestsFuzzTest extends FuzzTarget
         public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
         {
             assertTrue(fromSequence >= 0);
+        }
+
+        @Override
+        public void search(final TimeSearch search)
+        {
+            search.run((slot, into) -> false, 0);
         }
 
         @Override

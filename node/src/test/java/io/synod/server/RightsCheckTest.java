@@ -37,7 +37,7 @@ final class RightsCheckTest
             .forEach(name -> NEEDED.put(name, null));
         Stream.of("onOpenSession", "onAppend", "onCloseSession", "onAskAnswers")
             .forEach(name -> NEEDED.put(name, Right.APPEND));
-        Stream.of("onSubscribe", "onAskMachine", "onAskPosition", "onSavePosition")
+        Stream.of("onSubscribe", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
         Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));

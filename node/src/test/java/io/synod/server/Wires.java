@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
+import io.synod.feed.TimeSearch;
 import io.synod.transport.client.ReplyOutbox;
 
 /** The response channels to clients; there are no subscriptions. */
@@ -44,6 +45,12 @@ final class Wires implements ResponseLinks, Feeds
     public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
         throw new AssertionError("nobody subscribes");
+    }
+
+    @Override
+    public void search(final TimeSearch search)
+    {
+        search.run((slot, into) -> false, 0);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import io.synod.desk.DeskConfig;
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
+import io.synod.feed.TimeSearch;
 import io.synod.journal.Durability;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
@@ -113,6 +114,7 @@ final class SimClientService implements ResponseLinks, Feeds
         public void fill(final MemberStatus status)
         {
             status.sessions = 0;
+            status.durability = config.durability();
         }
 
         @Override
@@ -289,6 +291,12 @@ final class SimClientService implements ResponseLinks, Feeds
     public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
         feeds.subscribe(connectionId, outboxes.get(connectionId), subscriptionId, fromSequence);
+    }
+
+    @Override
+    public void search(final TimeSearch search)
+    {
+        search.run(entries, replica.decidedThrough());
     }
 
     @Override

@@ -103,6 +103,7 @@ final class SimClients
         checker.restore();
         appenders.forEach(SimClient::restore);
         subscribers.forEach(SimSubscriber::restore);
+        all.stream().filter(SimSeeker.class::isInstance).forEach(SimParticipant::vanish);
     }
 
     /** Nothing new is asked for, and all links are good. */

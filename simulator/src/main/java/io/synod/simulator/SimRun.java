@@ -54,33 +54,40 @@ public final class SimRun
     /** Runs with given options and the planned faults that are kept, by number. {@code lines} may be null. */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
-        return run(options, isKept, lines, network -> {});
+        return run(options, isKept, lines, cluster -> {});
     }
 
     /** Runs a seed with members that seal what they send. */
     static SimReport runWithKeys(final long seed)
     {
-        return run(SimOptions.draw(seed), number -> true, null, SimNetwork::useKeys);
+        return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
+    }
+
+    /** Runs a seed with one more client, which looks up start positions. */
+    public static SimReport runWithSeeker(final long seed)
+    {
+        return run(SimOptions.draw(seed), number -> true, null,
+            cluster -> cluster.clients.add(new SimSeeker(cluster.clients, new SimRandom(seed, "seeker"))));
     }
 
     /** Runs with members that measure their links. {@code lines} may be null. */
     static SimReport runMeasured(final SimOptions options, final Consumer<String> lines)
     {
-        return run(options, number -> true, lines, SimNetwork::measure);
+        return run(options, number -> true, lines, cluster -> cluster.network.measure());
     }
 
     private static SimReport run(
         final SimOptions options,
         final IntPredicate isKept,
         final Consumer<String> lines,
-        final Consumer<SimNetwork> setUp)
+        final Consumer<SimCluster> setUp)
     {
         SimRun simulation = null;
         String failure = null;
         try
         {
             simulation = new SimRun(options, isKept, lines);
-            setUp.accept(simulation.cluster.network);
+            setUp.accept(simulation.cluster);
             simulation.run();
         }
         catch (final Violation found)

@@ -221,6 +221,12 @@ public final class OrderChecker
         return commands.get((int)sequence - 1);
     }
 
+    /** The time of a decided command. */
+    public long timeAt(final long sequence)
+    {
+        return records.get((int)sequence - 1).timeNs();
+    }
+
     public boolean isInOrder(final long command)
     {
         return seen.contains(command);

@@ -84,6 +84,16 @@ class MutantTest
     }
 
     @Test
+    void findsEveryMistakeWithStartPositions() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        final MutantRunner seeking = new MutantRunner(SeekingSeeds.class);
+        final MutantRunner.Result unchanged = seeking.run(null, 1, UNCHANGED_SEEDS);
+        assertNull(unchanged.invariant(), unchanged.failure());
+        assertAllFound(StartMutants.ALL, seeking, MEDIAN_LIMIT);
+    }
+
+    @Test
     void findsEveryMistakeWithAnswers() throws InterruptedException
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
@@ -133,7 +143,8 @@ class MutantTest
     void everyMutantCompiles()
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
-            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL).flatMap(List::stream)
+            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL)
+            .flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }
 

@@ -11,6 +11,7 @@ import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
 import io.synod.codecs.client.AskPositionDecoder;
+import io.synod.codecs.client.AskStartDecoder;
 import io.synod.codecs.client.AskStatusDecoder;
 import io.synod.codecs.client.AssignSubscriptionDecoder;
 import io.synod.codecs.client.BackupPartDecoder;
@@ -38,6 +39,7 @@ import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
+import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
@@ -65,6 +67,7 @@ final class ClientFormats
         .with(ChangeMemberDecoder.TEMPLATE_ID, ChangeMemberDecoder.BLOCK_LENGTH)
         .with(AskAnswersDecoder.TEMPLATE_ID, AskAnswersDecoder.BLOCK_LENGTH)
         .withBody(AskMachineDecoder.TEMPLATE_ID, AskMachineDecoder.BLOCK_LENGTH)
+        .withBody(AskStartDecoder.TEMPLATE_ID, AskStartDecoder.BLOCK_LENGTH)
         .withBody(AssignSubscriptionDecoder.TEMPLATE_ID, AssignSubscriptionDecoder.BLOCK_LENGTH);
 
     static final FrameFormat ANSWERS = format()
@@ -88,6 +91,7 @@ final class ClientFormats
         .with(KeyStatusDecoder.TEMPLATE_ID, KeyStatusDecoder.BLOCK_LENGTH)
         .with(LinkStatusDecoder.TEMPLATE_ID, LinkStatusDecoder.BLOCK_LENGTH)
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
+        .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)
         .withBody(SavedPositionDecoder.TEMPLATE_ID, SavedPositionDecoder.BLOCK_LENGTH)
         .with(MemberChangedDecoder.TEMPLATE_ID, MemberChangedDecoder.BLOCK_LENGTH)

@@ -26,6 +26,7 @@ import io.synod.codecs.client.SavedPositionEncoder;
 import io.synod.codecs.client.SessionClosedEncoder;
 import io.synod.codecs.client.SessionOpenedEncoder;
 import io.synod.codecs.client.SnapshotTakenEncoder;
+import io.synod.codecs.client.StartFoundEncoder;
 import io.synod.codecs.client.StatusEncoder;
 import io.synod.protocol.Verify;
 
@@ -60,6 +61,7 @@ public final class ReplyEncoder implements ReplyOutbox
     private final KeyStatusEncoder keyStatus = new KeyStatusEncoder();
     private final LinkStatusEncoder linkStatus = new LinkStatusEncoder();
     private final AlarmEncoder alarmEncoder = new AlarmEncoder();
+    private final StartFoundEncoder startFound = new StartFoundEncoder();
     private final SnapshotTakenEncoder snapshotTaken = new SnapshotTakenEncoder();
     private final MemberChangedEncoder memberChanged = new MemberChangedEncoder();
     private final ClusterMembersEncoder clusterMembers = new ClusterMembersEncoder();
@@ -276,6 +278,16 @@ public final class ReplyEncoder implements ReplyOutbox
             .kind(alarm.kind().ordinal());
         return head.sendWithBody(
             AlarmEncoder.TEMPLATE_ID, AlarmEncoder.BLOCK_LENGTH, new UnsafeBuffer(cause), 0, cause.length);
+    }
+
+    @Override
+    public boolean sendStartFound(final long nonce, final StartFound found)
+    {
+        startFound.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .sequence(found.sequence())
+            .savedSequence(found.savedSequence());
+        return head.send(StartFoundEncoder.TEMPLATE_ID, StartFoundEncoder.BLOCK_LENGTH, startFound.limit());
     }
 
     @Override

@@ -93,6 +93,11 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
+    default void onStartFound(final int memberId, final long nonce, final StartFound found)
+    {
+        // Only clients that send such a request need this.
+    }
+
     default void onSnapshotTaken(final int memberId, final long nonce, final SnapshotAnswer answer)
     {
         // Only clients that send such a request need this.

@@ -112,6 +112,13 @@ public interface ReplyOutbox
         return true;
     }
 
+    /** Tells where a subscription starts, or that the member is still looking. */
+    default boolean sendStartFound(final long nonce, final StartFound found)
+    {
+        // Only implementations that send over a network need this.
+        return true;
+    }
+
     /** Sends the progress of a snapshot that the client asked for. */
     default boolean sendSnapshotTaken(final long nonce, final SnapshotAnswer answer)
     {

@@ -21,6 +21,7 @@ import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
+import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
@@ -40,6 +41,7 @@ final class ReplyReader
     private final MachineAnswerDecoder machineAnswer = new MachineAnswerDecoder();
     private final MemberListDecoder memberList = new MemberListDecoder();
     private final SavedPositionDecoder savedPosition = new SavedPositionDecoder();
+    private final StartFoundDecoder startFound = new StartFoundDecoder();
     private final SnapshotTakenDecoder snapshotTaken = new SnapshotTakenDecoder();
     private final MemberChangedDecoder memberChanged = new MemberChangedDecoder();
     private final ClusterMembersDecoder clusterMembers = new ClusterMembersDecoder();
@@ -80,6 +82,7 @@ final class ReplyReader
             case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
             case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(buffer, block, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);
+            case StartFoundDecoder.TEMPLATE_ID -> onStartFound(buffer, block, layout, memberId);
             case SnapshotTakenDecoder.TEMPLATE_ID -> onSnapshotTaken(buffer, block, layout, memberId);
             case SavedPositionDecoder.TEMPLATE_ID -> onSavedPosition(buffer, offset, layout, memberId);
             case MemberChangedDecoder.TEMPLATE_ID -> onMemberChanged(buffer, block, layout, memberId);
@@ -255,6 +258,19 @@ final class ReplyReader
             inbox.onLogStatus(memberId, logStatusReader.nonce(), logStatusReader.status());
         }
         return refusal;
+    }
+
+    private FrameError onStartFound(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    {
+        startFound.wrap(buffer, block, layout.blockLength(), layout.version());
+        final StartFound found = new StartFound(startFound.sequence(), startFound.savedSequence());
+        if (!ClientRules.isIdOrNone(found.sequence()) || !ClientRules.isIdOrNone(found.savedSequence()))
+        {
+            return FrameError.SEQUENCE;
+        }
+        inbox.onStartFound(memberId, startFound.nonce(), found);
+        return FrameError.NONE;
     }
 
     private FrameError onSnapshotTaken(

@@ -14,6 +14,7 @@ import io.synod.codecs.client.AskAnswersEncoder;
 import io.synod.codecs.client.AskBackupEncoder;
 import io.synod.codecs.client.AskMachineEncoder;
 import io.synod.codecs.client.AskPositionEncoder;
+import io.synod.codecs.client.AskStartEncoder;
 import io.synod.codecs.client.AskStatusEncoder;
 import io.synod.codecs.client.AssignSubscriptionEncoder;
 import io.synod.codecs.client.ChangeMemberEncoder;
@@ -56,6 +57,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AskBackupEncoder askBackup = new AskBackupEncoder();
     private final SavePositionEncoder savePosition = new SavePositionEncoder();
     private final AskPositionEncoder askPosition = new AskPositionEncoder();
+    private final AskStartEncoder askStart = new AskStartEncoder();
     private final AssignSubscriptionEncoder assign = new AssignSubscriptionEncoder();
 
     private final ClientHead head;
@@ -236,6 +238,15 @@ public final class RequestEncoder implements RequestOutbox
         askPosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
         return sendName(AskPositionEncoder.TEMPLATE_ID, AskPositionEncoder.BLOCK_LENGTH, after);
+    }
+
+    @Override
+    public boolean sendAskStart(final long nonce, final long timeNs, final String name)
+    {
+        askStart.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .timeNs(timeNs);
+        return sendName(AskStartEncoder.TEMPLATE_ID, AskStartEncoder.BLOCK_LENGTH, name);
     }
 
     @Override

@@ -50,6 +50,8 @@ public interface RequestInbox
 
     void onSavePosition(long connectionId, long nonce, String name, long nextSequence);
 
+    void onAskStart(long connectionId, long nonce, long timeNs, String name);
+
     void onAssignSubscription(long connectionId, long nonce, String name, String owner);
 
     void onAskAnswers(long connectionId, long sessionId, long requestId);

@@ -82,6 +82,14 @@ public interface RequestOutbox
      */
     boolean sendSavePosition(long nonce, String name, long nextSequence);
 
+    /**
+     * Asks where a subscription starts.
+     *
+     * @param timeNs the time to find, or {@link StartFound#END_OF_LOG}.
+     * @param name   with the end of the log, the subscription whose saved position is wanted; may be empty.
+     */
+    boolean sendAskStart(long nonce, long timeNs, String name);
+
     /** Asks to give a named subscription to the client with this name. */
     boolean sendAssignSubscription(long nonce, String name, String owner);
 

@@ -7,6 +7,7 @@ import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
 import io.synod.codecs.client.AskPositionDecoder;
+import io.synod.codecs.client.AskStartDecoder;
 import io.synod.codecs.client.AskStatusDecoder;
 import io.synod.codecs.client.AssignSubscriptionDecoder;
 import io.synod.codecs.client.ChangeMemberDecoder;
@@ -45,6 +46,7 @@ final class RequestReader
     private final AskBackupDecoder askBackup = new AskBackupDecoder();
     private final SavePositionDecoder savePosition = new SavePositionDecoder();
     private final AskPositionDecoder askPosition = new AskPositionDecoder();
+    private final AskStartDecoder askStart = new AskStartDecoder();
     private final AssignSubscriptionDecoder assign = new AssignSubscriptionDecoder();
     private final RequestInbox inbox;
 
@@ -74,6 +76,7 @@ final class RequestReader
             case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(buffer, block, layout, connectionId);
             case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(buffer, offset, layout, connectionId);
             case AskPositionDecoder.TEMPLATE_ID -> onAskPosition(buffer, offset, layout, connectionId);
+            case AskStartDecoder.TEMPLATE_ID -> onAskStart(buffer, offset, layout, connectionId);
             case AssignSubscriptionDecoder.TEMPLATE_ID -> onAssignSubscription(buffer, offset, layout, connectionId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
@@ -299,6 +302,25 @@ final class RequestReader
         }
         inbox.onAssignSubscription(connectionId, assign.nonce(), buffer.getStringWithoutLengthAscii(from, nameLength),
             buffer.getStringWithoutLengthAscii(ownerFrom, ownerLength));
+        return FrameError.NONE;
+    }
+
+    private FrameError onAskStart(
+        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    {
+        askStart.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        final int from = offset + layout.bodyFrom();
+        final int length = layout.bodyLength();
+        if (askStart.timeNs() < StartFound.END_OF_LOG)
+        {
+            return FrameError.RANGE;
+        }
+        if (length > 0 && !ClientRules.isName(buffer, from, length))
+        {
+            return FrameError.SUBSCRIPTION;
+        }
+        inbox.onAskStart(
+            connectionId, askStart.nonce(), askStart.timeNs(), buffer.getStringWithoutLengthAscii(from, length));
         return FrameError.NONE;
     }
 

@@ -10,6 +10,7 @@ final class Adapters
 {
     private static final int FIRST_ANSWER = 21;
     private static final int FIRST_COMMANDS = 41;
+    private static final int LAST_COMMANDS = 43;
 
     private final RequestAdapter requests;
     private final ReplyAdapter answers;
@@ -28,7 +29,7 @@ final class Adapters
         final int at = offset + ClientFrames.TEMPLATE_ID_OFFSET;
         final boolean isLong = offset >= 0 && length >= ClientFrames.HEADER_LENGTH && at + 2 <= buffer.capacity();
         final int templateId = isLong ? buffer.getShort(at) & 0xFFFF : 0;
-        if (templateId >= FIRST_COMMANDS)
+        if (templateId >= FIRST_COMMANDS && templateId <= LAST_COMMANDS)
         {
             final long accepted = commands.count(FrameError.NONE);
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;

@@ -33,6 +33,7 @@ enum ClientMessage
     ASSIGN_SUBSCRIPTION,
     ASK_POSITION,
     ASK_POSITION_FIRST,
+    ASK_START,
     ASK_BACKUP,
     MEMBER_STATE,
     MEMBER_STATE_REFUSING,
@@ -58,6 +59,7 @@ enum ClientMessage
     SNAPSHOT_TAKEN_NOT,
     SAVED_POSITION,
     SAVED_POSITION_NOT,
+    START_FOUND,
     MEMBER_CHANGED,
     CLUSTER_MEMBERS,
     COMMANDS,
@@ -99,6 +101,7 @@ enum ClientMessage
             case ASSIGN_SUBSCRIPTION -> to.requests().sendAssignSubscription(NONCE, "billing", "accounts");
             case ASK_POSITION -> to.requests().sendAskPosition(NONCE, "billing");
             case ASK_POSITION_FIRST -> to.requests().sendAskPosition(NONCE, "");
+            case ASK_START -> to.requests().sendAskStart(NONCE, StartFound.END_OF_LOG, "billing");
             case ASK_BACKUP -> to.requests().sendAskBackup(5, 18, 1 << 20);
             case TAKE_SNAPSHOT -> to.requests().sendTakeSnapshot(NONCE);
             case CHANGE_MEMBER -> to.requests().sendChangeMember(NONCE, new MemberOrder(MemberChange.PRIORITY, 3, 7));
@@ -122,12 +125,11 @@ enum ClientMessage
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));
             case ANSWER_PART_LAST -> to.answers().sendAnswerPart(part(NONCE, AnswerPart.QUERY, 0, 7));
             case ANSWERS_LOST -> to.answers().sendAnswersLost(SESSION, 42);
-            case SNAPSHOT_TAKEN -> to.answers().sendSnapshotTaken(
-                NONCE, new SnapshotAnswer(SnapshotOutcome.WRITTEN, 32, 1001, 1 << 20));
+            case SNAPSHOT_TAKEN -> to.answers().sendSnapshotTaken(NONCE, snapshot());
             case SNAPSHOT_TAKEN_NOT -> to.answers().sendSnapshotTaken(NONCE, noSnapshot());
             case SAVED_POSITION -> to.answers().sendSavedPosition(NONCE, position(), 0);
-            case SAVED_POSITION_NOT -> to.answers()
-                .sendSavedPosition(NONCE, SavedPosition.NONE, Proposal.SUBSCRIPTION_LIMIT);
+            case SAVED_POSITION_NOT -> sendNoPosition(to.answers());
+            case START_FOUND -> to.answers().sendStartFound(NONCE, new StartFound(1009, 1003));
             case MEMBER_CHANGED -> to.answers().sendMemberChanged(NONCE, 1001);
             case CLUSTER_MEMBERS -> to.answers()
                 .sendClusterMembers(new ClusterMembers(4, 0b011, 0b100, "0=a:20110,1=b:20110,2=c:20110"));
@@ -149,6 +151,16 @@ enum ClientMessage
     {
         return new AnswerPart().answers(source, requestId, result).at(partOffset, 12)
             .bytes(new UnsafeBuffer(BYTES), partOffset == 0 ? 0 : 2, partOffset == 0 ? 7 : 5);
+    }
+
+    private static boolean sendNoPosition(final ReplyOutbox to)
+    {
+        return to.sendSavedPosition(NONCE, SavedPosition.NONE, Proposal.SUBSCRIPTION_LIMIT);
+    }
+
+    private static SnapshotAnswer snapshot()
+    {
+        return new SnapshotAnswer(SnapshotOutcome.WRITTEN, 32, 1001, 1 << 20);
     }
 
     private static SavedPosition position()

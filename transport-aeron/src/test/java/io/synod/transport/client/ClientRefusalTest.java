@@ -123,7 +123,7 @@ class ClientRefusalTest
             new Case(FrameError.FRAME_LENGTH, "a byte too many", Arrays.copyOf(append, append.length + 1)),
             withShort(FrameError.FOREIGN_SCHEMA, "a peer's schema", ClientMessage.APPEND, 4, 101),
             withShort(FrameError.UNKNOWN_TEMPLATE, "template 0", ClientMessage.APPEND, 2, 0),
-            withShort(FrameError.UNKNOWN_TEMPLATE, "a later request", ClientMessage.APPEND, 2, 20),
+            withShort(FrameError.UNKNOWN_TEMPLATE, "a later request", ClientMessage.APPEND, 2, 61),
             withShort(FrameError.UNKNOWN_TEMPLATE, "an unassigned answer", ClientMessage.EXPECTED, 2, 26),
             withShort(FrameError.UNKNOWN_TEMPLATE, "a later word on subscriptions", ClientMessage.COMMANDS, 2, 60),
             withShort(FrameError.UNKNOWN_TEMPLATE, "a template beyond all", ClientMessage.COMMANDS, 2, 0xFFFF),
@@ -202,6 +202,8 @@ class ClientRefusalTest
             request(FrameError.SUBSCRIPTION, "a name of 65", to -> to.sendSavePosition(1, "x".repeat(65), 1)),
             request(FrameError.SUBSCRIPTION, "a name with a blank", to -> to.sendSavePosition(1, "a b", 1)),
             request(FrameError.SEQUENCE, "saves below none", to -> to.sendSavePosition(1, "a", -1)),
+            request(FrameError.RANGE, "a start before 1970", to -> to.sendAskStart(1, -2, "")),
+            request(FrameError.SUBSCRIPTION, "a start for two names", to -> to.sendAskStart(1, -1, "a b")),
             request(FrameError.SUBSCRIPTION, "assigns no name", to -> to.sendAssignSubscription(1, "", "a")),
             request(FrameError.SUBSCRIPTION, "assigns to nobody", to -> to.sendAssignSubscription(1, "a", "")),
             request(FrameError.SUBSCRIPTION, "assigns to two", to -> to.sendAssignSubscription(1, "a", "b c")),
@@ -263,6 +265,8 @@ class ClientRefusalTest
     {
         return List.of(
             answer(FrameError.SESSION, "opened past the last", to -> to.sendSessionOpened(1, ABOVE)),
+            answer(FrameError.SEQUENCE, "starts below none", to -> to.sendStartFound(1, new StartFound(-1, 0))),
+            answer(FrameError.SEQUENCE, "saved past the last", to -> to.sendStartFound(1, new StartFound(1, ABOVE))),
             answer(FrameError.CODE, "opened none", to -> to.sendSessionOpened(1, 0)),
             answer(FrameError.CODE, "not opened, for no known reason", to -> to.sendSessionOpened(1, -23)),
             answer(FrameError.SESSION, "expects of none", to -> to.sendExpected(0, 1)),

@@ -165,6 +165,17 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onAskStart(final long connectionId, final long nonce, final long timeNs, final String name)
+    {
+        from(connectionId);
+        that(timeNs >= StartFound.END_OF_LOG);
+        if (!name.isEmpty())
+        {
+            isName(name);
+        }
+    }
+
+    @Override
     public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
     {
         from(connectionId);
@@ -379,6 +390,14 @@ final class RangeInboxes implements Inboxes
     {
         from(memberId);
         that(members.epoch() >= 1 && members.voters() != 0 && (members.voters() & members.learners()) == 0);
+    }
+
+    @Override
+    public void onStartFound(final int memberId, final long nonce, final StartFound found)
+    {
+        from(memberId);
+        isIdOrNone(found.sequence());
+        isIdOrNone(found.savedSequence());
     }
 
     @Override

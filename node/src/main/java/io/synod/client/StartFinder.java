@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client;
+
+import java.util.Arrays;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.StartFound;
+
+/**
+ * Asks the members where a subscription starts. One thread; no sockets and no clock.
+ * <p>
+ * Members before 0.1.0 drop the request, and have the same schema version as later ones. So each request is followed by
+ * one for the status, on the same stream. A member that keeps answering only the second one is too old.
+ */
+@Internal
+public final class StartFinder
+{
+    /** More than one, because a member drops an answer for which the stream has no capacity. */
+    private static final int IGNORED_REQUESTS = 3;
+
+    private final ClientCore core;
+    private final int[] statuses = new int[Ballot.MAX_MEMBER_ID + 1];
+    /** The members that have shown that they know the request. */
+    private long capable;
+    private StartFound found;
+    private boolean isAnyTooOld;
+    private long firstResultNs;
+
+    /** Takes the place of any other request of {@link ClientCore#admin}. */
+    public StartFinder(final ClientCore core)
+    {
+        this.core = core;
+    }
+
+    /** Asks the leader for the end of the log, and for the saved position of a name unless that is empty. */
+    public void findEnd(final String name)
+    {
+        ask(AdminRequests.LEADER, StartFound.END_OF_LOG, name);
+    }
+
+    /**
+     * Asks for a sequence below which all commands are earlier than a time. Each member's answer is correct, but one
+     * whose log starts late or lags answers too low, so the highest is taken.
+     *
+     * @param memberId the member to ask, or {@link AdminRequests#ALL}.
+     * @param timeNs   not negative.
+     */
+    public void findTime(final int memberId, final long timeNs)
+    {
+        ask(memberId, timeNs, "");
+    }
+
+    private void ask(final int memberId, final long timeNs, final String name)
+    {
+        Arrays.fill(statuses, 0);
+        capable = MemberSet.EMPTY;
+        found = null;
+        isAnyTooOld = false;
+        core.admin().ask(memberId, core.times.retryIntervalNs(),
+            (outbox, nonce) -> outbox.sendAskStart(nonce, timeNs, name) && outbox.sendAskStatus(nonce),
+            Object.class, this::onReply);
+    }
+
+    private boolean onReply(final int memberId, final Object reply)
+    {
+        if (reply instanceof StartFound answer)
+        {
+            capable = MemberSet.with(capable, memberId);
+            return answer.sequence() != 0 && onResult(answer);
+        }
+        final boolean isTooOld = reply instanceof MemberStatus && !MemberSet.contains(capable, memberId) &&
+            ++statuses[memberId] >= IGNORED_REQUESTS;
+        isAnyTooOld |= isTooOld;
+        return isTooOld;
+    }
+
+    private boolean onResult(final StartFound answer)
+    {
+        if (found == null)
+        {
+            firstResultNs = core.nowNs;
+        }
+        if (found == null || answer.sequence() > found.sequence())
+        {
+            found = answer;
+        }
+        return true;
+    }
+
+    /** Whether the lookup is over. After the first result, the other members get one member timeout. */
+    public boolean isDone()
+    {
+        if (found != null && core.nowNs - firstResultNs >= core.times.memberTimeoutNs())
+        {
+            return true;
+        }
+        return !core.admin().isWaiting() || isAnyTooOld && capable == MemberSet.EMPTY;
+    }
+
+    /** The result when the lookup {@link #isDone}; null if the members that were asked are too old. */
+    public StartFound result()
+    {
+        return found;
+    }
+}

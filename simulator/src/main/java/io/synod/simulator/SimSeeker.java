@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.List;
+
+import io.synod.client.AdminRequests;
+import io.synod.client.ClientCore;
+import io.synod.client.StartFinder;
+import io.synod.simulator.check.Violation;
+import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.StartFound;
+
+/** A client that looks up start positions, one after the other, and checks them against the decided log (I21). */
+final class SimSeeker extends SimPolled
+{
+    private static final String NAME = "subscriber0";
+
+    private ClientCore core;
+    private StartFinder finder;
+    private ReplyAdapter answers;
+    /** The time that is being looked up, or {@link StartFound#END_OF_LOG}. */
+    private long timeNs;
+    private long decidedBefore;
+    private long savedBefore;
+
+    SimSeeker(final SimClients clients, final SimRandom random)
+    {
+        super(clients, random);
+        appear();
+        pollEvery(options.timing().heartbeatIntervalNs() / 2);
+    }
+
+    private void appear()
+    {
+        links = clients.newLinks(random);
+        core = ClientCore.withoutCommands(links, clients.times(), 0);
+        finder = new StartFinder(core);
+        answers = links.answersTo(core);
+        ask();
+    }
+
+    private void ask()
+    {
+        decidedBefore = clients.order.commandCount();
+        savedBefore = clients.order.positions().positionOf(NAME);
+        if (decidedBefore == 0 || random.chance(0.8))
+        {
+            timeNs = StartFound.END_OF_LOG;
+            finder.findEnd(NAME);
+        }
+        else
+        {
+            timeNs = clients.order.timeAt(random.between(1, decidedBefore)) + random.between(0, 1);
+            finder.findTime(AdminRequests.ALL, timeNs);
+        }
+    }
+
+    @Override
+    void poll(final long nowNs)
+    {
+        if (isDone)
+        {
+            return;
+        }
+        core.onTime(nowNs);
+        links.pollReplies(answers);
+        if (finder.isDone())
+        {
+            // Links that lose single messages can make a member look too old.
+            if (finder.result() != null)
+            {
+                check(finder.result());
+            }
+            ask();
+        }
+        core.work();
+    }
+
+    private void check(final StartFound found)
+    {
+        final long last = found.sequence() - 1;
+        Violation.check(last <= clients.order.commandCount(), "I21", "a start is beyond the decided log", last);
+        if (timeNs == StartFound.END_OF_LOG)
+        {
+            Violation.check(last >= decidedBefore, "I21", "the end of the log is stale", last, decidedBefore);
+            Violation.check(found.savedSequence() >= savedBefore, "I21", "the position of a name is stale",
+                found.savedSequence(), savedBefore);
+        }
+        else
+        {
+            Violation.check(last == 0 || clients.order.timeAt(last) < timeNs, "I21",
+                "a start skips a command at or after its time", last, timeNs);
+        }
+    }
+
+    @Override
+    public List<SimLink> linksTo(final int memberId)
+    {
+        return isDone ? List.of() : super.linksTo(memberId);
+    }
+
+    @Override
+    public void vanish()
+    {
+        if (!isDone)
+        {
+            links.vanish();
+            appear();
+        }
+    }
+
+    /** Leaves, so that it takes no connection from the clients that must finish. */
+    @Override
+    public void finish()
+    {
+        super.finish();
+        links.vanish();
+    }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+/** Mistakes in the lookup of start positions. For {@link SeekingSeeds}. */
+final class StartMutants
+{
+    private static final String LOOKUPS = "server/StartLookups.java";
+
+    static final List<Mutant> ALL = List.of(
+        Mutant.of("The search for a time skips commands that have exactly that time", "I21", "feed/TimeSearch.java",
+            "probe.timeNs() < timeNs",
+            "probe.timeNs() <= timeNs"),
+        Mutant.of("A truncated log answers with its own first command", "I21", "feed/TimeSearch.java",
+            "long sequence = 1;",
+            "long sequence = reader.read(reader.firstSlotKept(), probe) ? probe.firstSequence() : 1;"),
+        Mutant.of("A new leader tells the end of the log before it knows what was decided", "I21", LOOKUPS,
+            "lookup.read != 0 && replica.reads().confirmed() >= lookup.read",
+            "replica.reads().confirmed() >= lookup.read"),
+        Mutant.of("A leader tells the end of the log without asking a quorum", "I21", LOOKUPS,
+            "lookup.read != 0 && replica.reads().confirmed() >= lookup.read",
+            "lookup.read != 0"),
+        Mutant.of("A name that has a position is reported as new", "I21", LOOKUPS,
+            "positions.nextSequence(lookup.name)",
+            "0"));
+
+    private StartMutants()
+    {
+    }
+}
