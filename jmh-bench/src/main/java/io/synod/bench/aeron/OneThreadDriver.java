@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.aeron;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketOption;
@@ -15,6 +16,7 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NoOpLock;
 
@@ -89,6 +91,15 @@ public final class OneThreadDriver implements AutoCloseable
             .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS))
             .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(2 * TIMEOUT_MS))
             .driverTimeoutMs(TIMEOUT_MS);
+    }
+
+    /** Frees the shared memory of members that were killed, which would otherwise stay until the machine restarts. */
+    public static void deleteLeftovers(final ClusterSetup setup)
+    {
+        for (int memberId = 0; memberId < setup.members(); memberId++)
+        {
+            IoUtil.delete(new File(directory(setup, memberId)), true);
+        }
     }
 
     /** In memory where there is some: its files are the shared memory of the driver and its client, not data. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 
+import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.load.Load;
 import io.synod.bench.load.Orders;
 import io.synod.bench.load.RunSpec;
@@ -275,5 +276,6 @@ final class ClusterRun implements AutoCloseable
     public void close()
     {
         processes.close();
+        OneThreadDriver.deleteLeftovers(spec.setup());
     }
 }

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+import io.synod.testkit.LoopbackPorts;
+import io.synod.transport.aeron.FrameHandler;
+import io.synod.transport.aeron.ListenAddress;
+import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.PeerChannels;
+import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.aeron.TransportDriver;
+import io.synod.transport.client.LinkStatus;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
+
+/**
+ * What it costs to move a KiB from one member to another over loopback at an Ethernet MTU, with and without UDP
+ * offload. One thread runs both members, so the time is the CPU time of the send and receive paths together. Loopback
+ * flatters {@code BOTH}: the kernel hands a burst to the receiver without ever cutting it into datagrams.
+ */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Warmup(iterations = 5, time = 1)
+@Measurement(iterations = 5, time = 1)
+@Fork(1)
+public class TransportBenchmark
+{
+    private static final String OFFLOAD_PROPERTY = "synod.udpOffload";
+    private static final int MTU_LENGTH = 1408;
+    private static final int KIB_PER_TRANSFER = 128;
+    private static final int FRAME_LENGTH = 16 << 10;
+    private static final int HEAD_LENGTH = 64;
+    private static final int FRAGMENT_LIMIT = 256;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Which end uses offload. */
+    public enum Offload
+    {
+        NONE, SENDER, RECEIVER, BOTH
+    }
+
+    @Param
+    Offload offload;
+
+    @Param({"false", "true"})
+    boolean hasCredentials;
+
+    private final UnsafeBuffer frame = new UnsafeBuffer(ByteBuffer.allocateDirect(FRAME_LENGTH));
+    private final FrameHandler handler = this::onFrame;
+    private BenchDirectory directory;
+    private End sender;
+    private End receiver;
+    private long sentBytes;
+    private long receivedBytes;
+
+    /** One member's driver and channels. */
+    private record End(TransportDriver driver, PeerChannels peers) implements AutoCloseable
+    {
+        static End open(
+            final TransportConfig config, final MemberAddresses members, final int memberId, final boolean hasOffload)
+        {
+            System.setProperty(OFFLOAD_PROPERTY, Boolean.toString(hasOffload));
+            try
+            {
+                final TransportDriver driver = TransportDriver.launch(config, Throwable::printStackTrace);
+                driver.busy(true);
+                final ListenAddress own = ListenAddress.of(members.address(memberId), "");
+                return new End(driver, new PeerChannels(driver, config, members, own));
+            }
+            finally
+            {
+                System.clearProperty(OFFLOAD_PROPERTY);
+            }
+        }
+
+        void doWork(final FrameHandler handler)
+        {
+            driver.doWork();
+            peers.poll(handler, FRAGMENT_LIMIT);
+        }
+
+        @Override
+        public void close()
+        {
+            CloseHelper.closeAll(peers, driver);
+        }
+    }
+
+    /**
+     * Connects two members, and fails if the sender does not use offload as asked.
+     *
+     * @throws IOException if there is no directory or no port for them.
+     */
+    @Setup
+    public void connect() throws IOException
+    {
+        directory = new BenchDirectory();
+        final Path keys = directory.path().resolve("cluster.keys");
+        KeyFile.write(keys, Keys.create());
+        final TransportConfig config = TransportConfig.defaults()
+            .withLoopbackMtuLength(MTU_LENGTH).withKeys(hasCredentials ? keys.toString() : "");
+        final int[] ports = LoopbackPorts.find(2);
+        final MemberAddresses members = MemberAddresses.parse("0=127.0.0.1:" + ports[0] + ",1=127.0.0.1:" + ports[1]);
+        final boolean senderOffloads = offload == Offload.SENDER || offload == Offload.BOTH;
+        sender = End.open(config, members, 0, senderOffloads);
+        receiver = End.open(config, members, 1, offload == Offload.RECEIVER || offload == Offload.BOTH);
+
+        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        while (receivedBytes == 0 || sender.peers.links().isEmpty())
+        {
+            transfer();
+            check(deadlineNs);
+        }
+        if (senderOffloads == (sender.peers.links().get(0).offloadedBytes() == LinkStatus.NO_OFFLOAD))
+        {
+            throw new IllegalStateException("offload=" + offload + " is not available here; use -p offload=NONE");
+        }
+    }
+
+    /**
+     * Closes both.
+     *
+     * @throws IOException if the key file cannot be removed.
+     */
+    @TearDown
+    public void close() throws IOException
+    {
+        CloseHelper.closeAll(sender, receiver);
+        directory.delete();
+    }
+
+    /** One KiB of 128, which are sent as frames of 16 KiB and all received. */
+    @Benchmark
+    @OperationsPerInvocation(KIB_PER_TRANSFER)
+    public long transfer()
+    {
+        final long limit = sentBytes + (KIB_PER_TRANSFER << 10);
+        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        while (receivedBytes < limit)
+        {
+            while (sentBytes < limit &&
+                sender.peers.offer(1, frame, HEAD_LENGTH, frame, HEAD_LENGTH, FRAME_LENGTH - HEAD_LENGTH))
+            {
+                sentBytes += FRAME_LENGTH;
+            }
+            sender.doWork(handler);
+            receiver.doWork(handler);
+            check(deadlineNs);
+        }
+        return receivedBytes;
+    }
+
+    private void onFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        receivedBytes += length;
+    }
+
+    private void check(final long deadlineNs)
+    {
+        if (System.nanoTime() - deadlineNs > 0)
+        {
+            throw new IllegalStateException("only " + receivedBytes + " of " + sentBytes + " bytes arrived in time");
+        }
+    }
+}
