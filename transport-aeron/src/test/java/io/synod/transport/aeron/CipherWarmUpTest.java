@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +32,7 @@ final class CipherWarmUpTest
 
     private static void awaitEnd(final CipherWarmUp warmUp)
     {
-        Await.until("the thread has exited", () -> LockSupport.parkNanos(1_000_000), () -> !warmUp.isRunning());
+        Await.until("the thread has exited", Thread::yield, () -> !warmUp.isRunning());
     }
 
     @Test
