@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.demo;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -12,10 +14,12 @@ import org.agrona.concurrent.IdleStrategy;
 import io.synod.Appender;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
+import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
 import io.synod.tools.cluster.Exit;
 import io.synod.tools.cluster.Latencies;
+import io.synod.transport.client.LinkStatus;
 
 /** Runs the demo: starts the members, appends, kills the leader, and checks the logs. */
 final class Demo
@@ -34,6 +38,7 @@ final class Demo
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_PARK_NS = 200_000;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     private final DemoCluster cluster;
     private final DemoPlan plan;
@@ -69,6 +74,7 @@ final class Demo
                 failOver = append(load);
             }
             tellLoad(load, failOver);
+            tellNetwork();
             verify(load);
             stopMembers();
             return Exit.OK;
@@ -165,6 +171,23 @@ final class Demo
                 Latencies.text(failOver.failOverNs()) +
                     " from the kill of the leader to the next command's acknowledgement") +
                 "; back and caught up " + Latencies.text(failOver.caughtUpNs()) + " after its restart");
+        }
+    }
+
+    private void tellNetwork() throws InterruptedException
+    {
+        final List<LinkStatus> links;
+        try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members)))
+        {
+            links = admin.status(STATUS_TIMEOUT).stream().filter(answer -> answer.status() != null)
+                .flatMap(answer -> answer.status().links.stream()).toList();
+        }
+        if (!links.isEmpty())
+        {
+            final long[] offloaded = links.stream().mapToLong(LinkStatus::offloadedBytes)
+                .filter(bytes -> bytes != LinkStatus.NO_OFFLOAD).toArray();
+            screen.say("network       Ethernet MTU; UDP offload is " + (offloaded.length == 0 ? "off" :
+                "on, and sent " + StatusWords.bytes(Arrays.stream(offloaded).sum()) + " in bursts between members"));
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import io.synod.node.NodeReport;
 import io.synod.testkit.JavaProcess;
 import io.synod.tools.cluster.Exit;
+import io.synod.transport.aeron.TransportConfig;
 
 /** A member of the demo: a process that can be killed and started again. */
 final class DemoMember extends JavaProcess
@@ -37,6 +38,8 @@ final class DemoMember extends JavaProcess
         start(new ProcessBuilder(JavaCommand.of(List.of(
             "node", "--id", Integer.toString(memberId), "--members", members, "--dir", directory.toString(),
             "--until-stdin-closes",
+            // Datagrams as between machines, which the default for loopback would not show.
+            "--set", "transport.loopbackMtuLength=" + TransportConfig.defaults().mtuLength(),
             "--set", "transport.driverDirectory=" + driverDirectory.resolve(memberId + "-" + lives)))));
     }
 
