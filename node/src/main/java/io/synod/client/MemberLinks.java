@@ -54,6 +54,21 @@ public interface MemberLinks
     boolean isUp(int memberId);
 
     /**
+     * The longest frame that fits into a datagram to a member; 0 if that is unknown. It drops when the stream is
+     * replaced because of the path's MTU, which loses the commands in flight.
+     */
+    default int maxWholeLength(final int memberId)
+    {
+        return 0;
+    }
+
+    /** Whether the commands that were sent to a member are no longer on their way. False if the links cannot tell. */
+    default boolean isDelivered(final int memberId)
+    {
+        return false;
+    }
+
+    /**
      * Number of clients that share the way to the members. The more there are, the fewer keep-alives each sends.
      *
      * @return 1 for a client alone.

@@ -21,6 +21,8 @@ final class RequestSender
     /** The greatest id of a request that was sent in this session. */
     private long sentThrough;
     private long progressNs;
+    /** The link's {@link MemberLinks#maxWholeLength} when sending last began at the oldest request. */
+    private int wholeLength;
     /** All requests up to this one have the answer of the state machine; no limit if nobody waits for answers. */
     private long answeredThrough = Long.MAX_VALUE - 1;
     /** The most requests that may be without an answer. */
@@ -119,13 +121,18 @@ final class RequestSender
     /** Goes back to the oldest request if none was acknowledged for the retry interval and the allowance. */
     void retry(final long nowNs)
     {
+        if (allowance.awaitsDelivery() && links.isDelivered(members.leader()))
+        {
+            allowance.onDelivered(nowNs);
+        }
         if (nextToSend > window.firstRequestId() && nowNs - progressNs >= retryIntervalNs)
         {
             // A leader with a full journal has dropped the requests, so they are not in flight.
             final int bytes = members.isJournalFull() ? 0 : bytesInFlight();
-            if (nowNs - progressNs - retryIntervalNs >= allowance.allowanceNs(bytes))
+            final boolean isStreamLost = links.maxWholeLength(members.leader()) < wholeLength;
+            if (isStreamLost || nowNs - progressNs - retryIntervalNs >= allowance.allowanceNs(bytes))
             {
-                allowance.onTimeout(bytes);
+                allowance.onTimeout(isStreamLost ? 0 : bytes);
                 rewind(window.firstRequestId(), nowNs);
             }
         }
@@ -203,6 +210,7 @@ final class RequestSender
         if (nextToSend == window.firstRequestId())
         {
             progressNs = nowNs;
+            wholeLength = links.maxWholeLength(members.leader());
         }
         nextToSend += size;
         if (nextToSend - 1 > sentThrough)

@@ -7,6 +7,9 @@ import io.synod.role.LinkTimes;
  * The time that a client waits for an acknowledgement beyond its retry interval, because many bytes are in flight. It
  * is proportional to these bytes. As in RFC 6298, one request at a time is timed, never one that was sent twice, and a
  * timeout doubles the estimate until there is a new sample.
+ * <p>
+ * Before the first sample the estimate is that of a slow link. The first wait ends earlier if the transport has
+ * delivered the requests faster than that, at the risk of sending them twice.
  */
 final class RetryAllowance
 {
@@ -16,6 +19,9 @@ final class RetryAllowance
     private final long maxNs;
     private long nsPerByte = LinkTimes.NS_PER_BYTE;
     private boolean hasSample;
+    private boolean hasTimedOut;
+    /** The estimate from the delivery of the first long request; 0 if there is none. */
+    private long deliveryNsPerByte;
     /** The request that is being timed, or 0; when it was sent, and the bytes in flight then. */
     private long timedId;
     private long timedNs;
@@ -37,13 +43,31 @@ final class RetryAllowance
         }
     }
 
+    /** Whether {@link #onDelivered} would be of use. */
+    boolean awaitsDelivery()
+    {
+        return !hasSample && !hasTimedOut && timedId != 0 && deliveryNsPerByte == 0;
+    }
+
+    /** The timed request has left the network. */
+    void onDelivered(final long nowNs)
+    {
+        deliveryNsPerByte = sample(nowNs);
+    }
+
+    private long sample(final long nowNs)
+    {
+        return 1 + SAFETY_FACTOR * Math.max(0, nowNs - timedNs) / timedBytes;
+    }
+
     void onAcknowledged(final long requestId, final long nowNs)
     {
         if (requestId == timedId)
         {
-            final long sample = 1 + SAFETY_FACTOR * Math.max(0, nowNs - timedNs) / timedBytes;
+            final long sample = sample(nowNs);
             nsPerByte = hasSample ? Math.max(sample, nsPerByte / 2) : sample;
             hasSample = true;
+            deliveryNsPerByte = 0;
             timedId = 0;
         }
     }
@@ -56,9 +80,11 @@ final class RetryAllowance
 
     void onTimeout(final int bytesInFlight)
     {
-        if (bytesInFlight > LinkTimes.SHORT_LENGTH && allowanceNs(bytesInFlight) < maxNs)
+        if (bytesInFlight > LinkTimes.SHORT_LENGTH)
         {
-            nsPerByte *= 2;
+            nsPerByte *= deliveryNsPerByte == 0 && allowanceNs(bytesInFlight) < maxNs ? 2 : 1;
+            hasTimedOut = true;
+            deliveryNsPerByte = 0;
         }
     }
 
@@ -68,6 +94,7 @@ final class RetryAllowance
         {
             return 0;
         }
-        return nsPerByte > maxNs / bytesInFlight ? maxNs : nsPerByte * bytesInFlight;
+        final long estimate = deliveryNsPerByte == 0 ? nsPerByte : Math.min(nsPerByte, deliveryNsPerByte);
+        return estimate > maxNs / bytesInFlight ? maxNs : estimate * bytesInFlight;
     }
 }

@@ -4,6 +4,8 @@ package io.synod.client;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class RetryAllowanceTest
 {
@@ -26,6 +28,21 @@ final class RetryAllowanceTest
         allowance.onAcknowledged(1, MS);
 
         assertEquals(4, allowance.allowanceNs(LONG) / MS);
+    }
+
+    @Test
+    void aFastDeliveryShortensOnlyTheFirstWait()
+    {
+        allowance.onSent(1, LONG, 0);
+        assertTrue(allowance.awaitsDelivery());
+        allowance.onDelivered(MS);
+        assertEquals(4, allowance.allowanceNs(LONG) / MS);
+
+        allowance.onTimeout(LONG);
+        allowance.onResend();
+        allowance.onSent(2, LONG, 600 * MS);
+        assertFalse(allowance.awaitsDelivery());
+        assertEquals(800 * MS, allowance.allowanceNs(LONG));
     }
 
     @Test

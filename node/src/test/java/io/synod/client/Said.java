@@ -22,6 +22,8 @@ final class Said implements MemberLinks
     /** Nobody takes anything. */
     boolean isBackPressured;
     int connects;
+    int maxWholeLength = 1376;
+    boolean isDelivered;
     private final RequestOutbox[] outboxes = { new Outbox(0), new Outbox(1) };
 
     /** The words since the last time; keep-alives and connects are left out. */
@@ -48,6 +50,18 @@ final class Said implements MemberLinks
     public int maxBatchLength(final int memberId)
     {
         return maxBatchLength;
+    }
+
+    @Override
+    public int maxWholeLength(final int memberId)
+    {
+        return maxWholeLength;
+    }
+
+    @Override
+    public boolean isDelivered(final int memberId)
+    {
+        return isDelivered;
     }
 
     @Override

@@ -93,6 +93,18 @@ public final class AeronMemberLinks implements MemberLinks
     }
 
     @Override
+    public int maxWholeLength(final int memberId)
+    {
+        return shared.link(memberId).maxWholeLength();
+    }
+
+    @Override
+    public boolean isDelivered(final int memberId)
+    {
+        return shared.link(memberId).isDelivered();
+    }
+
+    @Override
     public int sharers()
     {
         return shared.connectionCount();

@@ -89,6 +89,24 @@ final class SharedLink implements LinkSink
         }
     }
 
+    /** Concerns the stream of commands. */
+    @Override
+    public boolean isDelivered()
+    {
+        if (!sending.tryLock())
+        {
+            return false;
+        }
+        try
+        {
+            return sink == null || sink.isDelivered();
+        }
+        finally
+        {
+            sending.unlock();
+        }
+    }
+
     private boolean tryLock()
     {
         int left = ATTEMPTS;

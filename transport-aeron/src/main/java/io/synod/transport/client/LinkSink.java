@@ -14,4 +14,10 @@ public interface LinkSink
      * The body may be empty, and its buffer is then any buffer. Returns false if there is no room now, or no receiver.
      */
     boolean offer(DirectBuffer head, int headLength, DirectBuffer body, int bodyOffset, int bodyLength);
+
+    /** Whether no frame is known to be on its way: each has arrived or is lost for good, or the sink cannot tell. */
+    default boolean isDelivered()
+    {
+        return true;
+    }
 }
