@@ -307,7 +307,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         }
         if (link.commands == null)
         {
-            link.commands = ingress.openResponse(link.channel, link.commandsStreamId, config.commandsTermLength());
+            link.commands = ingress.openCommands(link.channel, link.commandsStreamId, config.commandsTermLength());
             if (link.commands == null)
             {
                 return null;

@@ -180,6 +180,40 @@ final class NatTest
     }
 
     @Test
+    void allStreamsWorkOnAPathThatDropsLongDatagrams() throws Exception
+    {
+        final ClientConfig config = start(true, DriverMode.INVOKER, "127.0.0.1");
+        nat.limitLength(1280 - 48);
+        final long[] read = { 0 };
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            assertEquals(1, append(client));
+        }
+        try (BackupWriter writer = BackupWriter.create(directory.resolve("backup"), false);
+            BackupClient client = new BackupClient(ClientConnection.open(
+                config.transport(), config.members(), config.clientIdentity(), config.responseHost()), 64 << 20))
+        {
+            // The first attempt finds the limit. 'synod backup' asks each member twice, too.
+            if (client.copy(0, 1, writer, () -> false) != null)
+            {
+                assertNull(client.copy(0, 1, writer, () -> false));
+            }
+        }
+        node.close();
+        node = builder.stateMachine(new Echo()).start();
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            final byte[] query = new byte[4000];
+            assertArrayEquals(
+                query, client.query(query, Consistency.LINEARIZABLE).get(LONG.toSeconds(), TimeUnit.SECONDS));
+            try (Subscription log = client.subscribe(1, (sequence, timeNs, session, buffer, at, length) -> read[0]++))
+            {
+                TestCluster.await("the command read", () -> log.poll(1) >= 0 && read[0] == 1);
+            }
+        }
+    }
+
+    @Test
     void reachesAMemberThatListensAtAllAddresses() throws Exception
     {
         try (SynodClient client = SynodClient.connect(start(false, DriverMode.INVOKER, "0.0.0.0")))

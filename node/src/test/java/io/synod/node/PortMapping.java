@@ -25,6 +25,7 @@ final class PortMapping implements AutoCloseable
     private final Map<SocketAddress, DatagramChannel> bySource = new HashMap<>();
     private final ByteBuffer datagram = ByteBuffer.allocateDirect(1 << 16);
     private volatile int passed;
+    private volatile int maxLength = Integer.MAX_VALUE;
     private volatile boolean isChanging;
     private final Thread thread = new Thread(this::run, "port-mapping");
 
@@ -78,6 +79,10 @@ final class PortMapping implements AutoCloseable
             datagram.clear();
             final SocketAddress source = from.receive(datagram);
             datagram.flip();
+            if (datagram.remaining() > maxLength)
+            {
+                return;
+            }
             if (source != null && from == outer)
             {
                 passed = towardsInner(source).send(datagram, inner);
@@ -106,6 +111,12 @@ final class PortMapping implements AutoCloseable
             bySource.put(source, channel);
         }
         return channel;
+    }
+
+    /** Silently drops longer datagrams from now on, in both directions. */
+    void limitLength(final int length)
+    {
+        maxLength = length;
     }
 
     /** Forgets all mappings, so that each sender gets another port. */

@@ -32,7 +32,6 @@ public final class ClientChannels implements AutoCloseable
     private static final int MAX_PROMPT_TERM_LENGTH = 512 << 10;
 
     private final ElasticStream[] streams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
-    private final LinkSink[] links = new LinkSink[Ballot.MAX_MEMBER_ID + 1];
     private final OutgoingStream[] promptStreams = new OutgoingStream[Ballot.MAX_MEMBER_ID + 1];
     private final LinkSink[] promptLinks = new LinkSink[Ballot.MAX_MEMBER_ID + 1];
     private final int[] memberIds;
@@ -169,10 +168,9 @@ public final class ClientChannels implements AutoCloseable
     private void addStreams(final HostNames names, final TransportConfig config, final MemberAddress member)
     {
         final int id = member.memberId();
-        streams[id] = new ElasticStream(
-            termLength -> newStream(names, member, target(config, member, termLength)), aeron.context().nanoClock(),
-            Channels.shortTermLength(config.requestTermLength(), config), config.requestTermLength());
-        links[id] = streams[id]::offer;
+        final int termLength = Channels.shortTermLength(config.requestTermLength(), config);
+        streams[id] = new ElasticStream(newStream(names, member, target(config, member, termLength)),
+            aeron.context().nanoClock(), config.requestTermLength());
         promptStreams[id] = newStream(names, member, Channels.whole(
             target(config, member, Math.min(config.requestTermLength(), MAX_PROMPT_TERM_LENGTH))));
         promptLinks[id] = promptStreams[id]::offer;
@@ -213,7 +211,7 @@ public final class ClientChannels implements AutoCloseable
     public LinkSink link(final int memberId)
     {
         stream(memberId);
-        return links[memberId];
+        return streams[memberId];
     }
 
     /** The sink for all other requests to a member, which do not wait behind commands. Always the same object. */
@@ -280,8 +278,9 @@ public final class ClientChannels implements AutoCloseable
     public CommandsStream openCommands()
     {
         lastStreamId = Channels.clientsStreamId(lastStreamId + 1);
-        return new CommandsStream(
-            lastStreamId, new FrameSubscriptions(udpSubscription(lastStreamId), ipcSubscription(lastStreamId)));
+        final FrameSubscription udp = udpSubscription(lastStreamId);
+        return new CommandsStream(lastStreamId,
+            new FrameSubscriptions(udp == null ? null : udp.oldestFirst(), ipcSubscription(lastStreamId)));
     }
 
     /** Continues to connect to members. To be called in each duty cycle. */

@@ -3,6 +3,7 @@ package io.synod.transport.aeron;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 import io.aeron.Aeron;
@@ -19,6 +20,13 @@ import io.synod.transport.keys.Session;
 @Internal
 public final class ClientIngress implements AutoCloseable
 {
+    /** Limits the streams with long terms, each of which takes 24 MiB. Further ones keep their short terms. */
+    private static final int MAX_GROWN_STREAMS = 4;
+
+    final SmallMtuHosts smallMtuHosts = new SmallMtuHosts();
+
+    private final Semaphore longTerms = new Semaphore(MAX_GROWN_STREAMS);
+    private final Semaphore noLongTerms = new Semaphore(0);
     /** All links that are being opened are advanced in each cycle, but only one of the open links. */
     private final List<ResponseLink> opening = new ArrayList<>();
     private final List<ResponseLink> open = new ArrayList<>();
@@ -140,6 +148,20 @@ public final class ClientIngress implements AutoCloseable
      */
     public ResponseLink openResponse(final String channel, final int streamId, final int termLength)
     {
+        return open(channel, streamId, termLength, noLongTerms);
+    }
+
+    /**
+     * As {@link #openResponse}, for a {@link CommandsStream}. Its terms grow while they limit the throughput to a
+     * distant client.
+     */
+    public ResponseLink openCommands(final String channel, final int streamId, final int termLength)
+    {
+        return open(channel, streamId, termLength, longTerms);
+    }
+
+    private ResponseLink open(final String channel, final int streamId, final int termLength, final Semaphore permits)
+    {
         final ReturnRoute route = routes.ofChannel(channel, System.nanoTime());
         final StreamTarget target = route == null ? Channels.responsePublication(channel, termLength, config) :
             Channels.whole(Channels.publication(
@@ -157,7 +179,9 @@ public final class ClientIngress implements AutoCloseable
         // Those without keys have no session. A client inside a peer is answered in that peer's.
         final boolean isForSession = client != null && client.id() != 0 && !toPeer.test(target);
         final Runnable unseal = isForSession ? driver.sealed.replyIn(client, streamId, target.port()) : () -> {};
-        final ResponseLink link = new ResponseLink(this, aeron, names, target, streamId, () ->
+        final String host = route == null ? target.host() : route.client.getAddress().getHostAddress();
+        final StreamTarget fitted = smallMtuHosts.fit(target, host, System.nanoTime());
+        final ResponseLink link = new ResponseLink(this, aeron, names, fitted, host, streamId, permits, () ->
         {
             unseal.run();
             claim.release();

@@ -2,12 +2,13 @@
 package io.synod.transport.aeron;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+
+import io.synod.transport.client.LinkSink;
 
 /**
  * A stream whose terms are only as long as its recent frames require. A stream soon occupies all three of its terms at
@@ -20,7 +21,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>
  * Half a term can be in flight, so the terms also grow while they limit the throughput to a distant member.
  */
-final class ElasticStream implements AutoCloseable
+final class ElasticStream implements LinkSink, AutoCloseable
 {
     /** The terms shrink after a whole period in which no frame needed them. */
     static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
@@ -31,7 +32,6 @@ final class ElasticStream implements AutoCloseable
     /** Allows 50 MB/s at a round trip of 80 ms. */
     private static final int FAR_TERM_LENGTH = 8 << 20;
 
-    private final IntFunction<OutgoingStream> opener;
     private final NanoClock clock;
     private final int minTermLength;
     private final int maxTermLength;
@@ -43,22 +43,18 @@ final class ElasticStream implements AutoCloseable
     private int longestFrame;
     private long periodStartNs;
 
-    /** Begins to open a stream with the shortest terms. The opener takes a term length. */
-    ElasticStream(
-        final IntFunction<OutgoingStream> opener,
-        final NanoClock clock,
-        final int minTermLength,
-        final int maxTermLength)
+    /** Takes ownership of a stream with the shortest terms. */
+    ElasticStream(final OutgoingStream first, final NanoClock clock, final int maxTermLength)
     {
-        this.opener = opener;
         this.clock = clock;
-        this.minTermLength = minTermLength;
+        minTermLength = first.termLength();
         this.maxTermLength = maxTermLength;
         maxFrameLength = TransportConfig.maxFrameLength(maxTermLength);
-        current = opener.apply(minTermLength);
+        current = first;
     }
 
-    boolean offer(
+    @Override
+    public boolean offer(
         final DirectBuffer head,
         final int headLength,
         final DirectBuffer body,
@@ -74,6 +70,12 @@ final class ElasticStream implements AutoCloseable
         }
         return !isDraining && frameLength <= current.maxFrameLength() &&
             current.offer(head, headLength, body, bodyOffset, bodyLength);
+    }
+
+    @Override
+    public boolean isDelivered()
+    {
+        return current.isDelivered();
     }
 
     /** Continues to open or resize the stream. Must not run during {@link #offer}. */
@@ -107,7 +109,7 @@ final class ElasticStream implements AutoCloseable
         if (needed != termLength)
         {
             CloseHelper.close(next);
-            next = needed == current.termLength() ? null : opener.apply(needed);
+            next = needed == current.termLength() ? null : current.withTermLength(needed);
         }
     }
 

@@ -34,6 +34,8 @@ final class FrameSubscription implements AutoCloseable
     private FrameTaker taker;
     private int streamId;
     private int sessionId;
+    private boolean isRefused;
+    private boolean isOldestFirst;
 
     /**
      * Opens the subscription and waits until the driver has done so. Only for the start, because it blocks. The client
@@ -98,7 +100,8 @@ final class FrameSubscription implements AutoCloseable
     {
         streamId = header.streamId();
         sessionId = header.sessionId();
-        return taker.onFrame(buffer, offset, length) ? Action.CONTINUE : Action.ABORT;
+        isRefused = !taker.onFrame(buffer, offset, length);
+        return isRefused ? Action.ABORT : Action.CONTINUE;
     }
 
     /** Who sent the latest frame; null if it came through shared memory. */
@@ -110,7 +113,25 @@ final class FrameSubscription implements AutoCloseable
     int poll(final FrameTaker newTaker, final int fragmentLimit)
     {
         taker = newTaker;
-        return subscription.controlledPoll(fragments, fragmentLimit);
+        return isOldestFirst ? pollOldest(fragmentLimit) : subscription.controlledPoll(fragments, fragmentLimit);
+    }
+
+    /** Reads a stream only while all older ones are empty, so that a {@link GrowingPublication} stays in order. */
+    FrameSubscription oldestFirst()
+    {
+        isOldestFirst = true;
+        return this;
+    }
+
+    private int pollOldest(final int fragmentLimit)
+    {
+        int count = 0;
+        isRefused = false;
+        for (int i = 0; count == 0 && !isRefused && i < subscription.imageCount(); i++)
+        {
+            count = subscription.imageAtIndex(i).controlledPoll(fragments, fragmentLimit);
+        }
+        return count;
     }
 
     /** The local address and the port that the system chose; null while they are unknown. */

@@ -27,6 +27,8 @@ final class OutgoingStream implements AutoCloseable
 
     private final long[] counts = new long[SendResult.COUNT];
     private final RenewedPublication publications;
+    private final Aeron aeron;
+    private final int streamId;
     private final HostNames names;
     private final StreamTarget target;
     private final boolean isNamed;
@@ -50,6 +52,8 @@ final class OutgoingStream implements AutoCloseable
         final int streamId,
         final String option)
     {
+        this.aeron = aeron;
+        this.streamId = streamId;
         this.names = names;
         this.target = target;
         this.option = option;
@@ -59,6 +63,12 @@ final class OutgoingStream implements AutoCloseable
         termLength = target.termLength();
         maxFrameLength = TransportConfig.maxFrameLength(termLength);
         publications = new RenewedPublication(aeron, names, target, streamId, RENEW_AFTER_NS);
+    }
+
+    /** Begins to open another stream to the same target. It keeps the shorter datagrams that this one has needed. */
+    OutgoingStream withTermLength(final int newTermLength)
+    {
+        return new OutgoingStream(aeron, names, publications.target().withTermLength(newTermLength), streamId, option);
     }
 
     boolean offer(

@@ -173,6 +173,12 @@ final class RenewedPublication implements AutoCloseable
         return flow;
     }
 
+    /** For the owner: the current publication; null if none is open. */
+    ExclusivePublication publication()
+    {
+        return publication;
+    }
+
     /** For the owner: the target of the next publication. */
     StreamTarget target()
     {

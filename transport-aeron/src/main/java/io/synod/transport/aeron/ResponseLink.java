@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.Aeron;
@@ -28,29 +29,38 @@ public final class ResponseLink implements LinkSink, AutoCloseable
 
     private final long[] counts = new long[SendResult.COUNT];
     private final ClientIngress ingress;
-    private final RenewedPublication publications;
+    private final GrowingPublication publications;
     private final int termLength;
     private final int maxFrameLength;
     private final boolean isLocal;
     private final Runnable onClose;
+    private final String host;
+    private int mtuLength;
 
     /** Written by the thread of the ingress until the link is open, and then by the thread that offers. */
     private volatile boolean isFailed;
 
+    /** The host is the client's, which a target on a return route does not name. */
     ResponseLink(
         final ClientIngress ingress,
         final Aeron aeron,
         final HostNames names,
         final StreamTarget target,
+        final String host,
         final int streamId,
+        final Semaphore longTerms,
         final Runnable onClose)
     {
         this.onClose = onClose;
+        this.host = host;
+        mtuLength = target.mtuLength();
         this.ingress = ingress;
         isLocal = target.host() == null;
         termLength = target.termLength();
         maxFrameLength = TransportConfig.maxFrameLength(termLength);
-        publications = new RenewedPublication(aeron, names, target, streamId, RENEW_AFTER_NS);
+        publications = new GrowingPublication(
+            sized -> new RenewedPublication(aeron, names, sized, streamId, RENEW_AFTER_NS),
+            target, longTerms, aeron.context().nanoClock());
     }
 
     @Override
@@ -81,6 +91,11 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     int advance()
     {
         final int workCount = publications.advance();
+        if (workCount > 0 && publications.mtuLength() < mtuLength)
+        {
+            mtuLength = publications.mtuLength();
+            ingress.smallMtuHosts.add(host, System.nanoTime());
+        }
         if (publications.isRefused())
         {
             isFailed = true;

@@ -289,6 +289,12 @@ final class StreamFlow
         return Math.max(deliveredPosition, assumedPosition);
     }
 
+    /** For any thread: false if the receiver is of 0.0.3 or earlier, once it has echoed a probe after some data. */
+    boolean reportsDelivery()
+    {
+        return assumedPosition == 0;
+    }
+
     /** For any thread: whether the stream cannot continue, because one of its datagrams is too long for the path. */
     boolean isStuck()
     {

@@ -45,10 +45,10 @@ class ElasticStreamTest
     private void open()
     {
         stream = new ElasticStream(
-            termLength -> new OutgoingStream(client.driver.aeron(), HostNames.SYSTEM,
-                Channels.publication("127.0.0.1", members.address(0).port(), termLength, CONFIG),
+            new OutgoingStream(client.driver.aeron(), HostNames.SYSTEM,
+                Channels.publication("127.0.0.1", members.address(0).port(), MIB, CONFIG),
                 Channels.REQUESTS_STREAM_ID, "requestTermLength"),
-            () -> nowNs, MIB, CONFIG.requestTermLength());
+            () -> nowNs, CONFIG.requestTermLength());
     }
 
     private void send(final int length, final int number)

@@ -4,8 +4,11 @@ package io.synod.transport.aeron;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
+import io.aeron.ExclusivePublication;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.CachedNanoClock;
@@ -49,6 +52,9 @@ class WideAreaTest
     private PeerChannels receiver;
     /** If not null, frames are sent as a client sends them. */
     private ElasticStream requests;
+    /** If not null, frames are sent as a member sends them to a subscriber. */
+    private GrowingPublication commands;
+    private boolean isReading = true;
     /** If not null, receives in place of {@link #receiver}. */
     private FrameSubscriptions olderReceiver;
     private MemberAddresses members;
@@ -91,7 +97,7 @@ class WideAreaTest
     @AfterEach
     void close()
     {
-        CloseHelper.closeAll(olderReceiver, requests, sender, receiver, senderDriver, receiverDriver, link);
+        CloseHelper.closeAll(olderReceiver, requests, commands, sender, receiver, senderDriver, receiverDriver, link);
         assertEquals(List.of(), errors);
     }
 
@@ -106,11 +112,16 @@ class WideAreaTest
         {
             requests.advance();
         }
+        if (commands != null)
+        {
+            commands.advance();
+        }
         int work = 1;
         for (int i = 0; work > 0 && i < 100; i++)
         {
             sender.poll(this::onFrame, Member.LIMIT);
-            work = senderDriver.doWork() + link.poll(clock.nanoTime()) + receiverDriver.doWork() + receive();
+            work = senderDriver.doWork() + link.poll(clock.nanoTime()) + receiverDriver.doWork() +
+                (isReading ? receive() : 0);
         }
         longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
     }
@@ -138,10 +149,27 @@ class WideAreaTest
     private boolean offer(final int length)
     {
         frame.putInt(NUMBER_OFFSET, offered);
-        final boolean isTaken = requests == null ?
+        final boolean isTaken = commands != null ? offerCommands(length) : requests == null ?
             sender.offer(1, frame, length, frame, 0, 0) : requests.offer(frame, length, frame, 0, 0);
         offered += isTaken ? 1 : 0;
         return isTaken;
+    }
+
+    private boolean offerCommands(final int length)
+    {
+        final ExclusivePublication publication = commands.toSend();
+        return publication != null && publication.offer(frame, 0, length) > 0;
+    }
+
+    private void subscribe(final Semaphore permits)
+    {
+        final int streamId = Channels.clientsStreamId(7);
+        olderReceiver = new FrameSubscriptions(new FrameSubscription(receiverDriver.aeron(),
+            Channels.subscription("127.0.0.1", members.address(1).port()), streamId, "option").oldestFirst());
+        commands = new GrowingPublication(
+            target -> new RenewedPublication(senderDriver.aeron(), HostNames.SYSTEM, target, streamId, 1L << 50),
+            Channels.publication("127.0.0.1", link.port(), 1 << 20, CONFIG), permits, clock);
+        Await.until("a first frame", this::tick, () -> offer(100));
     }
 
     /** Runs for a time, saturating the stream with frames unless their length is 0. Returns the megabytes a second. */
@@ -215,9 +243,9 @@ class WideAreaTest
     void theTermsOfADistantClientGrowOnlyUnderLoad()
     {
         requests = new ElasticStream(
-            termLength -> new OutgoingStream(senderDriver.aeron(), HostNames.SYSTEM,
-                Channels.publication("127.0.0.1", link.port(), termLength, CONFIG), Channels.PEERS_STREAM_ID, "option"),
-            clock, 1 << 20, CONFIG.requestTermLength());
+            new OutgoingStream(senderDriver.aeron(), HostNames.SYSTEM,
+                Channels.publication("127.0.0.1", link.port(), 1 << 20, CONFIG), Channels.PEERS_STREAM_ID, "option"),
+            clock, CONFIG.requestTermLength());
         awaitStreams();
         shape(80, 1, 250);
         assertTrue(offer(16384));
@@ -229,6 +257,41 @@ class WideAreaTest
         final double rate = run(1, 16384);
         assertTrue(rate > 10, rate + " MB/s");
         assertAliveAndInOrder();
+    }
+
+    @Test
+    void theTermsOfADistantSubscriberGrowUnderLoadAndShrinkAgain()
+    {
+        final Semaphore permits = new Semaphore(0);
+        subscribe(permits);
+        shape(80, 0, 300);
+        run(1, 16384);
+        final double shortRate = run(1, 16384);
+        assertTrue(shortRate < 7, shortRate + " MB/s without a permit");
+
+        permits.release();
+        // The subscriber is slow, so both streams hold frames that it has not read.
+        Await.until("longer terms", () ->
+        {
+            isReading = clock.nanoTime() / TimeUnit.MILLISECONDS.toNanos(300) % 2 == 0;
+            tick();
+            offer(16384);
+        }, () -> commands.termLength() > 1 << 20);
+        isReading = false;
+        run(1, 16384);
+        isReading = true;
+        run(1, 16384);
+        final double rate = run(1, 16384);
+        assertTrue(rate > 20, rate + " MB/s");
+
+        Await.until("shorter terms", () ->
+        {
+            run(1, 0);
+            offer(100);
+        }, () -> commands.termLength() == 1 << 20);
+        run(1, 0);
+        assertEquals(1, permits.availablePermits());
+        assertEquals(IntStream.range(0, offered).boxed().toList(), numbers);
     }
 
     @Test

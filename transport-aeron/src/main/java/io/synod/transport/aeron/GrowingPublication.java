@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.aeron;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import io.aeron.ExclusivePublication;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * A {@link RenewedPublication} that has longer terms while its own would limit the throughput to a distant receiver,
+ * because only half a term can be in flight. Aeron cannot resize a term, so another publication takes over once it is
+ * connected and the previous one is delivered. The receiver must read the older of the two first.
+ * <p>
+ * The threads are those of {@link RenewedPublication}: the sender calls {@link #toSend()}, and the owner all else.
+ */
+final class GrowingPublication implements AutoCloseable
+{
+    /** Allows about 50 MB/s at a round trip of 80 ms. */
+    static final int FAR_TERM_LENGTH = 8 << 20;
+
+    /** The terms shrink after they were not needed for this time. It is also the pause after a failure to resize. */
+    static final long HOLD_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Tells the sender to use {@code next} as soon as {@code flow} has delivered all of {@code last}, if any. */
+    private record HandOver(RenewedPublication next, ExclusivePublication last, StreamFlow flow)
+    {
+    }
+
+    private final Function<StreamTarget, RenewedPublication> opener;
+    private final Semaphore permits;
+    private final NanoClock clock;
+    private final int shortTermLength;
+
+    private RenewedPublication current;
+    /** Null unless {@link #current} is being replaced. */
+    private RenewedPublication next;
+    private boolean hasPermit;
+    private long neededNs;
+    private long resizeAtNs;
+
+    /** Written by the owner; null unless {@link #next} is connected. */
+    private volatile HandOver handOver;
+    /** Written by the sender. */
+    private volatile RenewedPublication inUse;
+
+    /** Begins to open the target. Longer terms take one of the permits, which limit the memory of all streams. */
+    GrowingPublication(
+        final Function<StreamTarget, RenewedPublication> opener,
+        final StreamTarget target,
+        final Semaphore permits,
+        final NanoClock clock)
+    {
+        this.opener = opener;
+        this.permits = permits;
+        this.clock = clock;
+        shortTermLength = target.termLength();
+        resizeAtNs = clock.nanoTime();
+        current = opener.apply(target);
+        inUse = current;
+    }
+
+    /** For the sender: the publication to use now; null if none is open, or the previous one is not delivered yet. */
+    ExclusivePublication toSend()
+    {
+        final HandOver due = handOver;
+        if (due != null && due.next != inUse)
+        {
+            if (due.last != null && inUse.toSend() == due.last && due.last.isConnected() &&
+                due.last.position() > due.flow.deliveredPosition())
+            {
+                return null;
+            }
+            inUse = due.next;
+        }
+        return inUse.toSend();
+    }
+
+    /** Continues to open, renew or resize the publication. */
+    int advance()
+    {
+        final int workCount = current.advance();
+        if (next != null)
+        {
+            return workCount + next.advance() + replace();
+        }
+        final StreamFlow flow = current.flow();
+        if (hasPermit)
+        {
+            shrinkIfUnused(flow);
+        }
+        else if (flow != null && flow.path.isFar() && shortTermLength < FAR_TERM_LENGTH && flow.reportsDelivery() &&
+            inFlight(flow) >= shortTermLength / 4 && clock.nanoTime() - resizeAtNs >= 0 && permits.tryAcquire())
+        {
+            hasPermit = true;
+            resize(FAR_TERM_LENGTH);
+        }
+        return workCount;
+    }
+
+    private void shrinkIfUnused(final StreamFlow flow)
+    {
+        final long nowNs = clock.nanoTime();
+        if (flow != null && inFlight(flow) >= shortTermLength / 8)
+        {
+            neededNs = nowNs;
+        }
+        else if (nowNs - neededNs >= HOLD_NS && nowNs - resizeAtNs >= 0)
+        {
+            resize(shortTermLength);
+        }
+    }
+
+    private static long inFlight(final StreamFlow flow)
+    {
+        return flow.sentPosition() - flow.deliveredPosition();
+    }
+
+    private void resize(final int termLength)
+    {
+        next = opener.apply(current.target().withTermLength(termLength));
+        resizeAtNs = clock.nanoTime() + HOLD_NS;
+    }
+
+    private int replace()
+    {
+        if (inUse == next)
+        {
+            current.close();
+            current = next;
+            neededNs = clock.nanoTime();
+        }
+        else if (handOver != null)
+        {
+            return 0;
+        }
+        else if (next.flow() != null)
+        {
+            final StreamFlow flow = current.flow();
+            handOver = new HandOver(next, flow == null ? null : current.publication(), flow);
+            return 1;
+        }
+        else if (clock.nanoTime() - resizeAtNs < 0)
+        {
+            return 0;
+        }
+        else
+        {
+            // One of the two ends lacks the memory.
+            next.close();
+            resizeAtNs = clock.nanoTime() + HOLD_NS;
+        }
+        handOver = null;
+        next = null;
+        if (termLength() == shortTermLength)
+        {
+            releasePermit();
+        }
+        return 1;
+    }
+
+    private void releasePermit()
+    {
+        permits.release(hasPermit ? 1 : 0);
+        hasPermit = false;
+    }
+
+    int mtuLength()
+    {
+        return current.target().mtuLength();
+    }
+
+    int termLength()
+    {
+        return current.target().termLength();
+    }
+
+    boolean isOpen()
+    {
+        return current.isOpen();
+    }
+
+    /** Whether none is open, and opening one has failed at least once. */
+    boolean isRefused()
+    {
+        return current.isRefused();
+    }
+
+    /** Call this after the sender has stopped. */
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(current, next);
+        next = null;
+        releasePermit();
+    }
+}
