@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 final class LostCommandTest
 {
     private static final int LENGTH = 1_000_000;
-    private static final long STEP_MS = 10;
+    private static final int STEP_MS = 10;
 
     private final Said said = new Said();
     private final ClientCore core = new ClientCore(said, ClientTimes.defaults(), Members.NOBODY, 8, 1 << 21, LENGTH, 9);
@@ -43,9 +43,9 @@ final class LostCommandTest
         core.work();
     }
 
-    private long millisUntilResent()
+    private int millisUntilResent()
     {
-        long millis = 0;
+        int millis = 0;
         while (!said.take().contains("0: append 7 1") && millis < 60_000)
         {
             step();

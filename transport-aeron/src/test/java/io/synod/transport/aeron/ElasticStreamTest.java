@@ -55,7 +55,7 @@ class ElasticStreamTest
     {
         final byte[] frame = new byte[length];
         frame[0] = (byte)number;
-        Await.until("frame " + number + " is sent", this::work, () -> Client.offer(stream::offer, frame));
+        Await.until("frame " + number + " is sent", this::work, () -> Client.offer(stream, frame));
     }
 
     private void endPeriod()
@@ -119,7 +119,7 @@ class ElasticStreamTest
         open();
         member.requestsInbox.capacity = 0;
         IntStream.range(0, 10).forEach(number -> send(1_000, number));
-        assertFalse(Client.offer(stream::offer, new byte[MIB]));
+        assertFalse(Client.offer(stream, new byte[MIB]));
         send(MIB, 10);
 
         member.requestsInbox.capacity = Integer.MAX_VALUE;
