@@ -61,4 +61,53 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- Active whenever the parent's profile of this name is. -->
+            <id>full</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- For OtherLibrariesTest: the oldest usable Agrona, and two unusable libraries. -->
+                                <id>other-libraries</id>
+                                <phase>generate-test-resources</phase>
+                                <goals>
+                                    <goal>copy</goal>
+                                </goals>
+                                <configuration>
+                                    <outputDirectory>${project.build.directory}/other-libraries</outputDirectory>
+                                    <artifactItems>
+                                        <artifactItem>
+                                            <groupId>org.agrona</groupId>
+                                            <artifactId>agrona</artifactId>
+                                            <version>2.4.1</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>org.agrona</groupId>
+                                            <artifactId>agrona</artifactId>
+                                            <version>1.22.0</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>io.aeron</groupId>
+                                            <artifactId>aeron-driver</artifactId>
+                                            <version>1.50.0</version>
+                                        </artifactItem>
+                                    </artifactItems>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

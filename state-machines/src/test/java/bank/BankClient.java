@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 
 /** Transfers money and reads a balance. Usage: BankClient MEMBERS. */
@@ -17,7 +16,7 @@ public final class BankClient
 
     public static void main(final String[] args) throws Exception
     {
-        try (OrderedLog log = SynodClient.connect(ClientConfig.defaults(args[0])))
+        try (OrderedLog log = SynodClient.builder(args[0]).connect())
         {
             final byte[] left = log.submit(Requests.transfer(0, 1, 30)).orTimeout(30, TimeUnit.SECONDS).get();
             System.out.println("account 0 has " + Requests.number(left));

@@ -375,8 +375,7 @@ public final class DiskStorage implements Storage
         {
             return true;
         }
-        final String words = String.valueOf(refused.getMessage());
-        if (words.contains("No space left") || words.contains("quota exceeded"))
+        if (SystemErrors.isDiskFull(refused))
         {
             return true;
         }

@@ -28,6 +28,11 @@ final class SpareDescriptors
 
     private static final Deque<FileChannel> KEPT = new ArrayDeque<>();
 
+    static
+    {
+        SystemErrors.load();
+    }
+
     private SpareDescriptors()
     {
     }
@@ -48,7 +53,7 @@ final class SpareDescriptors
             }
             catch (final FileSystemException ex)
             {
-                if (!String.valueOf(ex.getReason()).contains("Too many open files") || !giveUpOne())
+                if (!SystemErrors.isOutOfDescriptors(ex.getReason()) || !giveUpOne())
                 {
                     throw ex;
                 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.machine;
 
+import io.synod.journal.SystemErrors;
+
 /** Says what to do about an {@link OutOfMemoryError}. */
 public final class MemoryAdvice
 {
@@ -13,14 +15,13 @@ public final class MemoryAdvice
     /** The reason of an error, and the option that helps. */
     public static String of(final Throwable error)
     {
-        final String text = error == null ? "" : String.valueOf(error.getMessage());
-        if (text.contains("native thread"))
+        if (SystemErrors.isOutOfThreads(error))
         {
             return "this process cannot create another thread: raise its limit of threads (ulimit -u, TasksMax) or " +
                 "memory";
         }
         final long heap = Runtime.getRuntime().maxMemory() / MIB;
-        if (text.contains("direct buffer"))
+        if (SystemErrors.isOutOfDirectMemory(error))
         {
             return "this process is out of direct (off-heap) memory: start java with a larger " +
                 "-XX:MaxDirectMemorySize; the default is " + heap + "m";

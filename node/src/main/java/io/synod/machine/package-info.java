@@ -9,7 +9,7 @@
  *       \---&gt; HostedState ---&gt; ReplicatedStateMachine.Snapshot
  * </pre>
  *
- * May import: io.synod's interfaces, feed, protocol.
+ * May import: io.synod's interfaces, feed, protocol, and {@code SystemErrors} of the journal.
  */
 @Internal
 package io.synod.machine;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.synod.desk.DeskConfig;
+import io.synod.journal.SystemErrors;
 
 /**
  * The file descriptors of this process, which are limited. Each client takes one, because it gets its answers through a
@@ -17,9 +18,6 @@ final class OpenFiles
 {
     /** For the files of the journal and of snapshots, and for clients that are told that there is no room for them. */
     private static final int RESERVE = 48;
-
-    /** In the words of the system, and of Java. */
-    private static final String REFUSAL = "Too many open files";
 
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -51,7 +49,7 @@ final class OpenFiles
     /** Whether an operation failed because there are no descriptors. */
     static boolean isCauseOf(final String refusal)
     {
-        return refusal.contains(REFUSAL);
+        return SystemErrors.isOutOfDescriptors(refusal);
     }
 
     /** As many clients as there are descriptors for, if that is less than the configuration allows. */

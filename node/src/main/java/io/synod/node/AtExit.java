@@ -12,7 +12,7 @@ import io.synod.transport.aeron.Daemon;
  * non-daemon thread finishes. Without it, an exit looks like a crash to other processes, which must wait for this
  * process's leases to expire and for its member to time out.
  * <pre>{@code
- * SynodClient client = SynodClient.connect(config);
+ * SynodClient client = SynodClient.builder(members).connect();
  * Store store = Store.on(client);
  * SingletonJob job = SingletonJob.start(store, "nightly", leadership -> work());
  * AtExit.close(job, store, client);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.lang.System.Logger.Level;
+
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.ConfigException;
@@ -32,6 +34,22 @@ final class JvmFlags
                 "</argLine> in maven-surefire-plugin, or jvmArgs '" + flag.replace(' ', '=') +
                 "' in Gradle's test task. An executable jar can instead have 'Add-Opens: java.base/" + PACKAGE +
                 "' in its manifest");
+        }
+    }
+
+    /**
+     * Logs what {@link #check} would throw. A state machine with a buffer fails in its constructor, before the node
+     * starts, and a builder that only validates options does not need the flag.
+     */
+    static void logIfMissing()
+    {
+        try
+        {
+            check();
+        }
+        catch (final ConfigException ex)
+        {
+            System.getLogger("io.synod").log(Level.ERROR, ex.getMessage());
         }
     }
 }

@@ -69,6 +69,7 @@ public final class SynodClient extends FutureLog
      */
     public static SynodClient connect(final ClientConfig config)
     {
+        LibraryVersions.check();
         JvmFlags.check();
         return new SynodClient(config);
     }

@@ -17,8 +17,8 @@ import io.synod.CommandHandler;
 import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
-import io.synod.annotation.Internal;
 import io.synod.SynodException;
+import io.synod.annotation.Internal;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
@@ -98,6 +98,7 @@ public final class SynodNode extends FutureLog
      */
     public static NodeBuilder builder(final int memberId, final String members, final Path dataDirectory)
     {
+        JvmFlags.logIfMissing();
         return new NodeBuilder(memberId, members, dataDirectory);
     }
 
@@ -143,6 +144,7 @@ public final class SynodNode extends FutureLog
      */
     public static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine)
     {
+        LibraryVersions.check();
         JvmFlags.check();
         final NodeConfig config = setup.config();
         final MemberPages pages = setup.http().isEmpty() ? null : openPages(setup);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
+import io.synod.journal.SystemErrors;
+
 /**
  * The fault of a node that could not read or write a file in memory (SIGBUS). The JVM's error, which is the cause, does
  * not say so. Made ahead like {@link HeapFault}: the file may be that of the error log.
@@ -20,7 +22,6 @@ final class MappingFault extends InternalError
     /** Whether an error of the JVM is about mapped memory. */
     static boolean isMeantBy(final Throwable error)
     {
-        return error instanceof InternalError && error.getMessage() != null &&
-            error.getMessage().contains("unsafe memory access");
+        return error instanceof InternalError internal && SystemErrors.isMappingFault(internal);
     }
 }

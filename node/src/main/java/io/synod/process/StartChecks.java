@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 import io.synod.journal.DiskStorage;
+import io.synod.journal.SystemErrors;
 import io.synod.member.MemberConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
@@ -119,7 +120,7 @@ final class StartChecks
         }
         catch (final SocketException ex)
         {
-            final boolean isInUse = String.valueOf(ex.getMessage()).contains("already in use");
+            final boolean isInUse = SystemErrors.isAddressInUse(ex);
             throw new ConfigException(Prospect.LATER, isInUse ?
                 "address already in use: " + option + ": another process has UDP port " + own.port() +
                     "; stop it, or choose another port" + (own.isApart() ? "" : ", on all members") :

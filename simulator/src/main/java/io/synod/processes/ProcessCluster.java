@@ -14,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
@@ -85,7 +84,7 @@ public final class ProcessCluster implements AutoCloseable
         return members.size();
     }
 
-    /** Returns the member list for a {@link ClientConfig}, as {@code 0=127.0.0.1:port,...}. */
+    /** Returns the member list for {@link SynodClient#builder}, as {@code 0=127.0.0.1:port,...}. */
     public String members()
     {
         return addresses;
@@ -94,7 +93,7 @@ public final class ProcessCluster implements AutoCloseable
     /** Opens a client of this cluster. Closing the cluster also closes the client. */
     public SynodClient newClient()
     {
-        final SynodClient client = SynodClient.connect(ClientConfig.defaults(addresses));
+        final SynodClient client = SynodClient.builder(addresses).connect();
         clients.add(client);
         return client;
     }

@@ -20,7 +20,7 @@ import io.synod.store.engine.Lease;
 /**
  * The state machine behind {@link Store}. Each member of the cluster hosts one:
  * <pre>{@code
- * SynodNode.launch(config, new StoreMachine());
+ * SynodNode.builder(memberId, members, directory).stateMachine(new StoreMachine()).start();
  * }</pre>
  */
 public final class StoreMachine implements ReplicatedStateMachine

@@ -3,7 +3,11 @@ package io.synod.tools;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 
 /** The house rules that look at one file. Each says what to do instead; none can be suppressed. */
 final class HouseRules
@@ -23,6 +27,13 @@ final class HouseRules
 
     private static final Pattern GATED_REPLY = Pattern.compile("(\\.|::)\\s*send(Promise|Accepted)\\b");
 
+    private static final String ERROR_TEXT = "\\bget(Message|LocalizedMessage|Description|Reason)\\(\\)";
+    private static final String COMPARISON = "\\.(equals|equalsIgnoreCase|contains|startsWith|endsWith|matches)\\(";
+    private static final Pattern COMPARED_TEXT =
+        Pattern.compile(ERROR_TEXT + "\\)?\\s*" + COMPARISON + "|" + COMPARISON + "[\\w.()]*" + ERROR_TEXT);
+    /** They classify errors of other systems, which have no type or code. */
+    private static final Set<String> MAY_COMPARE_TEXT = Set.of("SystemErrors.java", "ErrorTexts.java");
+
     private HouseRules()
     {
     }
@@ -33,6 +44,11 @@ final class HouseRules
         if (file.isJava())
         {
             findings.addAll(ofJava(file));
+        }
+        if (file.isMain() && file.isJava() && !MAY_COMPARE_TEXT.contains(file.fileName()))
+        {
+            findings.addAll(file.findAll(COMPARED_TEXT, "an error recognized by its text",
+                "use SynodFailure.reason(); for an error of the system, add a method to SystemErrors"));
         }
         if (file.isTest())
         {

@@ -48,6 +48,9 @@ class HouseRulesTest
         "a word of another glossary       | journal.commit();",
         "a reply that vouches for state   | outbox.sendPromise(from, ballot);",
         "a reply that vouches for state   | outbox .sendAccepted(from, ballot);",
+        "an error recognized by its text  | return ex.getMessage().contains(FULL);",
+        "an error recognized by its text  | return String.valueOf(ex.getMessage()).endsWith(FULL);",
+        "an error recognized by its text  | return FULL.equals(causeOf(ex).getMessage());",
         "unfinished work                  | int i; // TODO later",
     })
     void catchesInTheCore(final String rule, final String badLine)

@@ -40,7 +40,9 @@ import io.synod.tree.TreeView;
  * Serves the ZooKeeper protocol from the tree of a member in the same process:
  * <pre>{@code
  * TreeMachine tree = new TreeMachine();
- * try (SynodNode node = SynodNode.launch(ZooKeeperGateway.withLongRequests(config), ZooKeeperGateway.host(tree));
+ * try (SynodNode node = SynodNode.builder(memberId, members, directory).stateMachine(ZooKeeperGateway.host(tree))
+ *         .option("limits.maxCommandLength", "1600k").option("limits.maxBatchLength", "1604k") // for 1 MiB requests
+ *         .start();
  *     ZooKeeperGateway gateway = ZooKeeperGateway.start(GatewayConfig.listen(address), node, tree))
  * {
  *     ...

@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 
+import io.synod.etcd.http.ErrorTexts;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cluster.Exit;
 import io.synod.tools.cluster.ToolCommand;
@@ -40,7 +41,7 @@ final class Endpoints
     /** Says why a call has failed, and returns the exit code for it. */
     static int complain(final ToolCommand command, final String endpoint, final StatusRuntimeException ex)
     {
-        if (String.valueOf(ex.getStatus().getDescription()).endsWith("user name is empty"))
+        if (ErrorTexts.lacksUser(ex))
         {
             return command.complain("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
         }

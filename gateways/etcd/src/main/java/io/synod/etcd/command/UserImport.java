@@ -24,6 +24,7 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
+import io.synod.etcd.http.ErrorTexts;
 import io.synod.etcd.snapshot.EtcdUsers;
 import io.synod.protocol.ConfigException;
 
@@ -94,7 +95,7 @@ record UserImport(Channel channel, String endpoint)
             {
                 throw ex;
             }
-            if (ex.getMessage().contains("hashedPassword"))
+            if (ErrorTexts.rejectsHash(ex))
             {
                 return;
             }

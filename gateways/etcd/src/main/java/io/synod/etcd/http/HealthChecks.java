@@ -16,7 +16,6 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
-import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -29,7 +28,6 @@ final class HealthChecks
 {
     /** A caller that checks a member that is cut off should go on elsewhere rather than wait. */
     private static final long SECONDS = 2;
-    private static final String NO_USER = "etcdserver: user name is empty";
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
     private static final String LOCAL_READ = "serializable_read";
@@ -121,7 +119,7 @@ final class HealthChecks
             public void onError(final Throwable ex)
             {
                 // It has no name, and the cluster has answered that it needs one.
-                answered.complete(NO_USER.equals(Status.fromThrowable(ex).getDescription()));
+                answered.complete(ErrorTexts.lacksUser(ex));
             }
 
             @Override

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.etcd.http;
+
+import io.grpc.Status;
+
+/**
+ * Recognizes errors in responses of the etcd API. That protocol identifies an error only by its text, since many share
+ * one gRPC code, so this is the one place that compares it.
+ */
+public final class ErrorTexts
+{
+    private ErrorTexts()
+    {
+    }
+
+    /** Whether a call failed because authentication is enabled and it named no user. */
+    public static boolean lacksUser(final Throwable error)
+    {
+        return String.valueOf(Status.fromThrowable(error).getDescription()).endsWith("user name is empty");
+    }
+
+    /** Whether a gateway rejected a password hash. Those of 0.0.3 ignore hashes. */
+    public static boolean rejectsHash(final Throwable error)
+    {
+        return String.valueOf(Status.fromThrowable(error).getDescription()).contains("hashedPassword");
+    }
+}

@@ -1,0 +1,335 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.handle.Closing;
+import io.synod.node.ClientBuilder;
+import io.synod.node.NodeBuilder;
+import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
+import io.synod.protocol.ConfigException;
+import io.synod.testkit.LoopbackPorts;
+
+/**
+ * A cluster for unit tests, whose members run in this JVM on free loopback ports and in temporary directories.
+ * <pre>{@code
+ * try (LocalCluster cluster = LocalCluster.start(3))
+ * {
+ *     SynodClient client = cluster.newClient();
+ *     client.append(command).get();
+ *     cluster.stop(cluster.awaitLeader());
+ *     client.append(command).get();             // another member leads
+ * }
+ * }</pre>
+ * Members do not wait for fsync. Any thread may call the methods. To kill or pause members, or to cut their links, use
+ * {@link io.synod.processes.ProcessCluster}.
+ */
+public final class LocalCluster implements AutoCloseable
+{
+    private static final int MAX_MEMBERS = 64;
+    private static final long TIMEOUT_SECONDS = 60;
+    private static final int NO_LEADER = -1;
+
+    private final Map<String, String> options;
+    /** Null if the members host no state machine. */
+    private final Supplier<? extends ReplicatedStateMachine> machines;
+    private final String members;
+    private final Path directory;
+    /** Null for a member that is stopped. */
+    private final SynodNode[] nodes;
+    private final List<SynodClient> clients = new ArrayList<>();
+    private boolean isClosed;
+
+    private LocalCluster(final Builder plan)
+    {
+        options = new LinkedHashMap<>(plan.options);
+        machines = plan.machines;
+        nodes = new SynodNode[plan.size];
+        final int[] ports = LoopbackPorts.find(plan.size);
+        if (ports.length < plan.size)
+        {
+            throw new ConfigException(ConfigException.Prospect.LATER, "only " + ports.length + " loopback ports from " +
+                LoopbackPorts.FIRST + " to " + LoopbackPorts.LIMIT + " are free: close other clusters");
+        }
+        members = IntStream.range(0, plan.size)
+            .mapToObj(memberId -> memberId + "=127.0.0.1:" + ports[memberId]).collect(Collectors.joining(","));
+        try
+        {
+            directory = Files.createTempDirectory("synod-cluster-");
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException("cannot create a directory in java.io.tmpdir", ex);
+        }
+    }
+
+    /**
+     * Starts a cluster without a state machine, and waits until it has a leader.
+     *
+     * @param size the number of members. One is the fastest; three survive the loss of one.
+     * @return a running cluster, which the caller must close.
+     */
+    public static LocalCluster start(final int size)
+    {
+        return builder(size).start();
+    }
+
+    /**
+     * Returns a builder, for a cluster with a state machine or with options.
+     *
+     * @param size the number of members.
+     */
+    public static Builder builder(final int size)
+    {
+        if (size < 1 || size > MAX_MEMBERS)
+        {
+            throw new IllegalArgumentException("size=" + size + " must be from 1 to " + MAX_MEMBERS);
+        }
+        return new Builder(size);
+    }
+
+    /** Returns the number of members. Their ids count from 0. */
+    public int size()
+    {
+        return nodes.length;
+    }
+
+    /** Returns the members, as {@link SynodClient#builder} takes them. */
+    public String members()
+    {
+        return members;
+    }
+
+    /**
+     * Returns a running member. After a restart it is a new object.
+     *
+     * @throws SynodException if the member is stopped.
+     */
+    public synchronized SynodNode node(final int memberId)
+    {
+        refuseIfClosed();
+        final SynodNode node = nodes[Objects.checkIndex(memberId, nodes.length)];
+        if (node == null)
+        {
+            throw new SynodException(Reason.CLOSED, "member " + memberId + " is stopped: restart it first");
+        }
+        return node;
+    }
+
+    /** Opens a client with the cluster's name and key file. Closing the cluster also closes the client. */
+    public synchronized SynodClient newClient()
+    {
+        refuseIfClosed();
+        final ClientBuilder builder = SynodClient.builder(members);
+        Stream.of("clusterName", "keys").filter(options::containsKey)
+            .forEach(name -> builder.option(name, options.get(name)));
+        final SynodClient client = builder.connect();
+        clients.add(client);
+        return client;
+    }
+
+    /** Shuts a member down cleanly, unless it is stopped already. Its directory stays, for {@link #restart}. */
+    public void stop(final int memberId)
+    {
+        final SynodNode node;
+        synchronized (this)
+        {
+            node = nodes[Objects.checkIndex(memberId, nodes.length)];
+        }
+        if (node != null)
+        {
+            // Without the lock, because this waits for handlers, which may be using the cluster.
+            node.close();
+            forget(memberId, node);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Another thread may have restarted the member.
+    private synchronized void forget(final int memberId, final SynodNode node)
+    {
+        if (nodes[memberId] == node)
+        {
+            nodes[memberId] = null;
+        }
+    }
+
+    /**
+     * Starts a member again from its directory, with a new state machine. Stops it first if it is running. Does not
+     * wait for a leader; see {@link #awaitLeader}.
+     *
+     * @return the new node.
+     */
+    public SynodNode restart(final int memberId)
+    {
+        stop(memberId);
+        return launch(memberId);
+    }
+
+    private synchronized SynodNode launch(final int memberId)
+    {
+        refuseIfClosed();
+        final NodeBuilder builder = SynodNode.builder(memberId, members, directory.resolve("member" + memberId));
+        options.forEach(builder::option);
+        if (machines != null)
+        {
+            builder.stateMachine(machines.get());
+        }
+        nodes[memberId] = builder.start();
+        return nodes[memberId];
+    }
+
+    /**
+     * Waits until a majority is running, and all running members follow the same running leader.
+     *
+     * @return the leader's id.
+     * @throws SynodException if that takes more than a minute, a member has stopped because of a fault, or this thread
+     *                        is interrupted, in which case its interrupt status stays set.
+     */
+    public int awaitLeader()
+    {
+        final long startNs = System.nanoTime();
+        int leader = leader();
+        while (leader == NO_LEADER)
+        {
+            if (System.nanoTime() - startNs >= TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS))
+            {
+                throw new SynodException(Reason.NO_LEADER, "the cluster has no leader after " + TIMEOUT_SECONDS +
+                    " s: check that a majority of its " + size() + " members is running");
+            }
+            try
+            {
+                TimeUnit.MILLISECONDS.sleep(2);
+            }
+            catch (final InterruptedException ex)
+            {
+                Thread.currentThread().interrupt();
+                throw new SynodException(Reason.INTERRUPTED, "interrupted while waiting for a leader", ex);
+            }
+            leader = leader();
+        }
+        return leader;
+    }
+
+    private synchronized int leader()
+    {
+        refuseIfClosed();
+        final List<SynodNode> running = Arrays.stream(nodes).filter(Objects::nonNull).toList();
+        for (final SynodNode node : running)
+        {
+            if (node.fault() != null)
+            {
+                throw new SynodException(Reason.FAULTED, "member " + node.config().memberId() +
+                    " has stopped because of a fault: " + node.fault().getMessage(), node.fault());
+            }
+        }
+        final int[] leaders = running.stream().mapToInt(SynodNode::leaderMemberId).distinct().toArray();
+        final boolean isAgreed = running.size() > nodes.length / 2 && leaders.length == 1 &&
+            leaders[0] != NO_LEADER && leaders[0] < nodes.length && nodes[leaders[0]] != null;
+        return isAgreed ? leaders[0] : NO_LEADER;
+    }
+
+    private void refuseIfClosed()
+    {
+        if (isClosed)
+        {
+            throw new SynodException(Reason.CLOSED, "the cluster was closed");
+        }
+    }
+
+    /** Closes all clients and members, and deletes their files. Closing again has no effect. */
+    @Override
+    public void close()
+    {
+        final List<AutoCloseable> parts = new ArrayList<>();
+        synchronized (this)
+        {
+            if (isClosed)
+            {
+                return;
+            }
+            isClosed = true;
+            parts.addAll(clients);
+            Arrays.stream(nodes).filter(Objects::nonNull).forEach(parts::add);
+        }
+        parts.add(() -> IoUtil.delete(directory.toFile(), false));
+        Closing.closeAll(parts.toArray(new AutoCloseable[0]));
+    }
+
+    /** Configures a cluster before it starts. */
+    public static final class Builder
+    {
+        private final int size;
+        private final Map<String, String> options = new LinkedHashMap<>();
+        private Supplier<? extends ReplicatedStateMachine> machines;
+
+        private Builder(final int size)
+        {
+            this.size = size;
+            options.put("durability", "WRITTEN");
+            options.put("segmentLength", "16m");
+        }
+
+        /**
+         * Hosts a state machine on every member.
+         *
+         * @param factory returns a new instance for each startup of a member, as {@code Bank::new} does.
+         */
+        public Builder stateMachine(final Supplier<? extends ReplicatedStateMachine> factory)
+        {
+            machines = Objects.requireNonNull(factory, "factory must not be null");
+            return this;
+        }
+
+        /** Sets an option on all members, as {@link NodeBuilder#option} does. */
+        public Builder option(final String name, final String value)
+        {
+            options.put(Objects.requireNonNull(name, "name must not be null"),
+                Objects.requireNonNull(value, "value must not be null"));
+            return this;
+        }
+
+        /**
+         * Starts all members, and waits until they have a leader. If that fails, nothing is left behind.
+         *
+         * @return a running cluster, which the caller must close.
+         * @throws ConfigException if an option is invalid, or the JVM was started without a required flag.
+         * @throws SynodException  as for {@link LocalCluster#awaitLeader}.
+         */
+        public LocalCluster start()
+        {
+            final LocalCluster cluster = new LocalCluster(this);
+            try
+            {
+                IntStream.range(0, size).forEach(cluster::launch);
+                cluster.awaitLeader();
+                return cluster;
+            }
+            catch (final Throwable ex)
+            {
+                CloseHelper.close(ex::addSuppressed, cluster);
+                throw ex;
+            }
+        }
+    }
+}
