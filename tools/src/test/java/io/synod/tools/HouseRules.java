@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
-
 /** The house rules that look at one file. Each says what to do instead; none can be suppressed. */
 final class HouseRules
 {
