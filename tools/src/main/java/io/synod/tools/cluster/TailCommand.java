@@ -3,6 +3,7 @@ package io.synod.tools.cluster;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -11,10 +12,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import io.synod.Start;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
+import io.synod.protocol.SubscriptionDescriptor;
 
 /** Prints the commands of the log. */
 @Command(
@@ -29,9 +32,11 @@ import io.synod.node.SynodClient;
         "Example:",
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod tail --from 100 --limit 10 --members $M",
+        "  synod tail --since 10m --follow --members $M",
+        "  synod tail --name audit --members $M",
         "",
-        "Exit codes: 0 all commands were printed; 1 the members stopped responding, or the next command was " +
-            "truncated; 2 usage error; 3 no member responds."
+        "Exit codes: 0 all commands were printed; 1 the members stopped responding, the next command was " +
+            "truncated, or the cluster could not find or save the position; 2 usage error; 3 no member responds."
     })
 public final class TailCommand extends ToolCommand implements Callable<Integer>
 {
@@ -45,7 +50,23 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
         names = "--from",
         paramLabel = "N",
         description = "Starts at this sequence number. Default: first, which is 1 unless the log was truncated.")
-    private String from = FIRST;
+    private String from;
+
+    @Option(
+        names = "--since",
+        paramLabel = "TIME",
+        converter = SinceOption.class,
+        description = "Starts at the first command at or after a time (2026-03-01T14:30:00Z), or from a duration " +
+            "ago (30s, 10m, 2h, 7d).")
+    private Instant since;
+
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "Resumes where the named subscription stopped, and saves its position. --since applies only " +
+            "to a new name; --from can also skip forward. The name holds back truncation until you remove it with " +
+            "'synod subscriptions remove'.")
+    private String name;
 
     @Option(names = "--follow", description = "Keeps printing new commands until you press Ctrl-C.")
     private boolean isFollowing;
@@ -69,6 +90,15 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
     {
         final long fromSequence = fromSequence();
         checkAtLeastOne("--limit", limit);
+        if (from != null && since != null)
+        {
+            throw mistake("--from and --since both set the start: use one of them");
+        }
+        if (name != null && !name.matches("[!-~]{1," + SubscriptionDescriptor.MAX_NAME_LENGTH + "}"))
+        {
+            throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
+                " printable ASCII characters and no spaces");
+        }
         final ClientConfig config = cluster.toConfig();
         try (StopSignal stop = new StopSignal())
         {
@@ -86,7 +116,7 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
 
     private long fromSequence()
     {
-        if (FIRST.equals(from))
+        if (from == null || FIRST.equals(from))
         {
             return TailRun.FIRST_KEPT;
         }
@@ -131,13 +161,20 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
 
     private int print(
         final ClientConfig config, final long fromSequence, final long endSequence, final StopSignal stop)
+        throws InterruptedException
     {
         final PrintWriter out = Output.buffered(out());
         final CommandPrinter printer = isJsonWanted ? CommandPrinter.json(out) : CommandPrinter.text(out);
         try (SynodClient client = SynodClient.connect(config))
         {
-            return new TailRun(client, printer, out, this::complain, stop::isAsked, timeoutNs, isFollowing)
-                .run(fromSequence, limit, endSequence);
+            final TailRun run =
+                new TailRun(client, printer, out, this::complain, stop::isAsked, timeoutNs, isFollowing);
+            if (name != null)
+            {
+                return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);
+            }
+            return since == null ?
+                run.run(fromSequence, limit, endSequence) : run.runFrom(Start.time(since), limit, endSequence);
         }
         finally
         {

@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -11,7 +19,9 @@ import org.agrona.concurrent.IdleStrategy;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
 
 /**
  * Prints the commands of a log up to an end, which may be far away. {@code out} says when its reader is gone, and
@@ -37,52 +47,169 @@ record TailRun(
      * Prints at most {@code limit} commands from a sequence on, which may be {@link #FIRST_KEPT}. Unless it follows, it
      * ends at {@code endSequence}, the last command that is decided.
      */
-    int run(final long fromSequence, final long limit, final long endSequence)
+    int run(final long fromSequence, final long limit, final long endSequence) throws InterruptedException
     {
         long from = Math.max(1, fromSequence);
         while (true)
         {
-            final long wanted = limit < Long.MAX_VALUE - from ? from + limit - 1 : Long.MAX_VALUE;
             try (Subscription subscription = log.subscribe(from, printer))
             {
-                return print(subscription, isFollowing ? wanted : Math.min(endSequence, wanted));
+                return print(subscription, limit, endSequence);
             }
             catch (final LogTruncatedException ex)
             {
-                final long first = ex.firstSequence();
                 final boolean isPrinted = ex.wantedSequence() > from;
                 if (fromSequence != FIRST_KEPT || isPrinted)
                 {
-                    complaints.accept("command " + ex.wantedSequence() +
-                        " is no longer in the log, which begins with " + first + ": use --from " + first);
-                    return Exit.FINDING;
+                    return reportGap(ex);
                 }
-                from = first;
+                from = ex.firstSequence();
                 complaints.accept("the log begins with command " + from + ": earlier commands were truncated");
             }
         }
     }
 
-    private int print(final Subscription subscription, final long throughSequence)
+    /** Like {@link #run}, from a start that has to be looked up. */
+    int runFrom(final Start start, final long limit, final long endSequence) throws InterruptedException
     {
+        return withSubscription(() -> log.subscribe(start, printer), open -> print(open, limit, endSequence));
+    }
+
+    /**
+     * Like {@link #run}, but resumes a named subscription and saves its position.
+     *
+     * @param start where a new name starts; null to use {@code fromSequence}, which may also skip forward.
+     */
+    int runNamed(
+        final String name, final Start start, final long fromSequence, final long limit, final long endSequence)
+        throws InterruptedException
+    {
+        final boolean[] isPrinted = new boolean[1];
+        // The position moves when the handler returns, so the command must have left the buffer by then.
+        final CommandHandler flushing = (sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            printer.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            if (out.checkError())
+            {
+                throw new UncheckedIOException(new IOException("the output was closed"));
+            }
+            isPrinted[0] = true;
+        };
+        return withSubscription(
+            () -> start == null ?
+                log.subscribe(name, Math.max(1, fromSequence), flushing) : log.subscribe(name, start, flushing),
+            open ->
+            {
+                final int exitCode = print(open, limit, endSequence);
+                if (isPrinted[0] && !isStopped.getAsBoolean() && !open.savePosition(Duration.ofNanos(timeoutNs)))
+                {
+                    complaints.accept("no leader saved the position of '" + name + "' within " +
+                        TimeOption.text(timeoutNs) + ": the next run may repeat commands");
+                    return Exit.FINDING;
+                }
+                return exitCode;
+            });
+    }
+
+    /** Uses an open subscription. */
+    @FunctionalInterface
+    private interface Reading
+    {
+        int exitCode(Subscription subscription) throws InterruptedException;
+    }
+
+    private int withSubscription(final Callable<Subscription> subscribe, final Reading reading)
+        throws InterruptedException
+    {
+        try (Subscription subscription = open(subscribe))
+        {
+            if (subscription == null && !isStopped.getAsBoolean())
+            {
+                complaints.accept("the cluster did not find the start within " + TimeOption.text(timeoutNs) +
+                    "; run 'synod doctor' to find the cause");
+                return Exit.FINDING;
+            }
+            return subscription == null ? Exit.OK : reading.exitCode(subscription);
+        }
+        catch (final LogTruncatedException ex)
+        {
+            return reportGap(ex);
+        }
+        catch (final SynodException ex)
+        {
+            complaints.accept(ex.getMessage());
+            return Exit.FINDING;
+        }
+        catch (final UncheckedIOException ex)
+        {
+            if (!out.checkError())
+            {
+                throw ex;
+            }
+            return Exit.OK;
+        }
+    }
+
+    /**
+     * Subscribes on another thread, because the lookup of a start knows neither the timeout nor Ctrl-C. Returns null
+     * after either; closing the log then ends the lookup.
+     */
+    private Subscription open(final Callable<Subscription> subscribe) throws InterruptedException
+    {
+        final FutureTask<Subscription> opening = new FutureTask<>(subscribe);
+        final Thread thread = new Thread(opening, "synod-tail-start");
+        thread.setDaemon(true);
+        thread.start();
+        for (long leftNs = timeoutNs; leftNs > 0 && !isStopped.getAsBoolean(); leftNs -= LONGEST_STEP_NS)
+        {
+            try
+            {
+                return opening.get(Math.min(leftNs, LONGEST_STEP_NS), TimeUnit.NANOSECONDS);
+            }
+            catch (final TimeoutException ex)
+            {
+                // Checks the timeout and the stop signal.
+            }
+            catch (final ExecutionException ex)
+            {
+                throw ex.getCause() instanceof RuntimeException cause ?
+                    cause : new IllegalStateException(ex.getCause());
+            }
+        }
+        return null;
+    }
+
+    private int reportGap(final LogTruncatedException gap)
+    {
+        complaints.accept("command " + gap.wantedSequence() + " is no longer in the log, which begins with " +
+            gap.firstSequence() + ": use --from " + gap.firstSequence());
+        return Exit.FINDING;
+    }
+
+    private int print(final Subscription subscription, final long limit, final long endSequence)
+        throws InterruptedException
+    {
+        final long throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
+        long left = limit;
         final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
         long nowNs = System.nanoTime();
         long servedNs = nowNs;
         boolean isSilenceTold = false;
-        while (subscription.nextSequence() <= throughSequence && !isStopped.getAsBoolean())
+        while (left > 0 && subscription.nextSequence() <= throughSequence && !isStopped.getAsBoolean())
         {
             final long beforeNs = nowNs;
             nowNs = System.nanoTime();
             // A pause of this process or of its reader does not count for the timeout.
             servedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
-            final long rest = throughSequence - subscription.nextSequence() + 1;
-            final int handed = subscription.poll((int)Math.min(AT_ONCE, rest));
+            final long next = subscription.nextSequence();
+            final int handed = subscription.poll((int)Math.min(Math.min(AT_ONCE, left), throughSequence - next + 1));
+            left -= handed;
             // Stop if the reader has closed the pipe, as head and less do.
             if (out.checkError())
             {
                 return Exit.OK;
             }
-            if (handed > 0 || isFollowing && subscription.isServed())
+            if (subscription.nextSequence() > next || isFollowing && subscription.isServed())
             {
                 servedNs = nowNs;
                 isSilenceTold = false;

@@ -6,6 +6,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,6 +17,7 @@ import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,6 +38,8 @@ final class TailRunTest
         private long first = 1;
         /** The log is truncated when this command was read. */
         private long cutAfter;
+        private final Semaphore lookups = new Semaphore(0);
+        private Reader named;
 
         @Override
         public Appender newAppender()
@@ -47,6 +51,20 @@ final class TailRunTest
         public CompletableFuture<Long> append(final byte[] command)
         {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Subscription subscribe(final Start start, final CommandHandler handler)
+        {
+            lookups.acquireUninterruptibly();
+            return subscribe(1, handler);
+        }
+
+        @Override
+        public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
+        {
+            named = new Reader(this, fromSequence, handler);
+            return named;
         }
 
         @Override
@@ -106,7 +124,7 @@ final class TailRunTest
         }
     }
 
-    private int run(final long fromSequence, final long limit)
+    private int run(final long fromSequence, final long limit) throws InterruptedException
     {
         return new TailRun(log, (sequence, timeNs, sessionId, buffer, offset, length) -> printed.add(sequence),
             new PrintWriter(new StringWriter()), complaints::add, () -> false, 1_000_000_000L, false)
@@ -114,7 +132,7 @@ final class TailRunTest
     }
 
     @Test
-    void beginsWithTheFirstCommandThatIsKept()
+    void beginsWithTheFirstCommandThatIsKept() throws InterruptedException
     {
         log.first = 12;
 
@@ -124,7 +142,36 @@ final class TailRunTest
     }
 
     @Test
-    void aWholeLogBeginsWithOne()
+    void aNameDoesNotMovePastACommandThatCouldNotBeWritten() throws InterruptedException
+    {
+        final PrintWriter out = new PrintWriter(new StringWriter())
+        {
+            @Override
+            public boolean checkError()
+            {
+                return printed.size() >= 3;
+            }
+        };
+        new TailRun(log, (sequence, timeNs, sessionId, buffer, offset, length) -> printed.add(sequence),
+            out, complaints::add, () -> false, 30_000_000_000L, false).runNamed("a", null, 1, LAST, LAST);
+
+        assertEquals(3, log.named.nextSequence());
+    }
+
+    @Test
+    void theTimeoutAppliesToTheLookupOfAStart() throws InterruptedException
+    {
+        final TailRun run = new TailRun(log, (sequence, timeNs, sessionId, buffer, offset, length) -> {},
+            new PrintWriter(new StringWriter()), complaints::add, () -> false, 10_000_000L, false);
+
+        assertEquals(Exit.FINDING, run.runFrom(Start.now(), 1, LAST));
+        assertEquals(List.of("the cluster did not find the start within 10 ms; run 'synod doctor' to find the cause"),
+            complaints);
+        log.lookups.release();
+    }
+
+    @Test
+    void aWholeLogBeginsWithOne() throws InterruptedException
     {
         assertEquals(Exit.OK, run(TailRun.FIRST_KEPT, 2));
         assertEquals(List.of(1L, 2L), printed);
@@ -132,7 +179,7 @@ final class TailRunTest
     }
 
     @Test
-    void aTruncatedCommandThatWasAskedForIsAFinding()
+    void aTruncatedCommandThatWasAskedForIsAFinding() throws InterruptedException
     {
         log.first = 12;
 
@@ -143,7 +190,7 @@ final class TailRunTest
     }
 
     @Test
-    void skipsNothingWhenTheLogIsTruncatedWhileItIsPrinted()
+    void skipsNothingWhenTheLogIsTruncatedWhileItIsPrinted() throws InterruptedException
     {
         log.cutAfter = 3;
 
