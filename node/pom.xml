@@ -45,6 +45,25 @@
             <artifactId>synod-testkit</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.reactivestreams</groupId>
+            <artifactId>reactive-streams-tck-flow</artifactId>
+            <version>${reactiveStreams.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- Only for the annotations and assertions of the TCK, which JUnit runs. -->
+            <groupId>org.testng</groupId>
+            <artifactId>testng</artifactId>
+            <version>${testng.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
     </dependencies>
 
     <build>

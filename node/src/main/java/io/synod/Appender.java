@@ -8,7 +8,9 @@ import org.agrona.DirectBuffer;
  * the log at most once, and commands appear in the order in which they were offered. The appender finds the leader,
  * follows leader changes, and resends unacknowledged commands.
  * <p>
- * An appender is not thread-safe. Use it from one thread and call {@link #poll} often, because all work happens there.
+ * An appender is not thread-safe: use it from one thread at a time. For the lowest latency, call {@link #poll} often.
+ * While it is not polled, a background thread keeps its session open and sends its commands, and the next poll reports
+ * their outcomes. An interrupt has no effect on an appender, and stays set.
  */
 public interface Appender extends AutoCloseable
 {

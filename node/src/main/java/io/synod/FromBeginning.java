@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import java.time.Duration;
+
 /**
  * A subscription that starts at the oldest retained command. It asks for command 1, and follows the truncations that
  * the log reports until it has delivered a command. After that, a truncation is a gap, and the caller gets the error.
@@ -39,6 +41,31 @@ final class FromBeginning implements Subscription
                 restartAfter(ex);
             }
         }
+    }
+
+    @Override
+    public int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        Duration left = timeout;
+        while (true)
+        {
+            try
+            {
+                return commands.poll(limit, left);
+            }
+            catch (final LogTruncatedException ex)
+            {
+                restartAfter(ex);
+                left = timeout.isNegative() ? timeout : timeout.minusNanos(System.nanoTime() - startNs);
+            }
+        }
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return isClosed || commands.isClosed();
     }
 
     private void restartAfter(final LogTruncatedException truncation)

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ import io.synod.failure.Reason;
  * <li>{@link #append} adds a command to the log.</li>
  * <li>{@link #submit(byte[])} adds a command and returns the state machine's result.</li>
  * <li>{@link #query(byte[], Consistency)} reads from the state machine.</li>
- * <li>{@link #subscribe(long, CommandHandler)} reads the log.</li>
+ * <li>{@link #listen(Start, Codec, Consumer)} calls a handler for each command of the log.</li>
  * </ul>
  * <p>
  * <b>Threads.</b> Any thread may call these methods. An appender, querier or subscription must be used by one thread,
@@ -162,6 +163,71 @@ public interface OrderedLog extends AutoCloseable
         final String name, final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
     {
         return subscribe(name, start, codec.handler(onMessage));
+    }
+
+    /**
+     * Calls a handler for each command, on a dedicated thread. This is the simplest way to read the log:
+     * <pre>{@code
+     * Listener listener = log.listen(Start.beginning(), Codec.utf8(), message -> System.out.println(message.value()));
+     * }</pre>
+     * If the handler throws or a command cannot be decoded, the listener stops; see {@link Listener}.
+     *
+     * @param start     where to start. It is looked up as by {@link #subscribe(Start, CommandHandler)}.
+     * @param codec     decodes the commands.
+     * @param onMessage receives the commands, in order and one at a time.
+     * @param <T>       the type of the values.
+     * @return a running listener. Closing the log closes it too.
+     */
+    default <T> Listener listen(final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
+    {
+        return listen(start, codec.handler(onMessage));
+    }
+
+    /**
+     * Like {@link #listen(Start, Codec, Consumer)}, but the cluster stores the position under a name, so that the
+     * listener resumes there after a restart. See {@link #subscribe(String, CommandHandler)} for the guarantees.
+     *
+     * @param name  1 to 64 printable ASCII characters, without spaces.
+     * @param start where to start if the name is new.
+     * @param <T>   the type of the values.
+     */
+    default <T> Listener listen(
+        final String name, final Start start, final Codec<T> codec, final Consumer<Message<T>> onMessage)
+    {
+        return listen(name, start, codec.handler(onMessage));
+    }
+
+    /** Like {@link #listen(Start, Codec, Consumer)}, but passes raw buffers and allocates nothing per command. */
+    default Listener listen(final Start start, final CommandHandler handler)
+    {
+        return ListenerThread.start(null, guarded -> subscribe(start, guarded), handler);
+    }
+
+    /**
+     * Like {@link #listen(String, Start, Codec, Consumer)}, but passes raw buffers and allocates nothing per command.
+     */
+    default Listener listen(final String name, final Start start, final CommandHandler handler)
+    {
+        return ListenerThread.start(name, guarded -> subscribe(name, start, guarded), handler);
+    }
+
+    /**
+     * Returns the log as a reactive stream with back pressure. Each subscriber reads independently, from a start that
+     * is looked up just before its {@code onSubscribe}. A dedicated daemon thread makes all calls to it, and reads only
+     * as many commands as it has requested.
+     * <p>
+     * The stream completes when the log is closed. It fails, for example, with {@link DecodingException} or
+     * {@link LogTruncatedException}, and never skips a command. It has no name, because Synod cannot know when an
+     * asynchronous subscriber has finished with a command: to resume, store {@link Message#sequence}.
+     *
+     * @param start where each subscriber starts.
+     * @param codec decodes the commands; {@link Codec#bytes} passes them unchanged.
+     * @param <T>   the type of the values.
+     * @return a publisher that holds no resources until it has a subscriber.
+     */
+    default <T> Flow.Publisher<Message<T>> publisher(final Start start, final Codec<T> codec)
+    {
+        return new LogPublisher<>(this, start, codec);
     }
 
     /**

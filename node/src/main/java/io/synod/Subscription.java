@@ -4,11 +4,17 @@ package io.synod;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the commands of the log in order. It is not thread-safe: use it from one thread. */
+import io.synod.failure.Reason;
+
+/**
+ * Reads the commands of the log in order. It is not thread-safe: use it from one thread at a time. It may be polled as
+ * rarely as the application likes. For a thread that polls for you, see {@link Listener}.
+ */
 public interface Subscription extends AutoCloseable
 {
     /**
-     * Delivers the next commands to the handler.
+     * Delivers the next commands to the handler, without waiting. An interrupt has no effect, and stays set. If the
+     * handler throws, the exception reaches the caller, and a later poll delivers the same command again.
      *
      * @param limit the maximum number of commands to deliver.
      * @return the number of commands delivered; 0 if there are no new ones.
@@ -19,6 +25,47 @@ public interface Subscription extends AutoCloseable
      *         client.
      */
     int poll(int limit);
+
+    /**
+     * Like {@link #poll(int)}, but sleeps until there is a command.
+     *
+     * @param limit   the maximum number of commands to deliver, at least 1.
+     * @param timeout how long to wait for the first command.
+     * @return the number of commands delivered; 0 if the timeout expired.
+     * @throws InterruptedException if this thread is interrupted. The subscription stays usable.
+     * @throws SynodException as for {@link #poll(int)}; also if the subscription or its log is closed before or during
+     *         the wait, or if a fault has stopped the node.
+     */
+    default int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        if (limit < 1)
+        {
+            throw new IllegalArgumentException("limit=" + limit + " must be >= 1");
+        }
+        final long timeoutNs = TimeUnit.NANOSECONDS.convert(timeout);
+        final long startNs = System.nanoTime();
+        // Nodes and clients override this with a wait that needs no timer.
+        while (!Thread.interrupted())
+        {
+            final int handed = poll(limit);
+            if (handed == 0 && isClosed())
+            {
+                throw new SynodException(Reason.CLOSED, "the subscription or its log was closed");
+            }
+            if (handed > 0 || System.nanoTime() - startNs >= timeoutNs)
+            {
+                return handed;
+            }
+            TimeUnit.MILLISECONDS.sleep(1);
+        }
+        throw new InterruptedException("interrupted while waiting for command " + nextSequence());
+    }
+
+    /** Returns whether this subscription or its log was closed. Any thread may call this method. */
+    default boolean isClosed()
+    {
+        return false;
+    }
 
     /**
      * Returns whether the last poll had a member to read from. No commands arrive without one.

@@ -41,7 +41,30 @@ final class DiskMapping implements Storage.MappedFile
         this.buffer = new UnsafeBuffer(bytes);
     }
 
+    /** Also works on an interrupted thread, such as an application's reader, and keeps its interrupt status. */
     static DiskMapping open(final Path path, final FileChannel.MapMode mode)
+    {
+        boolean isInterrupted = false;
+        try
+        {
+            DiskMapping mapping = null;
+            while (mapping == null)
+            {
+                isInterrupted |= Thread.interrupted();
+                mapping = openUnlessInterrupted(path, mode);
+            }
+            return mapping;
+        }
+        finally
+        {
+            if (isInterrupted)
+            {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static DiskMapping openUnlessInterrupted(final Path path, final FileChannel.MapMode mode)
     {
         final Set<StandardOpenOption> options = mode == FileChannel.MapMode.READ_ONLY ?
             Set.of(StandardOpenOption.READ) : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -55,6 +78,10 @@ final class DiskMapping implements Storage.MappedFile
                         Integer.MAX_VALUE + ".");
             }
             return new DiskMapping(path, channel.map(mode, 0, channel.size()));
+        }
+        catch (final ClosedByInterruptException e)
+        {
+            return null;
         }
         catch (final IOException e)
         {

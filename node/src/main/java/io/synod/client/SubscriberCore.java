@@ -73,6 +73,12 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         members.onTime(now);
     }
 
+    /** Hands over no further command until the next {@link #onTime}. */
+    public void pause()
+    {
+        room = 0;
+    }
+
     /** Sends all messages that are due. */
     public int work()
     {
@@ -252,6 +258,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
 
     private boolean deliver(final DirectBuffer buffer, final int offset, final int length, final CommandsPart part)
     {
+        if (room <= 0)
+        {
+            // The reader is behind, not the member.
+            movedNs = nowNs;
+        }
         cursor.wrap(buffer, offset, length, part.firstSequence()).skipTo(nextSequence);
         while (room > 0 && cursor.next())
         {

@@ -3,16 +3,23 @@ package io.synod.handle;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets one thread at a time use a resource, and none after it was closed. {@link #close} waits until another thread
  * ends its use. If the caller uses the resource itself, it is closed when that use ends.
+ * <p>
+ * A <i>visit</i> is a short use that runs no application code. Others wait for its end instead of being refused.
  */
 public final class UseLock
 {
     private static final int IDLE = 0;
     private static final int USED = 1;
     private static final int CLOSED = 2;
+    private static final int VISITED = 3;
+    private static final int SPINS = 200;
+    private static final long PARK_NS = 200_000;
     private static final VarHandle STATE;
 
     static
@@ -34,16 +41,56 @@ public final class UseLock
      */
     private Thread owner;
     private boolean isClosing;
+    /** Set by the first thread that calls {@link #close} outside a use. A thread that polls cannot starve it. */
+    private final AtomicBoolean isCloseWanted = new AtomicBoolean();
 
     /** Begins a use. Returns false if it is closed, or in use by any thread, this one included. */
     public boolean tryUse()
     {
-        if (!STATE.compareAndSet(this, IDLE, USED))
+        if (!tryEnter(USED))
         {
             return false;
         }
         owner = Thread.currentThread();
         return true;
+    }
+
+    /** Begins a visit. Returns false in the same cases as {@link #tryUse}. Visits must not be nested. */
+    public boolean tryVisit()
+    {
+        return tryEnter(VISITED);
+    }
+
+    public void endVisit()
+    {
+        STATE.setRelease(this, IDLE);
+    }
+
+    private boolean tryEnter(final int next)
+    {
+        for (long attempt = 0; !isCloseWanted.get(); attempt++)
+        {
+            final int found = (int)STATE.compareAndExchange(this, IDLE, next);
+            if (found != VISITED)
+            {
+                return found == IDLE;
+            }
+            pause(attempt);
+        }
+        return false;
+    }
+
+    /** Parks after a while, because the other thread may be a virtual thread that needs this one's carrier. */
+    private static void pause(final long attempt)
+    {
+        if (attempt < SPINS)
+        {
+            Thread.onSpinWait();
+            return;
+        }
+        final boolean wasInterrupted = Thread.interrupted();
+        LockSupport.parkNanos(PARK_NS);
+        Interrupts.restore(wasInterrupted);
     }
 
     /** Whether the calling thread is between {@link #tryUse} and {@link #endUse}. */
@@ -61,6 +108,12 @@ public final class UseLock
     public boolean isClosed()
     {
         return (int)STATE.getAcquire(this) == CLOSED;
+    }
+
+    /** Whether it is closed, or will be when the present use ends. */
+    public boolean isEnding()
+    {
+        return isCloseWanted.get() || isClosed() || isMine() && isClosing;
     }
 
     /** Ends a use. Returns true if it was closed during this use: then the caller releases the resources. */
@@ -83,13 +136,14 @@ public final class UseLock
             isClosing = true;
             return false;
         }
-        while (!STATE.compareAndSet(this, IDLE, CLOSED))
+        final boolean isFirst = isCloseWanted.compareAndSet(false, true);
+        for (long attempt = 0; !isFirst || !STATE.compareAndSet(this, IDLE, CLOSED); attempt++)
         {
             if (isClosed())
             {
                 return false;
             }
-            Thread.onSpinWait();
+            pause(attempt);
         }
         return true;
     }

@@ -13,7 +13,7 @@ public abstract class UsedHandle implements Handle
     {
         if (use.endUse())
         {
-            letGo();
+            release();
         }
     }
 
@@ -22,7 +22,21 @@ public abstract class UsedHandle implements Handle
     {
         if (use.close())
         {
+            release();
+        }
+    }
+
+    /** Calls {@link #letGo}. An interrupted thread, too, ends its session and saves its position. */
+    protected final void release()
+    {
+        final boolean wasInterrupted = Thread.interrupted();
+        try
+        {
             letGo();
+        }
+        finally
+        {
+            Interrupts.restore(wasInterrupted);
         }
     }
 

@@ -6,7 +6,7 @@
  *   OpenHandles ---&gt; Handle ---&gt; UseLock      closing all of them, with CloseOnce
  * </pre>
  *
- * May import: nothing of Synod.
+ * May import: io.synod, failure.
  */
 @Internal
 package io.synod.handle;

@@ -2,40 +2,46 @@
 package io.synod.member;
 
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
-import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.feed.BatchCursor;
 import io.synod.feed.EntryReader;
 import io.synod.feed.LogCursor;
-import io.synod.handle.UsedHandle;
+import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.Entry;
 
 /**
  * Reads the log from the mapped journal of the node in this process, without copying. The node unmaps the journal only
  * between two polls.
  */
-final class LocalSubscription extends UsedHandle implements Subscription
+final class LocalSubscription extends WaitingSubscription
 {
+    /** Nothing wakes a reader for truncation, and it must unmap truncated files. */
+    private static final long MAX_WAIT_NS = 1_000_000_000L;
+
     private final EntryReader reader;
     private final LogCursor cursor;
-    private final LongSupplier decidedThrough;
+    private final DecidedWaiters waiters;
+    private final DecidedWaiters.Waiter waiter = new DecidedWaiters.Waiter();
     private final CommandHandler handler;
     private final Consumer<LocalSubscription> onClose;
     private final Entry entry = new Entry();
     private final BatchCursor commands = new BatchCursor();
+    /** The last decided slot at the time of the last poll. */
+    private long seenThrough;
 
     LocalSubscription(
         final EntryReader reader,
-        final LongSupplier decidedThrough,
+        final DecidedWaiters waiters,
         final long fromSequence,
         final CommandHandler handler,
         final Consumer<LocalSubscription> onClose)
     {
         this.reader = reader;
-        this.decidedThrough = decidedThrough;
+        this.waiters = waiters;
         this.handler = handler;
         this.onClose = onClose;
         cursor = new LogCursor(reader);
@@ -61,7 +67,8 @@ final class LocalSubscription extends UsedHandle implements Subscription
 
     private int read(final int limit)
     {
-        final long decided = decidedThrough.getAsLong();
+        final long decided = waiters.decidedThrough();
+        seenThrough = decided;
         int handed = 0;
         while (handed < limit && !use.isClosing() && cursor.read(decided, entry))
         {
@@ -86,6 +93,23 @@ final class LocalSubscription extends UsedHandle implements Subscription
     }
 
     @Override
+    public void await(final long maxNs)
+    {
+        waiters.await(waiter, seenThrough, Math.min(maxNs, MAX_WAIT_NS));
+    }
+
+    @Override
+    protected void refuseIfFaulted()
+    {
+        final Throwable fault = waiters.fault();
+        if (fault != null)
+        {
+            throw new SynodException(
+                Reason.FAULTED, "the node has stopped because of a fault: " + fault.getMessage(), fault);
+        }
+    }
+
+    @Override
     public long nextSequence()
     {
         return cursor.nextSequence();
@@ -94,6 +118,7 @@ final class LocalSubscription extends UsedHandle implements Subscription
     @Override
     protected void letGo()
     {
+        waiters.remove(waiter);
         onClose.accept(this);
     }
 }

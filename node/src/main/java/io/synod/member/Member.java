@@ -56,6 +56,7 @@ public final class Member implements AutoCloseable
     final ClientIngress ingress;
     final AeronResponseLinks links;
     final MemberSnapshots snapshots;
+    final DecidedWaiters waiters;
     private boolean isMachineHosted;
     private final OpenHandles subscriptions = new OpenHandles();
     private final Sleeper syncer = new Sleeper();
@@ -77,6 +78,7 @@ public final class Member implements AutoCloseable
         options = config.live();
         this.journal = journal;
         this.metrics = metrics;
+        waiters = new DecidedWaiters(() -> metrics.get(Metric.DECIDED_THROUGH));
         this.peers = peers;
         metrics.links(peers::links);
         this.ingress = ingress;
@@ -271,7 +273,7 @@ public final class Member implements AutoCloseable
             reader.close();
         };
         final LocalSubscription subscription = new LocalSubscription(
-            entries(reader), () -> metrics.get(Metric.DECIDED_THROUGH), fromSequence, handler, onClose);
+            entries(reader), waiters, fromSequence, handler, onClose);
         subscriptions.add(subscription);
         if (isClosed)
         {
@@ -279,6 +281,12 @@ public final class Member implements AutoCloseable
             throw new SynodException(Reason.CLOSED, "the node of member " + config.memberId() + " was closed");
         }
         return subscription;
+    }
+
+    /** Ends the blocking polls of this member's subscriptions. */
+    public void onFault(final Throwable fault)
+    {
+        waiters.onFault(fault);
     }
 
     /** Uses these options from now on. For any thread that may wait for the disk. */

@@ -51,6 +51,7 @@ final class ReplicaState
     final MembershipManager membership;
     private final MappedJournal journal;
     private final MemberMetrics metrics;
+    private final DecidedWaiters waiters;
     private final Replica replica;
     private final ReplicaView view;
     private final PeerAdapter peerAdapter;
@@ -86,6 +87,7 @@ final class ReplicaState
         config = member.config;
         journal = member.journal;
         metrics = member.metrics;
+        waiters = member.waiters;
         this.mailbox = mailbox;
         limit = mailbox == null ? HostedLimit.none() : mailbox.limit();
         links = member.links;
@@ -213,6 +215,7 @@ final class ReplicaState
             publish();
             announcedThrough = replica.decidedThrough();
         }
+        waiters.onStep(announcedThrough);
         // The applier is woken one step later, so that the driver first asks the peers whether this member still leads.
         hasPassedQueries = passed > 0;
         if (mailbox != null && (isLeft || isAsked))

@@ -4,7 +4,6 @@ package io.synod.node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -109,17 +108,13 @@ sealed interface AdminPoller extends AutoCloseable
             {
                 do
                 {
+                    if (Thread.interrupted())
+                    {
+                        throw new InterruptedException();
+                    }
                     idle.idle(client.poll(ClientCore.NO_COMMANDS));
                 }
                 while (!call.isOver().test(client));
-            }
-            catch (final AgentTerminationException ex)
-            {
-                if (Thread.interrupted())
-                {
-                    throw new InterruptedException();
-                }
-                throw ex;
             }
             finally
             {
@@ -135,22 +130,10 @@ sealed interface AdminPoller extends AutoCloseable
             return true;
         }
 
-        /** Tells the members that this client is gone, also if this thread was interrupted. */
         @Override
         public void close()
         {
-            final boolean wasInterrupted = Thread.interrupted();
-            try
-            {
-                client.close();
-            }
-            finally
-            {
-                if (wasInterrupted)
-                {
-                    Thread.currentThread().interrupt();
-                }
-            }
+            client.close();
         }
     }
 }

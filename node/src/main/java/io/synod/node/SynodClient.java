@@ -23,10 +23,10 @@ import io.synod.transport.keys.Party.Right;
 /**
  * A client of a cluster that runs in other processes.
  * <p>
- * <b>Threads.</b> Appenders and subscriptions need no background thread. They share one connection, and whichever
- * thread polls one of them also runs the media driver. A handler that blocks does not delay the others. Only
- * {@link #append}, {@link #submit}, {@link #query} and {@link #admin} start threads. These are daemon threads, so an
- * open client does not keep the JVM alive; use {@link AtExit} to close it on exit.
+ * <b>Threads.</b> Appenders and subscriptions share one connection, and whichever thread polls one of them also runs
+ * the media driver. A background thread takes over while they are not polled. A handler that blocks does not delay the
+ * others. All threads of a client are daemon threads, so an open client does not keep the JVM alive; use {@link AtExit}
+ * to close it on exit.
  */
 public final class SynodClient extends FutureLog
 {
@@ -98,7 +98,7 @@ public final class SynodClient extends FutureLog
     public Querier newQuerier()
     {
         require(Right.READ);
-        return new RemoteQuerier(newClient());
+        return new RemoteQuerier(newClient().tended());
     }
 
     private IdleStrategy newIdleStrategy()

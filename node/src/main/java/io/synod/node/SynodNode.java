@@ -81,6 +81,7 @@ public final class SynodNode extends FutureLog
             config.clientIdentity(), threads);
         futures = new LogFutures(
             this::newClient, () -> config.idleMode().newStrategy(threads), this::refuseIfEnded);
+        process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures.onFault(process.fault()));
     }
 
@@ -193,7 +194,7 @@ public final class SynodNode extends FutureLog
     @Override
     public Querier newQuerier()
     {
-        return new RemoteQuerier(newClient());
+        return new RemoteQuerier(newClient().tended());
     }
 
     /** As {@link LoopLog#on}. */

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,7 +138,7 @@ final class ClosingTest
     }
 
     @Test
-    void aClientWhosePartOfTheDriverEndedGoesOnInItsSession()
+    void aClientThatIsPolledByAnInterruptedThreadGoesOnInItsSession()
     {
         final List<Long> read = new ArrayList<>();
         try (SynodClient client = newClient())
@@ -155,9 +154,9 @@ final class ClosingTest
                 appender.offer(COMMAND, 0, 8);
             }
 
-            // when: their parts of the driver end, as those of a thread that stood still for too long
-            assertEnds(() -> appender.poll(TestCluster.NOBODY));
-            assertEnds(() -> subscription.poll(100));
+            // when
+            pollInterrupted(() -> appender.poll(TestCluster.NOBODY));
+            pollInterrupted(() -> subscription.poll(100));
 
             // then: once each, and in order
             TestCluster.await("acknowledged", () ->
@@ -172,16 +171,12 @@ final class ClosingTest
         }
     }
 
-    private static void assertEnds(final Runnable poll)
+    private static void pollInterrupted(final Runnable poll)
     {
         Thread.currentThread().interrupt();
         try
         {
-            assertThrows(AgentTerminationException.class, () -> TestCluster.await("ended", () ->
-            {
-                poll.run();
-                return false;
-            }));
+            poll.run();
         }
         finally
         {

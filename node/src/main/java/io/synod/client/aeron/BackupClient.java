@@ -69,7 +69,7 @@ public final class BackupClient implements AutoCloseable
         while (!writer.isComplete() && refusal == null && failure == null)
         {
             final long nowNs = clock.nanoTime();
-            if (isStopped.getAsBoolean())
+            if (isStopped.getAsBoolean() || Thread.currentThread().isInterrupted())
             {
                 refusal = "was not asked for the rest, because the backup was interrupted";
             }
@@ -133,7 +133,6 @@ public final class BackupClient implements AutoCloseable
         }
         finally
         {
-            // This thread may have been interrupted.
             connection.close();
         }
     }

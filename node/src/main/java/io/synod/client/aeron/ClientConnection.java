@@ -2,6 +2,8 @@
 package io.synod.client.aeron;
 
 import java.security.SecureRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -10,6 +12,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.FrameTaker;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
@@ -45,6 +48,12 @@ public final class ClientConnection implements AutoCloseable
     private ReplyInbox repliesInbox;
     private CommandsInbox commandsInbox;
     private long openings;
+    /** The application polls again by this time, or has last polled then. Read by the caretaker. */
+    private final AtomicLong attendedNs = new AtomicLong(System.nanoTime());
+    /** Null until the first blocking poll. */
+    private volatile Sleeper sleeper;
+    /** Guarded by this object's monitor. */
+    private boolean isClosed;
 
     // Changed by whoever works for all connections.
 
@@ -151,7 +160,7 @@ public final class ClientConnection implements AutoCloseable
      * Does the work of the transport, unless another connection does it, and opens it again if the media driver has
      * dropped this client.
      *
-     * @throws AgentTerminationException if this thread was interrupted, or an external media driver is not running.
+     * @throws AgentTerminationException if an external media driver is not running.
      */
     public int work()
     {
@@ -183,10 +192,100 @@ public final class ClientConnection implements AutoCloseable
         return commands.poll(commandsTaker);
     }
 
+    /** Whether a frame of commands waits because the inbox did not take it. */
+    boolean holdsCommands()
+    {
+        return commands.isHeld();
+    }
+
+    /** Whether frames of commands have arrived that {@link #pollCommands} has not seen. */
+    boolean hasNewCommands()
+    {
+        return commands.hasAdded();
+    }
+
+    /**
+     * Has the caretaker call an action while the application does not poll.
+     *
+     * @param tend does the work of a poll without calling a handler, and returns how much it did.
+     */
+    void tendWith(final IntSupplier tend)
+    {
+        shared.caretaker().add(this, tend);
+    }
+
+    /** The application's thread takes care of this connection up to the given time. */
+    void attendUntil(final long timeNs)
+    {
+        attendedNs.setOpaque(timeNs);
+    }
+
+    /** Begins a wait for commands, which {@link #endWait} must end. Their arrival wakes the returned sleeper. */
+    Sleeper beginWait()
+    {
+        shared.onWaiting(1);
+        return sleeper == null ? newSleeper() : sleeper;
+    }
+
+    private synchronized Sleeper newSleeper()
+    {
+        sleeper = isClosed ? new Sleeper() : shared.pollers().addUnlisted();
+        return sleeper;
+    }
+
+    /** The thread returns to the application, so another one must watch the sockets. */
+    void endWait()
+    {
+        sleeper.rise();
+        shared.onWaiting(-1);
+        shared.pollers().handOver();
+    }
+
+    /** Whether the arrival of a datagram ends a sleep. Otherwise the thread must wake up to look. */
+    boolean isWokenByDatagrams()
+    {
+        return shared.pollers().hasSockets();
+    }
+
+    /** Whether another thread does the shared work right now. */
+    boolean isContended()
+    {
+        return shared.isWorking();
+    }
+
     @Override
     public void close()
     {
+        endSleeps();
         shared.remove(this);
+    }
+
+    private synchronized void endSleeps()
+    {
+        isClosed = true;
+        if (sleeper != null)
+        {
+            shared.pollers().remove(sleeper);
+            sleeper.wake();
+        }
+    }
+
+    // Called by the caretaker.
+
+    long attendedNs()
+    {
+        return attendedNs.getOpaque();
+    }
+
+    boolean hasNewAnswers()
+    {
+        return answers.hasAdded();
+    }
+
+    /** Does the shared work only, which is safe while another thread uses this connection. */
+    int workShared()
+    {
+        return shared.work(this);
     }
 
     // Called by whoever works for all connections.
@@ -243,6 +342,16 @@ public final class ClientConnection implements AutoCloseable
 
     int receiveCommands(final int fragmentLimit)
     {
-        return commandsStream == null ? 0 : commandsStream.poll(commandsReceiver, fragmentLimit);
+        final int received = commandsStream == null ? 0 : commandsStream.poll(commandsReceiver, fragmentLimit);
+        if (received > 0 && sleeper != null)
+        {
+            sleeper.wake();
+        }
+        return received;
+    }
+
+    boolean isWaiting()
+    {
+        return sleeper != null && sleeper.isPrepared();
     }
 }

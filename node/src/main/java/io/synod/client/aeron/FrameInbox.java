@@ -96,6 +96,18 @@ final class FrameInbox
         return frames;
     }
 
+    /** Whether the last {@link #poll} stopped at a frame that was not taken. For the thread that handles frames. */
+    boolean isHeld()
+    {
+        return offset < limit;
+    }
+
+    /** Whether frames were added since {@link #poll} last took them. For any thread. */
+    boolean hasAdded()
+    {
+        return hasAdded;
+    }
+
     private synchronized void swap()
     {
         final UnsafeBuffer empty = handled;

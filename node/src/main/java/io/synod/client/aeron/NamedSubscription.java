@@ -3,6 +3,7 @@ package io.synod.client.aeron;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ import io.synod.client.ClientTimes;
 import io.synod.client.PositionSaver;
 import io.synod.failure.Reason;
 import io.synod.handle.Handle;
-import io.synod.handle.UsedHandle;
+import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.Proposal;
 import io.synod.session.SavedPositions;
 
@@ -30,11 +31,13 @@ import io.synod.session.SavedPositions;
  * A subscription whose position lives in the cluster. It asks the leader for the position, reads from there on with a
  * plain subscription, and saves the position about once a second. Any thread may close it.
  */
-public final class NamedSubscription extends UsedHandle implements Subscription
+public final class NamedSubscription extends WaitingSubscription
 {
     private static final long SAVE_INTERVAL_NS = 1_000_000_000L;
     /** While nothing waits for an answer, the connection needs no more work than this. */
     private static final long WORK_INTERVAL_NS = 5_000_000L;
+    /** A blocking poll returns to the connection this often, to keep it alive and to save the position. */
+    private static final long WAIT_SLICE_NS = 200_000_000L;
     /** A name with this position has not handled any command yet. */
     private static final long FIRST = 1;
 
@@ -89,6 +92,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         position = new PositionSaver(core);
         connection.hear(core, null);
         position.save(name, fromSequence);
+        connection.tendWith(this::tend);
     }
 
     @Override
@@ -101,6 +105,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         try
         {
             final long nowNs = clock.nanoTime();
+            connection.attendUntil(nowNs);
             if (position.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
             {
                 work(nowNs);
@@ -126,6 +131,48 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         finally
         {
             endUse();
+        }
+    }
+
+    /** Looks up and saves the position between polls. A refusal stays for the next poll to report. */
+    private int tend()
+    {
+        if (!use.tryVisit())
+        {
+            return 0;
+        }
+        try
+        {
+            final long nowNs = clock.nanoTime();
+            final int workCount = work(nowNs);
+            if (position.refusal() == 0 && commands == null)
+            {
+                open();
+            }
+            else if (position.refusal() == 0 && !position.isWaiting() && isSaveDue(nowNs))
+            {
+                save(nowNs);
+            }
+            return workCount;
+        }
+        finally
+        {
+            use.endVisit();
+        }
+    }
+
+    @Override
+    public void await(final long maxNs)
+    {
+        if (commands instanceof WaitingSubscription waiting)
+        {
+            final long waitNs = Math.min(maxNs, WAIT_SLICE_NS);
+            connection.attendUntil(clock.nanoTime() + waitNs);
+            waiting.await(waitNs);
+        }
+        else
+        {
+            LockSupport.parkNanos(this, Math.min(maxNs, WORK_INTERVAL_NS));
         }
     }
 
@@ -246,9 +293,9 @@ public final class NamedSubscription extends UsedHandle implements Subscription
         }
         finally
         {
-            if (!isInHandler && use.endUse())
+            if (!isInHandler)
             {
-                letGo();
+                endUse();
             }
         }
     }
@@ -294,7 +341,7 @@ public final class NamedSubscription extends UsedHandle implements Subscription
     {
         if (use.close())
         {
-            letGo();
+            release();
         }
         else if (use.isMine() && commands != null)
         {

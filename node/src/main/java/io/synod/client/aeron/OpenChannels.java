@@ -7,6 +7,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 
+import io.synod.handle.Interrupts;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.ClientChannels;
@@ -20,7 +21,8 @@ import io.synod.transport.aeron.TransportDriver;
 /**
  * An Aeron client, perhaps with its media driver, and its channels; can be closed and opened again. One thread at a
  * time. Only {@link #link} and {@link #repliesStreamId} are for any thread: others may send at any time, so the lock
- * for that is held here whenever a stream may be closed.
+ * for that is held here whenever a stream may be closed. Opening and closing run on a separate thread, because an
+ * interrupt of the caller would close the Aeron client that others share.
  */
 final class OpenChannels
 {
@@ -72,6 +74,11 @@ final class OpenChannels
 
     void open(final MemberAddresses members)
     {
+        Interrupts.runShielded(() -> openHere(members));
+    }
+
+    private void openHere(final MemberAddresses members)
+    {
         final TransportDriver launched = TransportDriver.launch(config, error ->
         {
             // Members that are not reached are tried again, and a node handles the errors of its own driver.
@@ -98,6 +105,14 @@ final class OpenChannels
 
     void close()
     {
+        if (isOpen())
+        {
+            Interrupts.runShielded(this::closeHere);
+        }
+    }
+
+    private void closeHere()
+    {
         final ClientChannels openChannels = channels;
         final TransportDriver openDriver = driver;
         channels = null;
@@ -120,6 +135,13 @@ final class OpenChannels
 
     /** Opens a stream of commands. Waits for the driver, which may drop this client meanwhile. */
     CommandsStream openCommands()
+    {
+        final CommandsStream[] opened = new CommandsStream[1];
+        Interrupts.runShielded(() -> opened[0] = openCommandsHere());
+        return opened[0];
+    }
+
+    private CommandsStream openCommandsHere()
     {
         sending.lock();
         try

@@ -87,6 +87,12 @@ public final class PollingThreads
         pollers.forget(listener);
     }
 
+    /** The threads that take turns at the sockets of the media driver. */
+    Sleepers pollers()
+    {
+        return pollers;
+    }
+
     /** Those that poll run this driver now; null for none. */
     void onDriver(final TransportDriver driver)
     {

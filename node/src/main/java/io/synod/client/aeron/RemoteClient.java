@@ -27,7 +27,7 @@ import static io.synod.client.ClientCore.NO_QUERIES;
 
 /**
  * A connection to the members over Aeron, for commands, queries and administration. The thread that polls it does all
- * its work. Any thread may close it.
+ * its work; the {@link Caretaker} stands in for an application that polls rarely. Any thread may close it.
  */
 public final class RemoteClient extends UsedHandle implements Appender
 {
@@ -39,6 +39,12 @@ public final class RemoteClient extends UsedHandle implements Appender
     private interface Request
     {
         long add(ClientCore core, long leastSequence, DirectBuffer buffer, int offset, int length);
+    }
+
+    @FunctionalInterface
+    private interface Look
+    {
+        long at(RemoteClient client, long argument);
     }
 
     private static final Request COMMAND =
@@ -55,6 +61,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private final Consumer<Handle> onClose;
     /** The fault that has stopped the node of this appender; null while the node runs. */
     private final Supplier<Throwable> fault;
+    private final DeferredCalls deferred = new DeferredCalls();
     private Request offered = COMMAND;
     private boolean isAppender;
     private boolean areCommandsWaiting;
@@ -115,7 +122,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     {
         core.wantSession();
         isAppender = true;
-        return this;
+        return tended();
     }
 
     /** As {@link #asAppender}. {@link #offer} does what {@link #submit} does. */
@@ -124,7 +131,48 @@ public final class RemoteClient extends UsedHandle implements Appender
         core.wantReplies();
         isAppender = true;
         offered = COMMAND_WITH_REPLY;
+        return tended();
+    }
+
+    /** Keeps the connection and its session alive, however rarely the application polls. */
+    public RemoteClient tended()
+    {
+        connection.tendWith(this::tend);
         return this;
+    }
+
+    private int tend()
+    {
+        if (!use.tryVisit())
+        {
+            return 0;
+        }
+        try
+        {
+            refuseIfFaulted();
+            return deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
+        }
+        finally
+        {
+            use.endVisit();
+        }
+    }
+
+    /** Reads state that the caretaker may be changing. */
+    private long look(final Look look, final long argument)
+    {
+        final boolean isVisit = !use.isMine() && use.tryVisit();
+        try
+        {
+            return look.at(this, argument);
+        }
+        finally
+        {
+            if (isVisit)
+            {
+                use.endVisit();
+            }
+        }
     }
 
     @Override
@@ -164,7 +212,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         }
         try
         {
-            return request.add(core, leastSequence, buffer, offset, length);
+            return deferred.isFull() ? BACK_PRESSURED : request.add(core, leastSequence, buffer, offset, length);
         }
         finally
         {
@@ -188,12 +236,24 @@ public final class RemoteClient extends UsedHandle implements Appender
         try
         {
             refuseIfFaulted();
-            return core.flush() + connection.work() + hear(handler, answerHandler) + core.work();
+            return deferred.replay(handler, answerHandler) + step(handler, answerHandler);
         }
         finally
         {
             endUse();
         }
+    }
+
+    private int step(final AckHandler handler, final AnswerHandler answerHandler)
+    {
+        final int sent = core.flush() + connection.work();
+        final long nowNs = clock.nanoTime();
+        if (handler != deferred.acks)
+        {
+            connection.attendUntil(nowNs);
+        }
+        core.onTime(nowNs, handler, answerHandler);
+        return sent + connection.pollReplies() + core.work();
     }
 
     /**
@@ -260,7 +320,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     @Override
     public long outcomeOf(final long requestId)
     {
-        return core.outcomeOf(requestId);
+        return look((self, id) -> self.deferred.hasOutcome(id) ? PENDING : self.core.outcomeOf(id), requestId);
     }
 
     @Override
@@ -272,25 +332,25 @@ public final class RemoteClient extends UsedHandle implements Appender
     @Override
     public long obstacle()
     {
-        return use.isClosed() ? CLOSED : core.obstacle();
+        return use.isClosed() ? CLOSED : look((self, unused) -> self.core.obstacle(), 0);
     }
 
     /** As {@link io.synod.Querier#obstacle}. */
     public long queryObstacle()
     {
-        return use.isClosed() ? CLOSED : core.queries().obstacle();
+        return use.isClosed() ? CLOSED : look((self, unused) -> self.core.queries().obstacle(), 0);
     }
 
     /** Number of queries without an answer. */
     public int waitingQueries()
     {
-        return core.queries().waiting();
+        return (int)look((self, unused) -> self.core.queries().waiting() + self.deferred.answerCount(), 0);
     }
 
     @Override
     public int inFlight()
     {
-        return core.inFlight();
+        return (int)look((self, unused) -> self.core.inFlight() + self.deferred.outcomeCount(), 0);
     }
 
     @Override

@@ -7,26 +7,40 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
 import io.synod.handle.Handle;
-import io.synod.handle.UsedHandle;
+import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.Sleeper;
 
-/** A subscription over Aeron. The thread that polls it does all its work. Any thread may close it. */
-public final class RemoteSubscription extends UsedHandle implements Subscription
+/**
+ * A subscription over Aeron. The thread that polls it does all its work; the {@link Caretaker} stands in for an
+ * application that polls rarely. Any thread may close it.
+ */
+public final class RemoteSubscription extends WaitingSubscription
 {
+    /** Nothing wakes a thread for the timers of the transport. Its naps double from this one while nothing arrives. */
+    private static final long FIRST_NAP_NS = 1_000_000L;
+    private static final long IDLE_NAP_NS = 64_000_000L;
+    /** The longest nap while connecting, and if datagrams do not wake the thread. */
+    private static final long SHORT_NAP_NS = 4_000_000L;
+    /** How often a poll that follows a pause refills the inbox, to use up its limit. */
+    private static final int MAX_REFILLS = 256;
+
     private final ClientConnection connection;
     private final SubscriberCore core;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final Consumer<Handle> onClose;
+    private long napNs = FIRST_NAP_NS;
+    private boolean wasTended;
 
     /**
      * Opens a subscription.
@@ -47,6 +61,7 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         final int preferred = memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
         connection.hear(core, core);
+        connection.tendWith(this::tend);
     }
 
     @Override
@@ -60,19 +75,18 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         {
             final long before = core.nextSequence();
             final long nowNs = clock.nanoTime();
-            core.onTime(nowNs, limit);
-            connection.work();
-            connection.pollReplies();
-            if (limit > 0)
+            connection.attendUntil(nowNs);
+            step(nowNs, limit);
+            if (wasTended)
             {
-                connection.pollCommands();
-            }
-            core.work();
-            if (connection.waits().isDue(nowNs))
-            {
-                connection.waits().update(nowNs, "a subscription", obstacle(), core.members());
+                wasTended = false;
+                refill();
             }
             final int handed = (int)(core.nextSequence() - before);
+            if (handed > 0)
+            {
+                napNs = FIRST_NAP_NS;
+            }
             if (handed == 0 && core.isTruncated())
             {
                 throw new LogTruncatedException(core.nextSequence(), core.firstSequence());
@@ -96,6 +110,106 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
         return members.nextServing(Members.NOBODY, MemberSet.EMPTY) == Members.NOBODY ? members.obstacle() : 0;
     }
 
+    private int step(final long nowNs, final int limit)
+    {
+        core.onTime(nowNs, limit);
+        final int workCount = connection.work() + connection.pollReplies() + connection.pollCommands() + core.work();
+        if (connection.waits().isDue(nowNs))
+        {
+            connection.waits().update(nowNs, "a subscription", obstacle(), core.members());
+        }
+        return workCount;
+    }
+
+    /** Delivers what else has arrived during a pause, because the next poll may be far away. */
+    private void refill()
+    {
+        int left = MAX_REFILLS;
+        while (left > 0 && !connection.holdsCommands() && connection.work() + connection.pollCommands() > 0)
+        {
+            left--;
+        }
+    }
+
+    private int tend()
+    {
+        if (!use.tryVisit())
+        {
+            return 0;
+        }
+        try
+        {
+            wasTended = true;
+            return step(clock.nanoTime(), 0);
+        }
+        finally
+        {
+            use.endVisit();
+        }
+    }
+
+    @Override
+    public void await(final long maxNs)
+    {
+        final long startNs = clock.nanoTime();
+        final Sleeper sleeper = connection.beginWait();
+        try
+        {
+            long nowNs = startNs;
+            while (nowNs - startNs < maxNs && !Thread.currentThread().isInterrupted())
+            {
+                sleeper.prepare();
+                final int workCount = workWhileWaiting(nowNs);
+                if (workCount < 0)
+                {
+                    return;
+                }
+                if (workCount == 0 && sleeper.isPrepared())
+                {
+                    sleep(sleeper, nowNs, maxNs - (nowNs - startNs));
+                }
+                nowNs = clock.nanoTime();
+            }
+        }
+        finally
+        {
+            connection.endWait();
+        }
+    }
+
+    /** Returns -1 if a poll has something to report. */
+    private int workWhileWaiting(final long nowNs)
+    {
+        if (!use.tryVisit())
+        {
+            return -1;
+        }
+        try
+        {
+            connection.attendUntil(nowNs);
+            final int workCount = step(nowNs, 0);
+            return connection.holdsCommands() || core.isTruncated() || core.isReplaced() ? -1 :
+                workCount + (connection.hasNewCommands() ? 1 : 0);
+        }
+        finally
+        {
+            use.endVisit();
+        }
+    }
+
+    private void sleep(final Sleeper sleeper, final long nowNs, final long leftNs)
+    {
+        if (connection.isContended())
+        {
+            // The thread at work may need this core, and the sockets stay readable until it has read them.
+            YieldingIdleStrategy.INSTANCE.idle();
+        }
+        final long sleepNs = Math.min(napNs, leftNs);
+        connection.attendUntil(nowNs + sleepNs);
+        sleeper.sleep(sleepNs);
+        napNs = Math.min(2 * napNs, core.isServed() && connection.isWokenByDatagrams() ? IDLE_NAP_NS : SHORT_NAP_NS);
+    }
+
     /** What a subscription throws whose cluster was replaced by another one. */
     static IllegalStateException replaced()
     {
@@ -114,6 +228,16 @@ public final class RemoteSubscription extends UsedHandle implements Subscription
     public long nextSequence()
     {
         return core.nextSequence();
+    }
+
+    @Override
+    public void close()
+    {
+        if (use.isMine())
+        {
+            core.pause();
+        }
+        super.close();
     }
 
     @Override

@@ -9,11 +9,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.AgentTerminationException;
 
+import io.synod.handle.Interrupts;
 import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.Sleepers;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.ClientIdentity;
@@ -24,9 +26,9 @@ import io.synod.transport.client.RequestEncoder;
  * The way of one process to all members: an Aeron client, perhaps with its media driver, a stream of requests to each
  * member, and one of answers. Many connections share it. It is open while there are connections.
  * <p>
- * It has no thread: whichever connection is polled does the work for all, and puts the answers into their inboxes. A
- * connection that finds another one at work does not wait. No code of an application runs meanwhile, so that a handler
- * that blocks holds up only its own connection.
+ * Whichever connection is polled does the work for all, and puts the answers into their inboxes. A connection that
+ * finds another one at work does not wait. No code of an application runs meanwhile, so that a handler that blocks
+ * holds up only its own connection. The {@link Caretaker} polls the connections that their application neglects.
  * <p>
  * If a thread pauses for too long, the media driver drops the Aeron client. Then all is opened again, and each
  * connection gets a new id, because the members still have the old channels under the old ones.
@@ -41,6 +43,8 @@ public final class SharedChannels
     private final ClusterNews news = new ClusterNews();
     private final WaitDiagnosis diagnosis = new WaitDiagnosis();
     private final FrameHandler answers = this::onAnswer;
+    private final Caretaker caretaker = new Caretaker();
+    private final Sleepers pollers;
 
     /** Held by the thread that works for all connections. Guards all that follows. */
     private final ReentrantLock working = new ReentrantLock();
@@ -84,6 +88,7 @@ public final class SharedChannels
         this.identity = identity;
         this.members = members;
         configured = members;
+        pollers = threads.pollers();
         channels = new OpenChannels(config, way, threads);
     }
 
@@ -189,17 +194,22 @@ public final class SharedChannels
      * dropped this client, or if the members have changed.
      *
      * @param connection whose commands are received, too.
-     * @throws AgentTerminationException if this thread was interrupted, or an external media driver is not running.
+     * @throws AgentTerminationException if an external media driver is not running.
      */
     int work(final ClientConnection connection)
     {
-        refuseIfInterrupted();
         if (!working.tryLock())
         {
             return 0;
         }
+        final boolean wasInterrupted = Thread.interrupted();
         try
         {
+            if (connections.isEmpty())
+            {
+                // The caretaker may come after the last connection was closed.
+                return 0;
+            }
             if (isFollowing && channels.isOpen() && news.isNew())
             {
                 followNews();
@@ -213,7 +223,6 @@ public final class SharedChannels
                 catch (final AgentTerminationException ex)
                 {
                     closeQuietly();
-                    refuseIfInterrupted();
                 }
             }
             channels.refuseWithoutDriver();
@@ -223,6 +232,7 @@ public final class SharedChannels
         finally
         {
             working.unlock();
+            Interrupts.restore(wasInterrupted);
         }
     }
 
@@ -234,15 +244,6 @@ public final class SharedChannels
         {
             closeQuietly();
             members = wanted;
-        }
-    }
-
-    /** An Aeron client ends when a thread that was interrupted works for it. */
-    private static void refuseIfInterrupted()
-    {
-        if (Thread.currentThread().isInterrupted())
-        {
-            throw new AgentTerminationException("this thread was interrupted");
         }
     }
 
@@ -261,11 +262,11 @@ public final class SharedChannels
     /** As {@link #work}, while the connection is closing: does not open the channels again. */
     int workOut(final ClientConnection connection)
     {
-        refuseIfInterrupted();
         if (!working.tryLock())
         {
             return 0;
         }
+        final boolean wasInterrupted = Thread.interrupted();
         try
         {
             return channels.isOpen() ? step(connection) : 0;
@@ -273,13 +274,32 @@ public final class SharedChannels
         finally
         {
             working.unlock();
+            Interrupts.restore(wasInterrupted);
         }
     }
 
     private int step(final ClientConnection connection)
     {
-        return channels.work(members) + channels.pollReplies(answers, FRAGMENT_LIMIT) +
-            subscribers.receive(connection, FRAGMENT_LIMIT);
+        final int moved = runTransport();
+        return moved + channels.pollReplies(answers, FRAGMENT_LIMIT) + subscribers.receive(connection, FRAGMENT_LIMIT) +
+            (moved > 0 ? subscribers.receiveForWaiting(FRAGMENT_LIMIT) : 0);
+    }
+
+    /** A failure that an interrupt has caused may have lost a stream, so all are opened again. */
+    private int runTransport()
+    {
+        try
+        {
+            return channels.work(members);
+        }
+        catch (final Exception ex)
+        {
+            if (Thread.currentThread().isInterrupted())
+            {
+                throw new AgentTerminationException(ex);
+            }
+            throw ex;
+        }
     }
 
     private void onAnswer(final DirectBuffer buffer, final int offset, final int length)
@@ -298,7 +318,6 @@ public final class SharedChannels
         boolean isOpen = false;
         try
         {
-            refuseIfInterrupted();
             subscribers.add(connection);
             if (!tryOpen(connection))
             {
@@ -334,6 +353,7 @@ public final class SharedChannels
     /** The last connection closes the channels. */
     void remove(final ClientConnection connection)
     {
+        caretaker.remove(connection);
         working.lock();
         try
         {
@@ -367,6 +387,28 @@ public final class SharedChannels
     WaitDiagnosis diagnosis()
     {
         return diagnosis;
+    }
+
+    Caretaker caretaker()
+    {
+        return caretaker;
+    }
+
+    Sleepers pollers()
+    {
+        return pollers;
+    }
+
+    /** Counts the threads that wait for commands: 1 for a new one, -1 when it stops. */
+    void onWaiting(final int change)
+    {
+        subscribers.onWaiting(change);
+    }
+
+    /** Whether a thread does the work of all connections right now. */
+    boolean isWorking()
+    {
+        return working.isLocked();
     }
 
     ClusterNews news()

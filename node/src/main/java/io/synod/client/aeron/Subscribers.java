@@ -3,6 +3,7 @@ package io.synod.client.aeron;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The connections that receive commands, each on a stream of its own. Whoever works for all receives for one more of
@@ -12,6 +13,7 @@ import java.util.List;
 final class Subscribers
 {
     private final List<ClientConnection> all = new ArrayList<>();
+    private final AtomicInteger waiting = new AtomicInteger();
     private int next;
 
     void add(final ClientConnection connection)
@@ -22,6 +24,23 @@ final class Subscribers
     void remove(final ClientConnection connection)
     {
         all.remove(connection);
+    }
+
+    /** Any thread may call this. */
+    void onWaiting(final int change)
+    {
+        waiting.addAndGet(change);
+    }
+
+    /** Receives for all connections whose thread sleeps in a blocking poll, which wakes those that get commands. */
+    int receiveForWaiting(final int fragmentLimit)
+    {
+        int received = 0;
+        for (int i = 0; waiting.get() > 0 && i < all.size(); i++)
+        {
+            received += all.get(i).isWaiting() ? all.get(i).receiveCommands(fragmentLimit) : 0;
+        }
+        return received;
     }
 
     /** Receives for a connection, and for the next other one. */

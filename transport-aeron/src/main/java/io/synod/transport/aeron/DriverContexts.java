@@ -247,6 +247,7 @@ final class DriverContexts
         final ErrorHandler errorHandler)
     {
         final Aeron.Context context = new Aeron.Context();
+        InterruptProofLogs.install(context);
         return context
             .aeronDirectoryName(directory)
             // The client runs in doWork(), so on one thread, and needs no lock.

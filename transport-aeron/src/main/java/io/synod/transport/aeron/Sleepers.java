@@ -3,6 +3,9 @@ package io.synod.transport.aeron;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.agrona.collections.ArrayUtil;
 
 import io.synod.annotation.Internal;
 
@@ -13,7 +16,10 @@ import io.synod.annotation.Internal;
 @Internal
 public final class Sleepers
 {
-    private final AtomicBoolean isSomebodyAtSockets = new AtomicBoolean();
+    /** Null while no thread waits at the sockets. */
+    private final AtomicReference<Poller> atSockets = new AtomicReference<>();
+    /** Those of {@link #addUnlisted}. */
+    private volatile Sleeper[] unlisted = {};
     private volatile Sleeper[] all = {};
     /** Called instead of waking a thread. */
     private volatile Runnable[] listeners = {};
@@ -27,6 +33,48 @@ public final class Sleepers
         more[more.length - 1] = new Poller();
         all = more;
         return more[more.length - 1];
+    }
+
+    /** Adds a thread that takes turns at the sockets, but that {@link #wakeAll} does not wake. */
+    public synchronized Sleeper addUnlisted()
+    {
+        final Sleeper sleeper = new Poller();
+        unlisted = ArrayUtil.add(unlisted, sleeper);
+        return sleeper;
+    }
+
+    /** Removes a sleeper of {@link #addUnlisted}. */
+    public synchronized void remove(final Sleeper sleeper)
+    {
+        unlisted = ArrayUtil.remove(unlisted, sleeper);
+    }
+
+    /** Whether datagrams wake one of these threads. */
+    public boolean hasSockets()
+    {
+        return sockets != null;
+    }
+
+    /** The caller stops running the media driver for a while. Wakes a sleeping thread to take over, if none has. */
+    public void handOver()
+    {
+        if (sockets != null && atSockets.get() == null && !wakeOne(all))
+        {
+            wakeOne(unlisted);
+        }
+    }
+
+    private static boolean wakeOne(final Sleeper[] sleepers)
+    {
+        for (final Sleeper sleeper : sleepers)
+        {
+            if (sleeper.isPrepared())
+            {
+                sleeper.wake();
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Calls a listener when there may be work. It must neither wait nor throw. */
@@ -64,34 +112,42 @@ public final class Sleepers
 
     private final class Poller extends Sleeper
     {
+        /** Covers a wake-up that comes just before this thread takes the place at the sockets. */
+        private final AtomicBoolean isRoused = new AtomicBoolean();
+
         @Override
         public void sleep(final long mostNs)
         {
             final Sleeper heard = sockets;
-            if (heard != null && isSomebodyAtSockets.compareAndSet(false, true))
+            if (heard != null && atSockets.compareAndSet(null, this))
             {
                 try
                 {
-                    heard.sleep(mostNs);
+                    if (!isRoused.getAndSet(false))
+                    {
+                        heard.sleep(mostNs);
+                    }
                 }
                 finally
                 {
-                    isSomebodyAtSockets.set(false);
+                    atSockets.set(null);
                 }
             }
             else
             {
                 super.sleep(mostNs);
             }
+            // The caller looks for work next.
+            isRoused.set(false);
         }
 
-        /** The thread may be parked or at the sockets, so wake both; another one at the sockets wakes in vain. */
         @Override
         void rouse(final Thread sleeping)
         {
+            isRoused.set(true);
             super.rouse(sleeping);
             final Sleeper heard = sockets;
-            if (heard != null)
+            if (heard != null && atSockets.get() == this)
             {
                 heard.rouse(sleeping);
             }

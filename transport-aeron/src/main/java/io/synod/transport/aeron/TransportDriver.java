@@ -129,7 +129,7 @@ public final class TransportDriver implements AutoCloseable
         {
             sleeper = config.driverMode() == DriverMode.INVOKER ? new SocketSleeper() : null;
             final BurstSender bursts = BurstSender.ifAvailable(errors);
-            mediaDriver = MediaDriver.launch(DriverContexts.driver(
+            mediaDriver = InterruptProofLogs.launch(DriverContexts.driver(
                 config, directory, clock, errors, sleeper, probes, sealed, routes, bursts));
             final TransportDriver driver = new TransportDriver(
                 directory, mediaDriver, sleeper, probes, sealed, routes, clock, errors);

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reads the log on a dedicated daemon thread, and calls a handler for each command, in order and one at a time. Start
+ * one with {@link OrderedLog#listen(Start, Codec, java.util.function.Consumer)}. The thread sleeps while there is
+ * nothing to read. The handler may block; that delays only this listener.
+ * <p>
+ * <b>Failures.</b> A listener never skips a command. It stops, logs the cause and fails {@link #completion} if:
+ * <ul>
+ * <li>the handler throws anything, including an {@link Error};</li>
+ * <li>a command cannot be decoded ({@link DecodingException});</li>
+ * <li>the next command has been truncated ({@link LogTruncatedException});</li>
+ * <li>a fault stops the node, or the subscription fails as described for {@link Subscription#poll(int)}.</li>
+ * </ul>
+ * {@link #nextSequence} is then the command that was not handled, and a named listener resumes with it when it is
+ * started again. A failover or an unreachable cluster is no failure: the listener waits.
+ * <p>
+ * Any thread may call these methods.
+ */
+public interface Listener extends AutoCloseable
+{
+    /**
+     * Returns a future that completes when the listener has stopped: normally if the listener or its log was closed,
+     * and otherwise with the cause. Completing or cancelling it does not stop the listener.
+     */
+    CompletableFuture<Void> completion();
+
+    /**
+     * Waits until the listener has passed a command, for example one that the caller has just appended. The caller then
+     * sees everything that the handler wrote up to that command.
+     *
+     * @param sequence the command's sequence.
+     * @param timeout  how long to wait.
+     * @return false if the timeout expired first.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException if the listener stops before that command, with its failure as the cause; or if the
+     *         handler calls this method and would wait for itself.
+     */
+    boolean awaitHandled(long sequence, Duration timeout) throws InterruptedException;
+
+    /** Returns the sequence of the next command to handle. */
+    long nextSequence();
+
+    /** Returns whether the listener is running and has a member to read from. */
+    boolean isServed();
+
+    /**
+     * Stops the listener after the current command, and saves the position of a named listener. Waits for a running
+     * handler to return, without interrupting it. If the handler calls this method, the listener stops when the handler
+     * returns.
+     */
+    @Override
+    void close();
+}

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.AckHandler;
+import io.synod.Acknowledged;
+import io.synod.AnswerHandler;
+
+/**
+ * The outcomes and answers that the {@link Caretaker} has received, kept in order for the application's next poll. Only
+ * the caretaker allocates. One thread at a time.
+ */
+final class DeferredCalls
+{
+    private static final int MAX_CALLS = 1 << 14;
+    private static final long MAX_BYTES = 32 << 20;
+
+    final AckHandler acks = new Acks();
+    final AnswerHandler answers = new Answers();
+
+    private final Queue<BiConsumer<AckHandler, AnswerHandler>> calls = new ArrayDeque<>();
+    /** What a handler gets: ends where the answer does, and is empty after the call. */
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private int outcomeCount;
+    private long lastOutcomeId;
+    private int answerCount;
+    private long bytes;
+
+    /** Makes the deferred calls, and returns their number. A call that throws is not repeated. */
+    int replay(final AckHandler ackHandler, final AnswerHandler answerHandler)
+    {
+        int count = 0;
+        while (!calls.isEmpty())
+        {
+            calls.remove().accept(ackHandler, answerHandler);
+            view.wrap(view, 0, 0);
+            count++;
+        }
+        return count;
+    }
+
+    /** Whether new requests must wait until the application has polled. */
+    boolean isFull()
+    {
+        return calls.size() >= MAX_CALLS || isOutOfSpace();
+    }
+
+    /** Whether no further answers may be received before the application has polled. */
+    boolean isOutOfSpace()
+    {
+        return bytes >= MAX_BYTES;
+    }
+
+    /** The number of commands whose outcome the application has not seen yet. */
+    int outcomeCount()
+    {
+        return outcomeCount;
+    }
+
+    /** Outcomes arrive in the order of their request ids, without gaps. */
+    boolean hasOutcome(final long requestId)
+    {
+        return requestId <= lastOutcomeId && requestId > lastOutcomeId - outcomeCount;
+    }
+
+    /** The number of queries whose answer the application has not seen yet. */
+    int answerCount()
+    {
+        return answerCount;
+    }
+
+    private void addOutcome(final long requestId, final Consumer<AckHandler> call)
+    {
+        calls.add((ackHandler, answerHandler) ->
+        {
+            outcomeCount--;
+            call.accept(ackHandler);
+        });
+        outcomeCount++;
+        lastOutcomeId = requestId;
+    }
+
+    private void addAnswer(final Consumer<AnswerHandler> call)
+    {
+        calls.add((ackHandler, answerHandler) ->
+        {
+            answerCount--;
+            call.accept(answerHandler);
+        });
+        answerCount++;
+    }
+
+    private byte[] keep(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] copy = new byte[length];
+        buffer.getBytes(offset, copy);
+        bytes += length;
+        return copy;
+    }
+
+    private DirectBuffer release(final byte[] copy)
+    {
+        bytes -= copy.length;
+        view.wrap(copy);
+        return view;
+    }
+
+    private final class Acks implements AckHandler
+    {
+        @Override
+        public void onAck(final long requestId, final long sequence, final Acknowledged durability)
+        {
+            addOutcome(requestId, handler -> handler.onAck(requestId, sequence, durability));
+        }
+
+        @Override
+        public void onUnknown(final long requestId)
+        {
+            addOutcome(requestId, handler -> handler.onUnknown(requestId));
+        }
+
+        @Override
+        public void onRefused(final long requestId, final long reason)
+        {
+            addOutcome(requestId, handler -> handler.onRefused(requestId, reason));
+        }
+
+        @Override
+        public void onAnswerLost(final long requestId)
+        {
+            calls.add((handler, unused) -> handler.onAnswerLost(requestId));
+        }
+
+        @Override
+        public void onResult(
+            final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
+        {
+            final byte[] copy = keep(buffer, offset, length);
+            calls.add((handler, unused) -> handler.onResult(requestId, sequence, release(copy), 0, length));
+        }
+    }
+
+    private final class Answers implements AnswerHandler
+    {
+        @Override
+        public void onAnswer(
+            final long queryId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
+        {
+            final byte[] copy = keep(buffer, offset, length);
+            addAnswer(handler -> handler.onAnswer(queryId, sequence, release(copy), 0, length));
+        }
+
+        @Override
+        public void onRefused(final long queryId, final long reason)
+        {
+            addAnswer(handler -> handler.onRefused(queryId, reason));
+        }
+    }
+}

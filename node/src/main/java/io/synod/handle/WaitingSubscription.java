@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.handle;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/** A subscription whose blocking poll sleeps until it is woken. It is not in use while it sleeps. */
+public abstract class WaitingSubscription extends UsedHandle implements Subscription
+{
+    /**
+     * Waits until a poll may have something to report: a command, a failure, or that the subscription is closed. Also
+     * returns on an interrupt, and may return early. Never calls the handler.
+     */
+    public abstract void await(long maxNs);
+
+    /** Throws if a fault has stopped the node that this subscription reads. */
+    protected void refuseIfFaulted()
+    {
+        // Most subscriptions report that in poll.
+    }
+
+    @Override
+    public final int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        if (limit < 1)
+        {
+            throw new IllegalArgumentException("limit=" + limit + " must be >= 1");
+        }
+        if (use.isMine())
+        {
+            throw new SynodException(Reason.MISUSE, "a handler must not poll its own subscription");
+        }
+        final long timeoutNs = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        final long startNs = System.nanoTime();
+        while (true)
+        {
+            if (Thread.interrupted())
+            {
+                throw new InterruptedException("interrupted while waiting for command " + nextSequence());
+            }
+            final int handed = poll(limit);
+            if (handed > 0)
+            {
+                return handed;
+            }
+            refuseIfFaulted();
+            if (isClosed())
+            {
+                throw new SynodException(Reason.CLOSED, "the subscription or its log was closed");
+            }
+            final long leftNs = timeoutNs - (System.nanoTime() - startNs);
+            if (leftNs <= 0)
+            {
+                return 0;
+            }
+            await(leftNs);
+        }
+    }
+
+    @Override
+    public final boolean isClosed()
+    {
+        return use.isEnding();
+    }
+}
