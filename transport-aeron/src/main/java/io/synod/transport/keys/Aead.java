@@ -2,6 +2,7 @@
 package io.synod.transport.keys;
 
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -17,6 +18,31 @@ final class Aead
 
     private final SecretKeySpec key;
     private final Cipher cipher;
+    private final Parameters parameters = new Parameters();
+
+    /** Reusable, which saves an object and a copy of the nonce for each datagram. */
+    private static final class Parameters extends GCMParameterSpec
+    {
+        private byte[] nonce;
+
+        private Parameters()
+        {
+            super(TAG_LENGTH * Byte.SIZE, new byte[NONCE_LENGTH]);
+        }
+
+        private Parameters with(final byte[] newNonce)
+        {
+            nonce = newNonce;
+            return this;
+        }
+
+        /** Must be a copy: the JDK keeps it, to reject a repeated nonce. */
+        @Override
+        public byte[] getIV()
+        {
+            return Arrays.copyOf(nonce, NONCE_LENGTH);
+        }
+    }
 
     Aead(final byte[] key)
     {
@@ -36,7 +62,7 @@ final class Aead
     {
         try
         {
-            cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, nonce));
+            cipher.init(Cipher.ENCRYPT_MODE, key, parameters.with(nonce));
             cipher.updateAAD(out, 0, headLength);
             return headLength + cipher.doFinal(in, 0, length, out, headLength);
         }
@@ -55,7 +81,7 @@ final class Aead
         }
         try
         {
-            cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, nonce));
+            cipher.init(Cipher.DECRYPT_MODE, key, parameters.with(nonce));
             cipher.updateAAD(in, 0, headLength);
             return cipher.doFinal(in, headLength, length - headLength, out, 0);
         }

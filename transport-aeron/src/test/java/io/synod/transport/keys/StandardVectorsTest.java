@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** The examples of the standards. */
 final class StandardVectorsTest
@@ -61,5 +62,18 @@ final class StandardVectorsTest
         assertArrayEquals(plain, opened);
         out[0]++;
         assertEquals(Aead.NOT_AUTHENTIC, aead.open(nonce, head.length, out, out.length, opened), "the head counts too");
+    }
+
+    @Test
+    void aNonceArrayMayBeReusedButItsValueMayNot()
+    {
+        final Aead aead = new Aead(new byte[Keys.LENGTH]);
+        final byte[] nonce = new byte[Aead.NONCE_LENGTH];
+        final byte[] out = new byte[1 + Aead.TAG_LENGTH];
+
+        aead.seal(nonce, 0, new byte[1], 1, out);
+        nonce[0]++;
+        assertEquals(out.length, aead.seal(nonce, 0, new byte[1], 1, out));
+        assertThrows(IllegalStateException.class, () -> aead.seal(nonce, 0, new byte[1], 1, out));
     }
 }
