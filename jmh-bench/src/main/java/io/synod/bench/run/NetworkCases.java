@@ -24,6 +24,8 @@ final class NetworkCases implements AutoCloseable
     /** etcd rejects requests while 5,000 entries wait to be applied. */
     private static final int ETCD_IN_FLIGHT = 2048;
     private static final double TARGET_MB_PER_SECOND = 20;
+    /** A packet of 1,500 bytes carries 1,448 bytes of a TCP stream. */
+    private static final double TCP_OVERHEAD = 1500.0 / 1448;
     private static final int LEADER_TIMEOUT_MS = 300;
     private static final int FAILOVERS = 3;
 
@@ -54,8 +56,10 @@ final class NetworkCases implements AutoCloseable
         final Traffic before = rig.traffic();
         client.write(length, inFlight(shape, length), 0);
         client.letRun(options.rampSeconds);
+        final long cpuNs = cpuNs();
         final long relayCpuNs = rig.relayCpuTime().toNanos();
         final Interval interval = client.measure(options.seconds);
+        final double cpuShare = (double)(cpuNs() - cpuNs) / interval.durationNs();
         final double relayShare = (double)(rig.relayCpuTime().toNanos() - relayCpuNs) / interval.durationNs();
         cluster.saveMetrics(processes.newPath((shape + " " + length).replaceAll("\\W+", "-")));
         client.finish();
@@ -73,8 +77,9 @@ final class NetworkCases implements AutoCloseable
             .atLeast("%s MB/s", rate, shape.equals(distant()) ? targetRate(length) : NO_TARGET)
             .atMost("link bytes per byte %s", linkBytes / length / client.acknowledged(),
                 length == KIB ? overheadTarget : NO_TARGET)
-            .add("relay %s% CPU", relayShare * 100)
-            .add("%s ms late", traffic.lateMs());
+            .add("CPU %s%", cpuShare * 100)
+            .add("relay CPU %s%", relayShare * 100)
+            .add("relay late %s ms", traffic.lateMs());
     }
 
     /** A limited link gets 8 s of data, so that the last commands do not take minutes. */
@@ -128,7 +133,7 @@ final class NetworkCases implements AutoCloseable
         final Figures figures = new Figures()
             .atMost("elections %s", cluster.elections() - elections, 0)
             .atLeast("TCP %s Mbit/s", megabits, shape.megabits() / 4.0)
-            .add("both offered %s Mbit/s", offeredMegabits);
+            .add("Synod about %s Mbit/s", offeredMegabits - megabits * TCP_OVERHEAD);
         rig.shape(Shape.of(shape.roundTripMs(), 0));
         client.finish();
         return figures;

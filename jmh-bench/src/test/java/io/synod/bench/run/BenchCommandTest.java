@@ -28,6 +28,15 @@ final class BenchCommandTest
         assertTrue(said.toString().contains("zookeeper, etcd, jraft, gateway and zookeeper-gateway"), said::toString);
     }
 
+    @Test
+    void theNetworkBenchmarkNamesAnInvalidOptionBeforeItNeedsRoot()
+    {
+        assertEquals(2, execute("network", "saturate", "--loss", "0,NaN"));
+        assertTrue(said.toString().contains("--loss=NaN must be in [0, 50]"), said::toString);
+        assertEquals(2, execute("network", "--build", "missing.jar"));
+        assertTrue(said.toString().contains("--build: cannot read missing.jar"), said::toString);
+    }
+
     private int execute(final String... args)
     {
         return BenchCommand.commandLine().setErr(new PrintWriter(said, true)).execute(args);
