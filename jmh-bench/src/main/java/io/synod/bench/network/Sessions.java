@@ -15,11 +15,13 @@ import io.synod.node.SynodClient;
 
 /**
  * A Synod client with several appenders, because one session's 1,024 commands in flight cannot fill a long link. It
- * moves to the next appender only under back pressure, and numbers acknowledgements in the order of their arrival.
+ * moves to the next appender only when one is full, and numbers acknowledgements in the order of their arrival.
  */
 final class Sessions implements Client, AckHandler
 {
     private static final int APPENDERS = 32;
+    /** The default of {@code limits.rememberedRequests}. An appender accepts more commands, but holds them back. */
+    private static final int PER_SESSION = 1024;
 
     private final SynodClient client;
     private final Appender[] appenders = new Appender[APPENDERS];
@@ -39,7 +41,9 @@ final class Sessions implements Client, AckHandler
     {
         for (int tried = 0; tried < opened; tried++)
         {
-            final long result = appenders[current].offer(command, 0, length);
+            final Appender appender = appenders[current];
+            final long result =
+                appender.inFlight() < PER_SESSION ? appender.offer(command, 0, length) : Appender.BACK_PRESSURED;
             if (result > 0)
             {
                 return true;
@@ -56,7 +60,7 @@ final class Sessions implements Client, AckHandler
     /** Opens enough appenders for this many commands in flight, and closes the others. */
     void prepareFor(final int inFlight)
     {
-        final int needed = Math.min(APPENDERS, (inFlight + 1023) / 1024);
+        final int needed = Math.min(APPENDERS, (inFlight + PER_SESSION - 1) / PER_SESSION);
         Arrays.stream(appenders, Math.min(needed, opened), opened).forEach(Appender::close);
         for (int i = opened; i < needed; i++)
         {
