@@ -4,6 +4,7 @@ package io.synod.transport.aeron;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
@@ -71,6 +72,9 @@ final class OffloadTest
             Await.until("all frames", work, () -> receiver.peersInbox.frames.size() == FRAMES);
             Await.until("a round trip", work, () -> !sender.peers.links().isEmpty());
 
+            // On a busy machine the path may count as distant, and a change of streams may reorder frames.
+            frames.sort(Arrays::compare);
+            receiver.peersInbox.frames.sort(Arrays::compare);
             assertArrayEquals(frames.toArray(), receiver.peersInbox.frames.toArray());
             assertEquals(0, hasKeys ? receiver.driver.sealed.refused() : 0);
             assertEquals(List.of(), sender.errors);
