@@ -35,10 +35,14 @@ public final class StartFinder
         this.core = core;
     }
 
-    /** Asks the leader for the end of the log, and for the saved position of a name unless that is empty. */
-    public void findEnd(final String name)
+    /**
+     * Asks for the end of the log, and for the saved position of a name unless that is empty.
+     *
+     * @param memberId the member to ask, or {@link AdminRequests#LEADER}. Only a leader has a result.
+     */
+    public void findEnd(final int memberId, final String name)
     {
-        ask(AdminRequests.LEADER, StartFound.END_OF_LOG, name);
+        ask(memberId, StartFound.END_OF_LOG, name);
     }
 
     /**

@@ -40,6 +40,30 @@ final class FromTime implements Subscription
     }
 
     @Override
+    public int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        Duration left = timeout;
+        while (true)
+        {
+            final int before = dropped;
+            final int read = commands.poll(limit, left);
+            final int handed = read - (dropped - before);
+            if (read == 0 || handed > 0 || left.isNegative())
+            {
+                return handed;
+            }
+            left = timeout.minusNanos(System.nanoTime() - startNs);
+        }
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return commands.isClosed();
+    }
+
+    @Override
     public boolean isServed()
     {
         return commands.isServed();

@@ -11,6 +11,7 @@ import org.agrona.concurrent.IdleStrategy;
 import io.synod.Appender;
 import io.synod.Start;
 import io.synod.SynodException;
+import io.synod.client.AdminRequests;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.client.PositionSaver;
@@ -44,7 +45,7 @@ final class StartLookup implements AutoCloseable
     /** See {@link StartFinder#findEnd}. */
     StartFound findEnd(final String name)
     {
-        finder.findEnd(name);
+        finder.findEnd(AdminRequests.LEADER, name);
         return awaitResult();
     }
 

@@ -43,7 +43,7 @@ final class StartFinderTest
     @Test
     void asksTheLeaderForTheEndAndWaitsWhileItIsLooking()
     {
-        finder.findEnd("billing");
+        finder.findEnd(AdminRequests.LEADER, "billing");
         core.work();
         assertEquals(List.of("0: askStart -1 billing", "0: status"), said.take());
 
@@ -59,7 +59,7 @@ final class StartFinderTest
     @Test
     void aLeaderThatAnswersOnlyForItsStatusIsTooOld()
     {
-        finder.findEnd("");
+        finder.findEnd(AdminRequests.LEADER, "");
         sendStatuses(0, 2);
         assertFalse(finder.isDone(), "an answer may have been dropped");
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.Codec;
 import io.synod.CommandHandler;
 import io.synod.DecodingException;
+import io.synod.Listener;
 import io.synod.LogTruncatedException;
 import io.synod.Message;
 import io.synod.OrderedLog;
@@ -133,7 +134,7 @@ final class StartPositionsTest
             try (Subscription never = node.subscribe(Start.time(Instant.MAX), handler);
                 Subscription later = node.subscribe(Start.time(soon), handler))
             {
-                while (later.poll(1) == 0)
+                while (later.poll(1, Duration.ofMillis(20)) == 0)
                 {
                     append(node);
                 }
@@ -144,6 +145,22 @@ final class StartPositionsTest
                 assertTrue(sequence == 1 || first(node.subscribe(sequence - 1, handler)).time().isBefore(soon));
             }
         }
+    }
+
+    @Test
+    void aListenerStartsAtATimeAndEndsWithItsLog() throws Exception
+    {
+        final Listener listener;
+        try (TestCluster cluster = new TestCluster(directory, 1, null); SynodClient client = connect(cluster))
+        {
+            append(client);
+            final Instant first = first(client.subscribe(1, handler)).time();
+            read.clear();
+            listener = client.listen(Start.time(first.plusNanos(1)), handler);
+            assertTrue(listener.awaitHandled(append(client), Duration.ofMinutes(1)));
+        }
+        listener.completion().get();
+        assertEquals(List.of(2L), read.stream().map(Message::sequence).toList());
     }
 
     @Test

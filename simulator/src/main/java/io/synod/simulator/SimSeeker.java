@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.synod.client.AdminRequests;
 import io.synod.client.ClientCore;
+import io.synod.client.Members;
 import io.synod.client.StartFinder;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
@@ -22,6 +23,9 @@ final class SimSeeker extends SimPolled
     private long timeNs;
     private long decidedBefore;
     private long savedBefore;
+    /** Once a leader is known, it is asked until it stops answering, even if it was deposed. */
+    private int leader = AdminRequests.LEADER;
+    private long askedNs;
 
     SimSeeker(final SimClients clients, final SimRandom random)
     {
@@ -41,12 +45,13 @@ final class SimSeeker extends SimPolled
 
     private void ask()
     {
+        askedNs = events.nowNs();
         decidedBefore = clients.order.commandCount();
         savedBefore = clients.order.positions().positionOf(NAME);
         if (decidedBefore == 0 || random.chance(0.8))
         {
             timeNs = StartFound.END_OF_LOG;
-            finder.findEnd(NAME);
+            finder.findEnd(leader, NAME);
         }
         else
         {
@@ -71,6 +76,15 @@ final class SimSeeker extends SimPolled
             {
                 check(finder.result());
             }
+            if (leader == AdminRequests.LEADER && core.members().leader() != Members.NOBODY)
+            {
+                leader = core.members().leader();
+            }
+            ask();
+        }
+        else if (leader != AdminRequests.LEADER && events.nowNs() - askedNs > options.timing().leaderTimeoutNs())
+        {
+            leader = AdminRequests.LEADER;
             ask();
         }
         core.work();

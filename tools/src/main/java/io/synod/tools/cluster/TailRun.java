@@ -13,9 +13,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
-
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
@@ -40,7 +37,7 @@ record TailRun(
     static final long FIRST_KEPT = 0;
 
     private static final int AT_ONCE = 1024;
-    private static final long MAX_PARK_NS = 1_000_000;
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final long LONGEST_STEP_NS = 200_000_000L;
 
     /**
@@ -191,7 +188,6 @@ record TailRun(
     {
         final long throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
         long left = limit;
-        final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
         long nowNs = System.nanoTime();
         long servedNs = nowNs;
         boolean isSilenceTold = false;
@@ -202,8 +198,8 @@ record TailRun(
             // A pause of this process or of its reader does not count for the timeout.
             servedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
             final long next = subscription.nextSequence();
-            final int handed = subscription.poll((int)Math.min(Math.min(AT_ONCE, left), throughSequence - next + 1));
-            left -= handed;
+            final long rest = Math.min(left, throughSequence - next + 1);
+            left -= subscription.poll((int)Math.min(AT_ONCE, rest), POLL_TIMEOUT);
             // Stop if the reader has closed the pipe, as head and less do.
             if (out.checkError())
             {
@@ -226,7 +222,6 @@ record TailRun(
                     return Exit.FINDING;
                 }
             }
-            idle.idle(handed);
         }
         return Exit.OK;
     }
