@@ -13,10 +13,10 @@ import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.client.AdminRequests;
 import io.synod.client.ClientCore;
-import io.synod.client.Members;
 import io.synod.client.PositionSaver;
 import io.synod.client.StartFinder;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.transport.client.StartFound;
 
@@ -36,7 +36,7 @@ final class StartLookup implements AutoCloseable
     /** Takes ownership of the client. */
     StartLookup(final RemoteClient client, final Start start, final Duration timeout)
     {
-        this.client = client;
+        this.client = client.asLookup();
         this.start = start;
         this.timeout = timeout;
         finder = new StartFinder(client.core());
@@ -77,9 +77,14 @@ final class StartLookup implements AutoCloseable
 
     private void await(final BooleanSupplier isDone)
     {
-        do
+        while (true)
         {
             refuseIfInterrupted();
+            idle.idle(poll());
+            if (isDone.getAsBoolean())
+            {
+                return;
+            }
             if (client.obstacle() == Appender.CLOSED)
             {
                 throw failure(Reason.CLOSED, "the log was closed");
@@ -88,9 +93,7 @@ final class StartLookup implements AutoCloseable
             {
                 throw timedOut();
             }
-            idle.idle(poll());
         }
-        while (!isDone.getAsBoolean());
     }
 
     private int poll()
@@ -116,15 +119,10 @@ final class StartLookup implements AutoCloseable
 
     private SynodException timedOut()
     {
-        final Members members = client.core().members();
-        final String advice = " within " + timeout.toSeconds() + " s. Run 'synod doctor' to find the cause";
-        if (members.isJournalFull())
-        {
-            return failure(Reason.DISK_FULL, "the leader had no disk space to save the position" + advice);
-        }
-        return members.nextServing(Members.NOBODY, 0) == Members.NOBODY ?
-            failure(Reason.UNREACHABLE, "no member of " + client.addresses() + " responded" + advice) :
-            failure(Reason.NO_LEADER, "no leader responded" + advice);
+        final WaitCause cause = client.waitCause();
+        // A leader that was cut off from the other members a moment ago still looks healthy to its clients.
+        final Reason reason = cause.reason() == Reason.TIMED_OUT ? Reason.NO_LEADER : cause.reason();
+        return failure(reason, "no result within " + timeout.toSeconds() + " s: " + cause.text());
     }
 
     private SynodException failure(final Reason reason, final String cause)

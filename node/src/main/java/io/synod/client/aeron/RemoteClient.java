@@ -65,6 +65,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private Request offered = COMMAND;
     private boolean isAppender;
     private boolean areCommandsWaiting;
+    private boolean isLookup;
     /** When {@link #prepareClose} asked for the end of the session; 0 if it did not. */
     private long preparedNs;
 
@@ -253,7 +254,12 @@ public final class RemoteClient extends UsedHandle implements Appender
             connection.attendUntil(nowNs);
         }
         core.onTime(nowNs, handler, answerHandler);
-        return sent + connection.pollReplies() + core.work();
+        final int workCount = sent + connection.pollReplies() + core.work();
+        if (connection.waits().isDue(nowNs))
+        {
+            watchWait(nowNs);
+        }
+        return workCount;
     }
 
     /**
@@ -270,14 +276,8 @@ public final class RemoteClient extends UsedHandle implements Appender
 
     private int hear(final AckHandler handler, final AnswerHandler answerHandler)
     {
-        final long nowNs = clock.nanoTime();
-        core.onTime(nowNs, handler, answerHandler);
-        final int workCount = connection.pollReplies();
-        if (connection.waits().isDue(nowNs))
-        {
-            watchWait(nowNs);
-        }
-        return workCount;
+        core.onTime(clock.nanoTime(), handler, answerHandler);
+        return connection.pollReplies();
     }
 
     private void watchWait(final long nowNs)
@@ -285,6 +285,10 @@ public final class RemoteClient extends UsedHandle implements Appender
         if (isAppender || areCommandsWaiting)
         {
             connection.waits().update(nowNs, isAppender ? "an appender" : "append", core.obstacle(), core.members());
+        }
+        else if (isLookup)
+        {
+            connection.waits().update(nowNs, "subscribe", core.members().obstacle(), core.members());
         }
         else
         {
@@ -297,6 +301,13 @@ public final class RemoteClient extends UsedHandle implements Appender
     public void onCommandsWaiting(final boolean areWaiting)
     {
         areCommandsWaiting = areWaiting;
+    }
+
+    /** Marks this as the connection on which {@code subscribe} looks up a start, so that a long wait is logged. */
+    public RemoteClient asLookup()
+    {
+        isLookup = true;
+        return this;
     }
 
     /** Why requests are waiting. Any thread may call this. */
