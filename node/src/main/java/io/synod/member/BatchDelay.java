@@ -26,20 +26,21 @@ final class BatchDelay
     static final int SLOTS_PER_GATHER = 64;
     private static final int MAX_GATHERS = 16;
 
-    private long polledNs;
+    private long foundNs;
 
-    /**
-     * Returns false while a leader waits for more commands; other roles never wait. After true, poll the clients: the
-     * next wait begins now.
-     */
-    boolean tryBegin(final long nowNs, final Role role, final long undecidedSlots)
+    /** Whether a leader waits for more commands; other roles never wait. */
+    boolean isWaiting(final long nowNs, final Role role, final long undecidedSlots)
     {
         final long gatherNs = GATHER_NS * Math.min(MAX_GATHERS, Math.max(1, undecidedSlots / SLOTS_PER_GATHER));
-        if (role == Role.LEADER && undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - polledNs < gatherNs)
+        return role == Role.LEADER && undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - foundNs < gatherNs;
+    }
+
+    /** A poll that found frames begins the next wait. An empty one does not, because a waiting thread cannot sleep. */
+    void onPolled(final long nowNs, final int frames)
+    {
+        if (frames > 0)
         {
-            return false;
+            foundNs = nowNs;
         }
-        polledNs = nowNs;
-        return true;
     }
 }

@@ -129,8 +129,10 @@ public final class MemberDuty
 
     private int pollClients(final long nowNs)
     {
-        isGathering = !batchDelay.tryBegin(nowNs, state.role(), state.undecidedSlots());
-        return isGathering ? 0 : member.ingress.poll(clientFrames, CLIENT_FRAGMENT_LIMIT);
+        isGathering = batchDelay.isWaiting(nowNs, state.role(), state.undecidedSlots());
+        final int frames = isGathering ? 0 : member.ingress.poll(clientFrames, CLIENT_FRAGMENT_LIMIT);
+        batchDelay.onPolled(nowNs, frames);
+        return frames;
     }
 
     /**

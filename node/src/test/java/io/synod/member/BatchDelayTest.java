@@ -25,15 +25,31 @@ final class BatchDelayTest
     @BeforeEach
     void polledOnce()
     {
-        assertTrue(delay.tryBegin(POLLED_NS, LEADER, 0));
+        assertTrue(polls(POLLED_NS, LEADER, 0));
     }
 
     @Test
     void theWaitGrowsWithManyEntriesInFlight()
     {
-        assertFalse(delay.tryBegin(after(4 * GATHER_NS - 1), LEADER, 4 * BatchDelay.SLOTS_PER_GATHER));
-        assertTrue(delay.tryBegin(after(4 * GATHER_NS), LEADER, 4 * BatchDelay.SLOTS_PER_GATHER));
-        assertTrue(delay.tryBegin(after(20 * GATHER_NS), LEADER, 65_536));
+        assertFalse(polls(after(4 * GATHER_NS - 1), LEADER, 4 * BatchDelay.SLOTS_PER_GATHER));
+        assertTrue(polls(after(4 * GATHER_NS), LEADER, 4 * BatchDelay.SLOTS_PER_GATHER));
+        assertTrue(polls(after(20 * GATHER_NS), LEADER, 65_536));
+    }
+
+    /** Whether the member polls now; it then finds a frame. */
+    private boolean polls(final long nowNs, final Role role, final long undecidedSlots)
+    {
+        final boolean isWaiting = delay.isWaiting(nowNs, role, undecidedSlots);
+        delay.onPolled(nowNs, isWaiting ? 0 : 1);
+        return !isWaiting;
+    }
+
+    @Test
+    void aPollThatFindsNothingBeginsNoWait()
+    {
+        delay.onPolled(after(GATHER_NS), 0);
+
+        assertFalse(delay.isWaiting(after(GATHER_NS + 1), LEADER, ENOUGH_UNDER_WAY));
     }
 
     private static long after(final long ns)
@@ -45,42 +61,42 @@ final class BatchDelayTest
     @ValueSource(longs = { 0, 1, ENOUGH_UNDER_WAY - 1 })
     void aLeaderWithFewEntriesUnderWayPollsAtOnce(final long undecidedSlots)
     {
-        assertTrue(delay.tryBegin(after(0), LEADER, undecidedSlots));
-        assertTrue(delay.tryBegin(after(1), LEADER, undecidedSlots));
+        assertTrue(polls(after(0), LEADER, undecidedSlots));
+        assertTrue(polls(after(1), LEADER, undecidedSlots));
     }
 
     @ParameterizedTest
     @ValueSource(longs = { ENOUGH_UNDER_WAY, ENOUGH_UNDER_WAY + 1, 2 * BatchDelay.SLOTS_PER_GATHER - 1 })
     void aLeaderWithEnoughUnderWayDoesNotPollAgainBeforeTheTime(final long undecidedSlots)
     {
-        assertFalse(delay.tryBegin(after(0), LEADER, undecidedSlots));
-        assertFalse(delay.tryBegin(after(GATHER_NS - 1), LEADER, undecidedSlots));
-        assertTrue(delay.tryBegin(after(GATHER_NS), LEADER, undecidedSlots));
+        assertFalse(polls(after(0), LEADER, undecidedSlots));
+        assertFalse(polls(after(GATHER_NS - 1), LEADER, undecidedSlots));
+        assertTrue(polls(after(GATHER_NS), LEADER, undecidedSlots));
     }
 
     @Test
     void theTimeRunsFromTheLastPoll()
     {
-        assertTrue(delay.tryBegin(after(GATHER_NS), LEADER, ENOUGH_UNDER_WAY));
+        assertTrue(polls(after(GATHER_NS), LEADER, ENOUGH_UNDER_WAY));
 
-        assertFalse(delay.tryBegin(after(2 * GATHER_NS - 1), LEADER, ENOUGH_UNDER_WAY));
-        assertTrue(delay.tryBegin(after(2 * GATHER_NS), LEADER, ENOUGH_UNDER_WAY));
+        assertFalse(polls(after(2 * GATHER_NS - 1), LEADER, ENOUGH_UNDER_WAY));
+        assertTrue(polls(after(2 * GATHER_NS), LEADER, ENOUGH_UNDER_WAY));
     }
 
     @Test
     void anAnswerOfNoIsNoPoll()
     {
-        assertFalse(delay.tryBegin(after(GATHER_NS - 1), LEADER, ENOUGH_UNDER_WAY));
+        assertFalse(polls(after(GATHER_NS - 1), LEADER, ENOUGH_UNDER_WAY));
 
-        assertTrue(delay.tryBegin(after(GATHER_NS), LEADER, ENOUGH_UNDER_WAY));
+        assertTrue(polls(after(GATHER_NS), LEADER, ENOUGH_UNDER_WAY));
     }
 
     @Test
     void aLeaderPollsAtOnceWhenEntriesAreDecided()
     {
-        assertFalse(delay.tryBegin(after(1), LEADER, ENOUGH_UNDER_WAY));
+        assertFalse(polls(after(1), LEADER, ENOUGH_UNDER_WAY));
 
-        assertTrue(delay.tryBegin(after(1), LEADER, ENOUGH_UNDER_WAY - 1));
+        assertTrue(polls(after(1), LEADER, ENOUGH_UNDER_WAY - 1));
     }
 
     @ParameterizedTest
@@ -89,7 +105,7 @@ final class BatchDelayTest
     {
         for (int i = 0; i < 3; i++)
         {
-            assertTrue(delay.tryBegin(after(i), role, ENOUGH_UNDER_WAY));
+            assertTrue(polls(after(i), role, ENOUGH_UNDER_WAY));
         }
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import io.aeron.protocol.DataHeaderFlyweight;
+
 import io.synod.client.MemberLinks;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
@@ -13,6 +15,13 @@ import io.synod.transport.client.RequestOutbox;
 /** The links of one connection to the members, over the channels that it shares with others. */
 public final class AeronMemberLinks implements MemberLinks
 {
+    /**
+     * Fills one datagram on loopback. On Ethernet it is cut into datagrams of equal length, which UDP offload sends in
+     * one system call whatever the lengths of the commands.
+     */
+    private static final int MAX_BATCH_LENGTH =
+        (32 << 10) - DataHeaderFlyweight.HEADER_LENGTH - RequestEncoder.APPEND_HEAD_LENGTH;
+
     private final SharedChannels shared;
     private final ClientIdentity identity;
     private final RequestOutbox[] outboxes = new RequestOutbox[Ballot.MAX_MEMBER_ID + 1];
@@ -82,8 +91,7 @@ public final class AeronMemberLinks implements MemberLinks
     public int maxBatchLength(final int memberId)
     {
         // If another thread drives the transport, commands are sent without a poll, so none waits for others.
-        return shared.isDrivenByPolls() ?
-            shared.link(memberId).maxWholeLength() - RequestEncoder.APPEND_HEAD_LENGTH : 0;
+        return shared.isDrivenByPolls() ? Math.min(MAX_BATCH_LENGTH, shared.maxCommandLength()) : 0;
     }
 
     @Override
