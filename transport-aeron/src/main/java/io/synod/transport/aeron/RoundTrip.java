@@ -12,6 +12,7 @@ final class RoundTrip
     /** The base value is the minimum of the current and the previous period. */
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MIN_JUMP_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SAMPLES_OF_JUMP = 5;
     private static final int AVERAGED_SAMPLES = 8;
 
@@ -19,16 +20,21 @@ final class RoundTrip
     private volatile long baseNs;
     private long periodStartNs;
     private long periodMinNs;
+    private long sampledNs;
     private long jumpMinNs;
     private int jumpSamples;
 
     /**
      * Adds a positive sample. If several in a row are far above the base value although the path is idle, the route has
-     * changed, and the base value follows immediately.
+     * changed, and the base value follows immediately. One such sample is enough if its probe was sent after a silence,
+     * because a peer that returns is busy catching up.
      */
     void add(final long sampleNs, final boolean isIdle, final long nowNs)
     {
-        if (baseNs == 0)
+        final boolean isFarAbove = sampleNs > baseNs + baseNs / 2 + MIN_JUMP_NS;
+        final boolean followsSilence = nowNs - sampleNs - sampledNs >= SILENCE_NS;
+        sampledNs = nowNs;
+        if (baseNs == 0 || isFarAbove && followsSilence)
         {
             averageNs = sampleNs;
             startPeriod(sampleNs, sampleNs, nowNs);
@@ -39,7 +45,7 @@ final class RoundTrip
         periodMinNs = Math.min(periodMinNs, sampleNs);
         baseNs = Math.min(baseNs, sampleNs);
         jumpMinNs = jumpSamples == 0 ? sampleNs : Math.min(jumpMinNs, sampleNs);
-        jumpSamples = isIdle && sampleNs > baseNs + baseNs / 2 + MIN_JUMP_NS ? jumpSamples + 1 : 0;
+        jumpSamples = isIdle && isFarAbove ? jumpSamples + 1 : 0;
         if (jumpSamples == SAMPLES_OF_JUMP)
         {
             averageNs = jumpMinNs;

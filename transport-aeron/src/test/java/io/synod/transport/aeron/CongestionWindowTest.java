@@ -75,6 +75,24 @@ final class CongestionWindowTest
     }
 
     @Test
+    void aPeerThatReturnsOnALongerRouteIsNotTakenForAQueue()
+    {
+        round(100, 1);
+        nowNs += TimeUnit.SECONDS.toNanos(3);
+        fullRounds(3, 80);
+        assertEquals(TimeUnit.MILLISECONDS.toNanos(80), window.roundTrip.baseNs());
+        assertEquals(8 * INITIAL, window.length());
+    }
+
+    @Test
+    void aPausedPeerKeepsItsBase()
+    {
+        round(100, 1);
+        round(100, 3000);
+        assertEquals(TimeUnit.MILLISECONDS.toNanos(1), window.roundTrip.baseNs());
+    }
+
+    @Test
     void aLongerRouteBecomesTheBaseOnAnIdlePath()
     {
         round(100, 1);
