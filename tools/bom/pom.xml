@@ -67,6 +67,11 @@
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-spring-boot-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-gateway-connections</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.spring;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+import io.synod.protocol.ConfigException;
+
+/** Prints a configuration error as Boot's short startup report. Its message already names the next step. */
+final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException>
+{
+    @Override
+    protected FailureAnalysis analyze(final Throwable failure, final ConfigException cause)
+    {
+        return new FailureAnalysis("Synod cannot start: " + cause.getMessage(), null, cause);
+    }
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.spring;
+
+import java.nio.file.Path;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.util.StringUtils;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.micrometer.SynodMetrics;
+import io.synod.node.ClientBuilder;
+import io.synod.node.FutureLog;
+import io.synod.node.NodeBuilder;
+import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
+import io.synod.protocol.ConfigException;
+
+/**
+ * Creates a {@link SynodNode} if {@code synod.member-id} is set, and otherwise a {@link SynodClient}, unless the
+ * application defines one of them. Either can be injected as an {@link io.synod.OrderedLog}. A node hosts the
+ * {@link ReplicatedStateMachine} bean if there is one.
+ */
+@AutoConfiguration
+@EnableConfigurationProperties(SynodProperties.class)
+public final class SynodAutoConfiguration
+{
+    SynodAutoConfiguration()
+    {
+    }
+
+    /** Never lazy, because the other members depend on this one. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnProperty("synod.member-id")
+    @ConditionalOnMissingBean(FutureLog.class)
+    SynodNode synodNode(final SynodProperties properties, final ObjectProvider<ReplicatedStateMachine> machine)
+    {
+        if (properties.memberId() == null || !StringUtils.hasText(properties.dataDirectory()))
+        {
+            throw incompleteMember();
+        }
+        final NodeBuilder builder =
+            SynodNode.builder(properties.memberId(), members(properties), Path.of(properties.dataDirectory()));
+        properties.namedOptions().forEach(builder::option);
+        machine.ifAvailable(builder::stateMachine);
+        return builder.start();
+    }
+
+    /** Must follow {@link #synodNode}, because Spring evaluates the conditions in this order. */
+    @Bean
+    @ConditionalOnMissingBean(FutureLog.class)
+    SynodClient synodClient(final SynodProperties properties)
+    {
+        if (StringUtils.hasText(properties.dataDirectory()))
+        {
+            throw incompleteMember();
+        }
+        final ClientBuilder builder = SynodClient.builder(members(properties));
+        properties.namedOptions().forEach(builder::option);
+        return builder.connect();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnSingleCandidate(SynodNode.class)
+    SynodMetrics synodMetrics(final SynodNode node)
+    {
+        return new SynodMetrics(node);
+    }
+
+    @Bean
+    Listeners synodListeners(final ConfigurableListableBeanFactory beans, final ObjectProvider<FutureLog> log)
+    {
+        return new Listeners(beans, log);
+    }
+
+    private static String members(final SynodProperties properties)
+    {
+        if (!StringUtils.hasText(properties.members()))
+        {
+            throw new ConfigException("synod.members is not set: list all members of the cluster, as in " +
+                "synod.members=0=10.0.0.1:20110,1=10.0.0.2:20110,2=10.0.0.3:20110");
+        }
+        return properties.members();
+    }
+
+    private static ConfigException incompleteMember()
+    {
+        return new ConfigException(
+            "set both synod.member-id and synod.data-directory to run a member, or neither to run a client");
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    static final class HealthConfiguration
+    {
+        @Bean
+        @ConditionalOnEnabledHealthIndicator("synod")
+        @ConditionalOnMissingBean(name = "synodHealthIndicator")
+        HealthIndicator synodHealthIndicator(final ObjectProvider<FutureLog> logs, final Listeners listeners)
+        {
+            return new SynodHealthIndicator(logs.getIfUnique(), listeners);
+        }
+    }
+}

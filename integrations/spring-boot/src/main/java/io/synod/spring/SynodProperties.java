@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.spring;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * The {@code synod.*} properties. An unknown one fails the startup.
+ *
+ * @param members       All members with their UDP addresses, as 0=host:port,1=host:port,... Required.
+ * @param memberId      This member's id. If set, the application runs a member; otherwise it is a client.
+ * @param dataDirectory Where this member stores its data. Required for a member.
+ * @param clusterName   Separates clusters on one network. Must be the same on all members and clients.
+ * @param keys          Path of a key file from "synod keys". Encrypts and authenticates all traffic.
+ * @param options       Any other member or client option, with the name and the syntax of an options file.
+ */
+@ConfigurationProperties(prefix = "synod", ignoreUnknownFields = false)
+public record SynodProperties(
+    String members,
+    Integer memberId,
+    // Not a Path, which Spring would look up on the class path first.
+    String dataDirectory,
+    String clusterName,
+    String keys,
+    Map<String, String> options)
+{
+    /** Returns the options that the builders take by name. */
+    Map<String, String> namedOptions()
+    {
+        final Map<String, String> all = new LinkedHashMap<>(options == null ? Map.of() : options);
+        if (clusterName != null)
+        {
+            all.put("clusterName", clusterName);
+        }
+        if (keys != null && !keys.isEmpty())
+        {
+            all.put("keys", keys);
+        }
+        return all;
+    }
+}
