@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import io.synod.annotation.Internal;
+
 /**
  * A damaged range of a journal.
  *
@@ -9,6 +11,7 @@ package io.synod.journal;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
+@Internal
 public record JournalDamage(String file, Kind kind, long position, long limit, String meaning)
 {
     /**

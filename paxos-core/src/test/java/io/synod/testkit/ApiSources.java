@@ -53,7 +53,21 @@ public final class ApiSources
         return types.stream().sorted().toList();
     }
 
-    /** Returns the public top-level types that the pom lists, sorted. */
+    /** Returns the top-level types of the API, sorted: those that the pom lists, unless Javadoc hides them. */
+    public static List<String> apiTypes(final Path module) throws IOException
+    {
+        final List<String> types = new ArrayList<>();
+        for (final String type : listedTypes(module))
+        {
+            if (!Files.readString(sourceOf(module, type)).contains("\n * @hidden\n"))
+            {
+                types.add(type);
+            }
+        }
+        return types;
+    }
+
+    /** Returns the public top-level types that the pom passes to Javadoc, sorted. */
     public static List<String> listedTypes(final Path module) throws IOException
     {
         final Matcher list = LIST.matcher(Files.readString(module.resolve("pom.xml")));
@@ -71,7 +85,7 @@ public final class ApiSources
         final List<String> leaks = new ArrayList<>();
         for (final String module : modules)
         {
-            listedTypes(Path.of(module)).stream().flatMap(type -> signatures(load(type)))
+            apiTypes(Path.of(module)).stream().flatMap(type -> signatures(load(type)))
                 .forEach(signature -> OUR_TYPE.matcher(signature).results().map(MatchResult::group).distinct()
                     .filter(type -> isInternal(load(type)))
                     .forEach(type -> leaks.add(signature + " needs the internal type " + type)));

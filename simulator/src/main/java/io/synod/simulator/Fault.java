@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
+
 /**
  * One planned fault. The plan is drawn before the run, so that faults can be left out one by one when a failure is
  * shrunk.
@@ -11,6 +13,7 @@ package io.synod.simulator;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
+@Internal
 public record Fault(int number, long timeNs, Kind kind, int member, int other, long amount)
 {
     /**

@@ -15,12 +15,18 @@ import io.synod.tree.TreeRequest.Origin;
  * @param results of each change of the command; empty for other steps.
  * @param changes what watchers are told.
  * @param session the one that the step has opened, moved or ended; null if there is none.
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
 @Internal
 public record Applied(
     TreeView view, Origin origin, int error, List<OpResult> results, List<NodeChange> changes, SessionState session)
 {
-    /** A session now. Connections with another attachment have lost it; that is 0 once the session has ended. */
+    /**
+     * A session now. Connections with another attachment have lost it; that is 0 once the session has ended.
+     *
+     * @hidden
+     */
     public record SessionState(long id, int timeoutMs, long attachment)
     {
         static SessionState ended(final long id)

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.testkit.ApiSources;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The marks in the code and the manual's API page agree with {@code synod.publicSources} in the poms. */
 @Tag("once")
@@ -26,6 +27,8 @@ final class ApiPageTest
     private static final String GENERATED = "<!-- generated -->\n";
     /** The test kit cannot depend on the annotation's module, so its Javadoc carries the mark. */
     private static final Pattern MARK = Pattern.compile("(?m)^(@Internal$| \\* Internal: )");
+    private static final Pattern NESTING =
+        Pattern.compile("(?ms)^public record .*^    [a-z ]*(class|enum|interface|record) ");
 
     private static List<String> find(final String pattern, final Path module) throws IOException
     {
@@ -58,7 +61,7 @@ final class ApiPageTest
         final List<String> wrong = new ArrayList<>();
         for (final Path module : publishedModules())
         {
-            final List<String> listed = ApiSources.listedTypes(module);
+            final List<String> listed = ApiSources.apiTypes(module);
             for (final String type : ApiSources.publicTypes(module))
             {
                 final boolean isMarked = isMarked(ApiSources.sourceOf(module, type));
@@ -72,6 +75,25 @@ final class ApiPageTest
             "or put @Internal on the type or on its package");
     }
 
+    /** Otherwise the Javadoc tool of JDK 17 crashes, which only a release build would notice. */
+    @Test
+    void aRecordWithNestedTypesIsListedIfItsPackageHasApi() throws IOException
+    {
+        for (final Path module : publishedModules())
+        {
+            final List<String> listed = ApiSources.listedTypes(module);
+            for (final String type : ApiSources.publicTypes(module))
+            {
+                final Path source = ApiSources.sourceOf(module, type);
+                final boolean isInApiPackage = listed.stream()
+                    .anyMatch(other -> ApiSources.sourceOf(module, other).getParent().equals(source.getParent()));
+                assertTrue(listed.contains(type) || !isInApiPackage ||
+                    !NESTING.matcher(Files.readString(source)).find(),
+                    "add " + type + " to synod.publicSources, and tag it and its nested types @hidden");
+            }
+        }
+    }
+
     @Test
     void thePageListsTheApi() throws IOException
     {
@@ -81,7 +103,7 @@ final class ApiPageTest
         for (final Path module : publishedModules())
         {
             final Map<String, List<String>> packages = new TreeMap<>();
-            for (final String type : ApiSources.listedTypes(module))
+            for (final String type : ApiSources.apiTypes(module))
             {
                 final int dot = type.lastIndexOf('.');
                 packages.computeIfAbsent(type.substring(0, dot), name -> new ArrayList<>())
