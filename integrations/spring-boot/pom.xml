@@ -18,8 +18,6 @@
         <synod.publicSources>io/synod/spring/*.java</synod.publicSources>
         <synod.links>${synod.linkNode}</synod.links>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
-        <!-- classfile: Boot's health classes have Jackson annotations, and Jackson is optional. -->
-        <synod.lint>-Xlint:all,-processing,-options,-serial,-classfile</synod.lint>
         <!-- Spring binds properties by parameter name. -->
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <spring.boot.version>4.2.0</spring.boot.version>
@@ -56,6 +54,12 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-health</artifactId>
             <optional>true</optional>
+        </dependency>
+        <dependency>
+            <!-- Boot's health classes use them, and the compiler warns if they are missing. -->
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-annotations</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>

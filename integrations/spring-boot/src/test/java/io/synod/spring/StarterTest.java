@@ -2,12 +2,13 @@
 package io.synod.spring;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -179,10 +180,18 @@ class StarterTest
         return context.getBean(MeterRegistry.class).get(name).tag("listener", "billing").gauge().value();
     }
 
-    private static void await(final BooleanSupplier condition)
+    /** Closing saves the position too, but waits only a second for the leader, which a busy machine may exceed. */
+    private static void awaitSaved(final ApplicationContext member, final String name, final long next) throws Exception
+    {
+        await(() -> member.getBean(SynodNode.class).admin().subscriptions(Duration.ofSeconds(1)).orElse(List.of())
+            .stream().anyMatch(position -> position.name().equals(name) && position.nextSequence() == next));
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck")
+    private static void await(final Callable<Boolean> condition) throws Exception
     {
         final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean())
+        while (!condition.call())
         {
             assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS), "timed out");
             Thread.yield();
@@ -202,12 +211,13 @@ class StarterTest
             append(member, order("tea"), order("milk"));
             assertCalls(member, "1 tea", "2 milk");
 
-            assertEquals(Status.UP, health(member).getStatus());
-            assertEquals(0, health(member).getDetails().get("leaderId"));
+            await(() -> Health.up().withDetails(Map.of("memberId", 0, "leaderId", 0, "decidedSequence", 2L)).build()
+                .equals(health(member)));
             final MeterRegistry registry = member.getBean(MeterRegistry.class);
             assertNotNull(registry.get("synod.decided.sequence").gauge());
             await(() -> registry.get("synod.listener.commands").functionCounter().count() == 2);
             assertEquals(2, gauge(member, "synod.listener.sequence"));
+            awaitSaved(member, "billing", 3);
         }
         assertThrows(IllegalStateException.class, node::metrics, "the context closes the node");
 
@@ -235,6 +245,7 @@ class StarterTest
                 assertCalls(member, order("tea"));
                 await(() -> Status.UP.equals(health(client).getStatus()));
 
+                awaitSaved(member, "shipping", 2);
                 client.stop();
                 append(member, order("milk"));
                 try (ConfigurableApplicationContext next = applications.client(Billing.class, "--consumer=shipping"))
@@ -259,6 +270,7 @@ class StarterTest
             assertEquals(Map.of("billing", "java.lang.IllegalStateException: cannot handle poison"),
                 health(member).getDetails().get("failedListeners"));
 
+            awaitSaved(member, "billing", 2);
             try (ConfigurableApplicationContext client = applications.client(Billing.class))
             {
                 await(() -> gauge(client, "synod.listener.failed") == 1);
