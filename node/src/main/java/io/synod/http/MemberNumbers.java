@@ -84,6 +84,9 @@ public final class MemberNumbers
         addEach(links, LinkStatus::sentBytes, out);
         out.begin(COUNTER, "synod_link_retransmitted_bytes_total", "Bytes retransmitted to a peer.");
         addEach(links, LinkStatus::resentBytes, out);
+        out.begin(GAUGE, "synod_link_receive_buffer_limit_bytes",
+            "Size of this member's receive buffer if net.core.rmem_max limits it, else 0.");
+        addEach(links, LinkStatus::receiveBufferLimit, out);
     }
 
     private static void addEach(

@@ -148,6 +148,7 @@ final class MemberPagesTest
                 () -> value(leader, "synod_peer_round_seconds_count{peer=\"" + peer + "\"}") >= COMMANDS);
             assertTrue(value(leader, "synod_link_round_trip_seconds{peer=\"" + peer + "\"}") > 0);
             assertTrue(value(leader, "synod_link_sent_bytes_total{peer=\"" + peer + "\"}") > COMMANDS);
+            assertTrue(value(leader, "synod_link_receive_buffer_limit_bytes{peer=\"" + peer + "\"}") >= 0);
             assertTrue(value(cluster.node(peer), "synod_disk_force_seconds_count") > 0);
             assertEquals(1, value(leader, "synod_hears{peer=\"" + peer + "\"}"));
             assertEquals(1, value(leader, "synod_elections_total{cause=\"no_leader\"}"));

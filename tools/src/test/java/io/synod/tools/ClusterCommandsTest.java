@@ -155,7 +155,8 @@ final class ClusterCommandsTest
         Processes.await("not healthy", () ->
         {
             final Run doctor = Processes.synod("doctor", "--members", all(), "--timeout", "20000", "--pause", "100");
-            return doctor.exitCode() == 0 && doctor.out().startsWith("healthy: all 3 members answer");
+            return doctor.exitCode() == 0 && doctor.out().startsWith("healthy: all 3 members answer") &&
+                doctor.out().contains("round trip");
         });
         final Run top = Processes.synod("top", "--members", all(), "--interval", "100", "--count", "1");
         assertEquals(0, top.exitCode(), top.err());

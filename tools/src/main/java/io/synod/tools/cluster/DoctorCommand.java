@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.Diagnosis;
+import io.synod.diagnosis.LinkWords;
 import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.StatusWords;
 import io.synod.diagnosis.Symptom;
@@ -77,6 +78,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         final int exitCode = tell(before, now, Probes.ask(
             present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs), out);
         StatusWords.tellOfKeys(present.transport().keys(), now, out);
+        LinkWords.print(out, now);
         out.flush();
         return exitCode;
     }
