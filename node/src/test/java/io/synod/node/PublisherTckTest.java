@@ -54,6 +54,8 @@ final class PublisherTckTest
     {
         bus = new Bus(directory);
         bus.fill(1000, 1);
+        // Keeps the client's media driver running between the rules.
+        bus.client.subscribe(1, Bus.IGNORE);
     }
 
     @AfterEach
@@ -71,6 +73,8 @@ final class PublisherTckTest
             .sorted(Comparator.comparing(Method::getName)).toList();
         assertTrue(rules.size() >= 30, "the TCK's tests were found");
         return Arrays.stream(Bus.Side.values()).flatMap(side -> rules.stream()
+            // This rule connects a hundred times, and tests code that is the same for both.
+            .filter(rule -> side == Bus.Side.NODE || !rule.getName().startsWith("stochastic_"))
             .map(rule -> DynamicTest.dynamicTest(side + " " + rule.getName(), () -> check(side, rule))));
     }
 

@@ -15,6 +15,7 @@ import io.synod.protocol.ConfigException;
     subcommands = {
         LatencyCommand.class, ThroughputCommand.class, OpenLoopCommand.class, FailOverCommand.class,
         FollowerCommand.class, PausesCommand.class, SubscribersCommand.class, CatchUpCommand.class,
+        ListenerCommand.class,
         EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class, NetworkCommand.class,
         ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class, JmhCommand.class, RemovedCommand.class
     },
