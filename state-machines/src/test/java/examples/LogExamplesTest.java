@@ -3,25 +3,26 @@ package examples;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Codec;
 import io.synod.CommandHandler;
+import io.synod.Listener;
+import io.synod.Message;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.node.ClientConfig;
+import io.synod.node.AtExit;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,7 +30,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogExamplesTest
 {
-    private final List<String> processed = new ArrayList<>();
+    private final List<String> processed = new CopyOnWriteArrayList<>();
+    private volatile OrderedLog consumer;
+    private volatile String lastOrder;
 
     @TempDir
     private Path directory;
@@ -45,58 +48,69 @@ class LogExamplesTest
         try (node)
         {
             // begin client
-            final OrderedLog log = SynodClient.connect(ClientConfig.defaults(members));
+            final OrderedLog log = SynodClient.builder(members).connect();
             // end client
             try (log)
             {
                 // begin append
-                final long sequence = log.append("order 17".getBytes(UTF_8)).orTimeout(30, TimeUnit.SECONDS).get();
+                final long sequence = log.append("order 17", Codec.utf8()).orTimeout(30, TimeUnit.SECONDS).get();
                 // end append
                 assertEquals(1, sequence);
                 subscribe(log);
-                assertEquals(List.of("1: order 17"), processed);
-
-                assertEquals(List.of(1L), resume(log));
-                log.append("order 18".getBytes(UTF_8)).get();
-                assertEquals(List.of(2L), resume(log));
+                listen(log);
+                assertEquals(List.of("order 17", "order 17"), processed);
             }
+            processed.clear();
+            runConsumer(SynodClient.builder(members).connect(), "order 17");
+            node.append("order 18", Codec.utf8()).get();
+            runConsumer(SynodClient.builder(members).connect(), "order 18");
+            // Closing gives up on saving the position after a second, so a busy machine may repeat a command.
+            assertEquals(List.of("order 17", "order 18"), processed.stream().distinct().toList());
         }
     }
 
-    private void subscribe(final OrderedLog log)
+    private void listen(final OrderedLog log) throws InterruptedException
+    {
+        // begin listen
+        final Listener listener = log.listen(Start.beginning(), Codec.utf8(), message -> process(message.value()));
+        // end listen
+        assertTrue(listener.awaitHandled(1, Duration.ofSeconds(30)));
+    }
+
+    private void subscribe(final OrderedLog log) throws InterruptedException
     {
         // begin subscribe
         final CommandHandler handler = (sequence, timeNs, sessionId, buffer, offset, length) ->
-            process(sequence, buffer.getStringWithoutLengthUtf8(offset, length));
-        final IdleStrategy idle = new BackoffIdleStrategy();
-        try (Subscription subscription = log.subscribe(1, handler))
+            process(buffer.getStringWithoutLengthUtf8(offset, length));
+        try (Subscription subscription = log.subscribe(Start.beginning(), handler))
         {
             while (isRunning())
             {
-                idle.idle(subscription.poll(100));
+                subscription.poll(100, Duration.ofSeconds(1));
             }
         }
         // end subscribe
     }
 
-    /** Reads the next command of the named subscription, and saves the position after it. */
-    private static List<Long> resume(final OrderedLog log) throws InterruptedException
+    /** Runs until it has billed the given order. */
+    private void runConsumer(final OrderedLog log, final String order)
     {
-        final List<Long> sequences = new ArrayList<>();
-        final CommandHandler handler = (sequence, timeNs, sessionId, buffer, offset, length) -> sequences.add(sequence);
+        consumer = log;
+        lastOrder = order;
         // begin named
-        final Subscription billing = log.subscribe("billing", handler);
+        final Listener billing = log.listen("billing", Start.beginning(), Codec.utf8(), this::bill);
+        AtExit.close(log);
+        billing.completion().join();
         // end named
-        try (billing)
+    }
+
+    private void bill(final Message<String> order)
+    {
+        process(order.value());
+        if (order.value().equals(lastOrder))
         {
-            final IdleStrategy idle = new BackoffIdleStrategy();
-            while (sequences.isEmpty())
-            {
-                idle.idle(billing.poll(1));
-            }
-            assertTrue(billing.savePosition(Duration.ofSeconds(30)));
+            consumer.close();
         }
-        return sequences;
     }
 
     private boolean isRunning()
@@ -104,8 +118,8 @@ class LogExamplesTest
         return processed.isEmpty();
     }
 
-    private void process(final long sequence, final String text)
+    private void process(final String text)
     {
-        processed.add(sequence + ": " + text);
+        processed.add(text);
     }
 }

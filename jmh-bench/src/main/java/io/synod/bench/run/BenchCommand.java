@@ -15,9 +15,9 @@ import io.synod.protocol.ConfigException;
     subcommands = {
         LatencyCommand.class, ThroughputCommand.class, OpenLoopCommand.class, FailOverCommand.class,
         FollowerCommand.class, PausesCommand.class, SubscribersCommand.class, CatchUpCommand.class,
-        ListenerCommand.class,
         EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class, NetworkCommand.class,
-        ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class, JmhCommand.class, RemovedCommand.class
+        ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class, ListenerCommand.class,
+        JmhCommand.class, RemovedCommand.class
     },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +
     "with other systems for comparison.")

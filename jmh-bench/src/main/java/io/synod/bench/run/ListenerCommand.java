@@ -83,7 +83,7 @@ final class ListenerCommand implements Callable<Integer>
             }
             final long last = ReadCosts.fill(nodes.get(0), backlog);
             final PrintWriter out = spec.commandLine().getOut();
-            out.println("| Reader | Idle, % of a core | Append to handler, us | Commands/s | Bytes per command |");
+            out.println("| Reader | Idle CPU, percent | Append to handler, us | Commands/s | Bytes per command |");
             out.println("|---|---|---|---|---|");
             measure("node", new ReadCosts(nodes.get(0), nodes.get(0)), last, out);
             measure("client", new ReadCosts(nodes.get(0), client), last, out);

@@ -61,6 +61,18 @@ final class SynodCommandsTest
     }
 
     @Test
+    void listenersAreComparedWithPolls()
+    {
+        onlyInLongForm();
+        final StringWriter said = new StringWriter();
+        final int exitCode = BenchCommand.commandLine().setOut(new PrintWriter(said, true)).execute(
+            "listener", "--members=1", "--backlog=1000", "--samples=5", "--rounds=1", "--idle-seconds=1");
+
+        assertEquals(0, exitCode, said::toString);
+        assertTrue(said.toString().contains("| client, named listener | "), said::toString);
+    }
+
+    @Test
     void answersAndQueriesAreTimed() throws IOException
     {
         onlyInLongForm();

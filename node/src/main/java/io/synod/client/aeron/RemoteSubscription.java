@@ -32,6 +32,8 @@ public final class RemoteSubscription extends WaitingSubscription
     private static final long IDLE_NAP_NS = 64_000_000L;
     /** The longest nap while connecting, and if datagrams do not wake the thread. */
     private static final long SHORT_NAP_NS = 4_000_000L;
+    /** The media driver counts bytes. This is more than the heartbeats and status messages of one step. */
+    private static final int HEARTBEAT_WORK = 256;
     /** How often a poll that follows a pause refills the inbox, to use up its limit. */
     private static final int MAX_REFILLS = 256;
 
@@ -113,7 +115,10 @@ public final class RemoteSubscription extends WaitingSubscription
     private int step(final long nowNs, final int limit)
     {
         core.onTime(nowNs, limit);
-        final int workCount = connection.work() + connection.pollReplies() + connection.pollCommands() + core.work();
+        final int received = connection.work() + connection.pollReplies();
+        // An idle thread is woken for every heartbeat, which needs no second step.
+        final boolean isHeartbeat = napNs == IDLE_NAP_NS && received <= HEARTBEAT_WORK;
+        final int workCount = (isHeartbeat ? 0 : received) + connection.pollCommands() + core.work();
         if (connection.waits().isDue(nowNs))
         {
             connection.waits().update(nowNs, "a subscription", obstacle(), core.members());
