@@ -235,13 +235,26 @@ final class NetworkCases implements AutoCloseable
         final Traffic before = rig.traffic();
         cluster.restart(2);
         final long startNs = System.nanoTime();
+        final double tenthSeconds = awaitSent(before, bytes / 10, startNs);
+        final double halfSeconds = awaitSent(before, bytes / 2, startNs);
         cluster.awaitAtLeast(2, request, goal);
         final double seconds = (System.nanoTime() - startNs) / 1e9;
         return new Figures()
             .atLeast("%s MB/s", bytes / 1e6 / seconds, targetRate(KIB) / 2)
             .add("%s MB", bytes / 1e6)
-            .add("%s s", seconds)
+            .add("a tenth after %s s", tenthSeconds)
+            .add("half after %s s", halfSeconds)
+            .add("all after %s s", seconds)
             .add("link bytes per byte %s", (double)rig.traffic().since(before).bytesTo(2) / bytes);
+    }
+
+    /** Returns the seconds from a start until this many bytes were sent to member 2. */
+    private double awaitSent(final Traffic before, final long bytes, final long startNs)
+    {
+        RigProcesses.await(
+            "member 2 gets " + bytes + " bytes", client.process(),
+            () -> rig.traffic().since(before).bytesTo(2) >= bytes);
+        return (System.nanoTime() - startNs) / 1e9;
     }
 
     /** Kills the leader under a steady load. The client is then a round trip away from the new leader. */
