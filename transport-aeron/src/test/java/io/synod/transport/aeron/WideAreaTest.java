@@ -310,7 +310,15 @@ class WideAreaTest
     void theLinkStatusShowsRoundTripAndLoss()
     {
         shape(80, 2, 0);
-        run(2, 1024);
+        // Enough datagrams for a stable ratio, and slowly enough that no socket buffer overflows.
+        for (int ticks = 0; offered < 5000; ticks++)
+        {
+            tick();
+            if (ticks % 8 == 0)
+            {
+                offer(1024);
+            }
+        }
         final LinkStatus status = sender.links().get(0);
         assertEquals(1, status.peerId());
         assertEquals(80, status.roundTripNs() / 1e6, 3);
