@@ -134,7 +134,11 @@ final class Burst
 
     private boolean write(final DatagramChannel socket, final InetSocketAddress address) throws IOException
     {
-        // A socket is not connected for a moment if its destination's name has moved.
-        return (address != null ? socket.send(bytes, address) : socket.isConnected() ? socket.write(bytes) : 0) > 0;
+        if (address != null)
+        {
+            return socket.send(bytes, address) > 0;
+        }
+        // A socket is not connected for a moment if its destination's name has moved. A closed one has to throw.
+        return (socket.isConnected() || !socket.isOpen()) && socket.write(bytes) > 0;
     }
 }

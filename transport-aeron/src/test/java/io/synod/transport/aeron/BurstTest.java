@@ -158,11 +158,13 @@ final class BurstTest
     @Test
     void aClosedSocketEndsTheBurst() throws IOException
     {
-        add(1408, 1408);
         sender.close();
 
-        assertEquals(Burst.Outcome.REJECTED, burst.send(sender, null));
-
-        assertTrue(burst.isEmpty());
+        for (final int[] lengths : new int[][]{ { 1408, 1408 }, { 1408 } })
+        {
+            add(lengths);
+            assertEquals(Burst.Outcome.REJECTED, burst.send(sender, null));
+            assertTrue(burst.isEmpty());
+        }
     }
 }
