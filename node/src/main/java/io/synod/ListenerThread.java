@@ -109,7 +109,7 @@ final class ListenerThread implements Listener
         }
     }
 
-    private void pollUntilClosed()
+    private void pollUntilClosed() throws InterruptedException
     {
         int limit = 1;
         while (!isClosing)
@@ -122,7 +122,12 @@ final class ListenerThread implements Listener
             }
             catch (final InterruptedException ex)
             {
-                // A handler may leave its thread interrupted. Only close() stops a listener.
+                // A handler may leave its thread interrupted, which does not stop the listener. It may also throw this
+                // exception, in a language that does not check exceptions.
+                if (isInHandler)
+                {
+                    throw ex;
+                }
             }
             final boolean isSlow = System.nanoTime() - startNs > SLOW_POLL_NS;
             limit = isSlow ? 1 : handed == limit ? Math.min(2 * limit, MAX_LIMIT) : limit;

@@ -89,8 +89,8 @@ final class ListenerTest
     void aNamedListenerStopsAtWhatItsHandlerThrowsAndResumesThere(final Bus.Side side) throws Exception
     {
         bus.append("a", "b", "c", "d", "e");
-        final List<Throwable> failures = List.of(
-            new IllegalArgumentException("bad"), new StackOverflowError(), new SynodException(Reason.CLOSED, "other"));
+        final List<Throwable> failures = List.of(new IllegalArgumentException("bad"), new StackOverflowError(),
+            new SynodException(Reason.CLOSED, "other"), new InterruptedException());
         for (int i = 0; i < failures.size(); i++)
         {
             final Throwable failure = failures.get(i);
@@ -108,7 +108,7 @@ final class ListenerTest
             assertSame(failure,
                 assertThrows(SynodException.class, () -> listener.awaitHandled(failing, Bus.LONG)).getCause());
             // On a busy machine, closing may give up before the leader has saved the position.
-            assertEquals(List.of("a", "b", "c").subList(0, i + 1), heard.stream().distinct().toList());
+            assertEquals(List.of("a", "b", "c", "d").subList(0, i + 1), heard.stream().distinct().toList());
         }
         try (Listener listener = bus.log(side).listen("billing", Start.beginning(), Codec.utf8(), this::hear))
         {
