@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Appender;
+import io.synod.handle.Handle;
 import io.synod.journal.Durability;
 import io.synod.role.Limits;
 
@@ -98,14 +99,41 @@ final class ClientRefusalsTest
         assertNextIsRefused(Appender.CONNECTION_LIMIT, "maxConnections");
     }
 
-    @Test
-    void aClientAboveTheLimitOfSessionsIsToldWhichOptionItIs() throws InterruptedException
+    private void launchWithOneSession()
     {
         final Limits limits = config().limits();
         node = SynodNode.launch(config().withLimits(new Limits(
             limits.windowSlots(), limits.windowBytes(), limits.maxBatchLength(), limits.maxCommandLength(), 1,
             limits.rememberedRequests(), limits.fetchSlots(), limits.decidedMarkSlots())));
+    }
+
+    @Test
+    void aClientAboveTheLimitOfSessionsIsToldWhichOptionItIs() throws InterruptedException
+    {
+        launchWithOneSession();
         assertNextIsRefused(Appender.SESSION_LIMIT, "limits.maxSessions");
+    }
+
+    /** A log that closes first asks for the end of all its sessions, and then closes one appender after the other. */
+    @Test
+    void anIdleAppenderOpensNoNewSessionWhileItsLogIsClosing()
+    {
+        launchWithOneSession();
+        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
+        {
+            final Appender closing = client.newAppender();
+            awaitObstacle(closing, 0);
+
+            ((Handle)closing).prepareClose();
+
+            for (int i = 0; i < 5; i++)
+            {
+                try (Appender other = client.newAppender())
+                {
+                    TestCluster.await("the caretaker has opened the only session", () -> other.obstacle() == 0);
+                }
+            }
+        }
     }
 
     /** Who tries again as soon as it is refused must not keep the client from noticing that there is room by now. */

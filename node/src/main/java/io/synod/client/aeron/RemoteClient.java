@@ -151,7 +151,8 @@ public final class RemoteClient extends UsedHandle implements Appender
         try
         {
             refuseIfFaulted();
-            return deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
+            // After prepareClose, further work would replace the closed session with a new one.
+            return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
         }
         finally
         {
