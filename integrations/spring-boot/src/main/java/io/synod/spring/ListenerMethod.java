@@ -124,7 +124,9 @@ final class ListenerMethod implements AutoCloseable
     Optional<Throwable> failure()
     {
         final Listener current = listener;
-        final Throwable failure = current == null ? null : current.completion().handle((done, ex) -> ex).getNow(null);
+        // A future that is not done would keep the callback of every health check.
+        final boolean isStopped = current != null && current.completion().isDone();
+        final Throwable failure = isStopped ? current.completion().handle((done, ex) -> ex).join() : null;
         return Optional.ofNullable(failure instanceof CompletionException ? failure.getCause() : failure);
     }
 
