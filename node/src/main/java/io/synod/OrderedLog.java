@@ -118,7 +118,8 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Like {@link #subscribe(String, CommandHandler)}, but a name without a saved position starts at the given one. If
-     * the name has a saved position, the subscription resumes there, and {@code start} has no effect.
+     * the name has a saved position, the subscription resumes there. If that position is 1 and has been truncated,
+     * {@link Start#now} and {@link Start#sequence} report the gap; the other starts read the oldest retained command.
      * <p>
      * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
      * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A start in the future is not

@@ -12,6 +12,7 @@ import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.client.AdminRequests;
+import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.transport.client.StartFound;
 
@@ -56,13 +57,17 @@ record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberId, Dura
         SubscriptionNames.check(name);
         Objects.requireNonNull(handler, "handler");
         final long sequence = start.kind() == Start.Kind.BEGINNING ? 0 : firstPosition(name, start);
-        if (sequence == 0)
+        if (sequence != 0 && start.kind() == Start.Kind.TIME)
         {
-            return log.subscribe(name, handler);
+            return new FromTime(timeNs(start), handler, filter -> log.subscribe(name, sequence, filter));
         }
-        return start.kind() == Start.Kind.TIME ?
-            new FromTime(timeNs(start), handler, filter -> log.subscribe(name, sequence, filter)) :
-            log.subscribe(name, sequence, handler);
+        final Subscription subscription = log.subscribe(name, Math.max(1, sequence), handler);
+        final boolean isExact = start.kind() == Start.Kind.NOW || start.kind() == Start.Kind.SEQUENCE;
+        if (isExact && subscription instanceof NamedSubscription named)
+        {
+            named.requireFirstCommand();
+        }
+        return subscription;
     }
 
     /**

@@ -204,6 +204,7 @@ final class StartPositionsTest
         try (TestCluster cluster = new TestCluster(directory, 1, null, setup); SynodClient client = connect(cluster))
         {
             final SynodNode node = cluster.node(0);
+            client.subscribe("early", Start.now(), handler).close();
             append(node);
             final Subscription slow = node.subscribe(Start.beginning(), handler);
             TestCluster.await("the first command", () -> slow.poll(1) == 1);
@@ -225,6 +226,10 @@ final class StartPositionsTest
                     final long sequence = firstFrom(log, start);
                     assertTrue(sequence >= oldest);
                     assertThrows(LogTruncatedException.class, () -> firstFrom(node, Start.sequence(sequence - 1)));
+                }
+                for (final Start start : List.of(Start.now(), Start.sequence(1)))
+                {
+                    assertThrows(LogTruncatedException.class, () -> first(log.subscribe("early", start, handler)));
                 }
             }
             assertTrue(first(client.subscribe("old", Start.time(Instant.EPOCH), handler)).sequence() >= oldest);

@@ -57,6 +57,7 @@ public final class NamedSubscription extends WaitingSubscription
     /** Null until the position is known. */
     private volatile Subscription commands;
     private boolean isFresh;
+    private volatile boolean needsFirstCommand;
     private boolean areAllAsked;
     private long savedNs;
     private long workedNs;
@@ -93,6 +94,12 @@ public final class NamedSubscription extends WaitingSubscription
         connection.hear(core, null);
         position.save(name, fromSequence);
         connection.tendWith(this::tend);
+    }
+
+    /** Makes position 1 mean command 1, not the oldest retained one, so that its truncation is reported. */
+    public void requireFirstCommand()
+    {
+        needsFirstCommand = true;
     }
 
     @Override
@@ -252,6 +259,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         catch (final LogTruncatedException ex)
         {
+            isFresh &= !needsFirstCommand;
             if (!isFresh && (peersReader == null || areAllAsked))
             {
                 throw ex;
