@@ -69,6 +69,15 @@
     <build>
         <plugins>
             <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- Surefire adds this engine when it sees TestNG, which is here only for the TCK's assertions. -->
+                    <excludeJUnit5Engines>
+                        <engine>testng</engine>
+                    </excludeJUnit5Engines>
+                </configuration>
+            </plugin>
+            <plugin>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
