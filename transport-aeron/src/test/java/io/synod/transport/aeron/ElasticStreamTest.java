@@ -55,6 +55,8 @@ class ElasticStreamTest
     {
         final byte[] frame = new byte[length];
         frame[0] = (byte)number;
+        // On a busy machine loopback may count as distant, and then a backlog would make the terms grow.
+        Await.until("no backlog", this::work, stream::isDelivered);
         Await.until("frame " + number + " is sent", this::work, () -> Client.offer(stream, frame));
     }
 
