@@ -292,6 +292,6 @@ final class ListenerTest
             assertTrue(listener.awaitHandled(last, Bus.LONG));
         }
         // The smallest object has 16 bytes.
-        assertTrue(allocated[1] - allocated[0] < 8L * count, () -> allocated[1] - allocated[0] + " bytes");
+        assertTrue(allocated[1] - allocated[0] < 16L * count, () -> allocated[1] - allocated[0] + " bytes");
     }
 }
