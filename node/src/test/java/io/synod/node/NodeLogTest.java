@@ -124,7 +124,8 @@ final class NodeLogTest
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(members)))
         {
             final CompletableFuture<Long> waiting = client.append(new byte[1]);
-            lines.await("WARNING append has waited for 5 s, and is still waiting: no member is reachable");
+            TestCluster.await("the warning", () -> lines.all.stream().anyMatch(line ->
+                line.matches("WARNING append has waited for \\d+ s, and is still waiting: no member is reachable.*")));
             assertFalse(waiting.isDone());
         }
     }

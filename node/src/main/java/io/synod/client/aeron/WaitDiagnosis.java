@@ -2,11 +2,10 @@
 package io.synod.client.aeron;
 
 import java.lang.System.Logger.Level;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.failure.Reason;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.MemberAddresses;
 
@@ -19,7 +18,8 @@ final class WaitDiagnosis
     private static final long PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
-    private final Map<Reason, Long> warnedNs = new EnumMap<>(Reason.class);
+    /** Not by reason: a guess after a lost probe must not hide a later, better finding with the same reason. */
+    private final Map<WaitCause, Long> warnedNs = new HashMap<>();
     /** Null for the connections of a node, whose own log reports the state of its peers. */
     private volatile SilenceProbe probe;
     private boolean isProbing;
@@ -75,13 +75,12 @@ final class WaitDiagnosis
         isProbing = false;
     }
 
-    /** Logs a wait, unless one with the same reason was logged recently. */
+    /** Logs a wait, unless one with the same cause was logged recently. */
     synchronized void warn(final String who, final long waitedNs, final WaitCause cause, final long nowNs)
     {
-        final Long lastNs = warnedNs.get(cause.reason());
-        if (lastNs == null || nowNs - lastNs >= WARNING_INTERVAL_NS)
+        warnedNs.values().removeIf(lastNs -> nowNs - lastNs >= WARNING_INTERVAL_NS);
+        if (warnedNs.putIfAbsent(cause, nowNs) == null)
         {
-            warnedNs.put(cause.reason(), nowNs);
             Daemon.start("synod-client-log", () -> System.getLogger("io.synod").log(Level.WARNING, who +
                 " has waited for " + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s, and is still waiting: " +
                 cause.text()));
