@@ -92,7 +92,7 @@ record SilenceProbe(String clusterName, String keyFile)
             "the members probably require credentials, and this client has none: " :
             "the members probably reject the credentials in " + keyFile + ": ") + found +
             ". Set the option keys to a current file from 'synod keys client'. A firewall that drops UDP, or a " +
-            "paused member, looks the same");
+            "member that is paused or still starting, looks the same");
     }
 
     private Finding ask(final MemberAddress address, final Keys keys)
