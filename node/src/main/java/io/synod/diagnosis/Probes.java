@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.keys.Keys;
@@ -49,15 +50,27 @@ public final class Probes
         final String clusterName, final Keys keys, final List<? extends MemberAnswer> answers, final long timeoutNs)
     {
         final int waitMs = (int)Math.max(1, Math.min(MAX_TIMEOUT_MS, TimeUnit.NANOSECONDS.toMillis(timeoutNs)));
-        final Map<Integer, Probe.Result> results = answers.parallelStream().filter(answer -> answer.status() == null)
-            .collect(Collectors.toMap(
-                answer -> answer.address().memberId(),
-                answer -> Probe.ask(answer.address(), keys, Probe.NOBODY, waitMs)));
+        final Map<Integer, Probe.Result> results = probe(
+            answers.stream().filter(answer -> answer.status() == null).map(MemberAnswer::address).toList(),
+            keys, waitMs);
         return new Probes(clusterName, results, answers.parallelStream()
             .filter(answer -> answer.status() == null)
             .filter(answer -> results.get(answer.address().memberId()).reach() == Probe.Reach.SILENT)
             .filter(answer -> isMachineThere(answer.address().host(), waitMs))
             .map(answer -> answer.address().memberId()).collect(Collectors.toSet()));
+    }
+
+    /** Probes these members, without checking whether the hosts of silent ones are up. */
+    public static Probes ask(final String clusterName, final Keys keys, final List<MemberAddress> members)
+    {
+        return new Probes(clusterName, probe(members, keys, MAX_TIMEOUT_MS), Set.of());
+    }
+
+    private static Map<Integer, Probe.Result> probe(
+        final List<MemberAddress> members, final Keys keys, final int waitMs)
+    {
+        return members.parallelStream().collect(
+            Collectors.toMap(MemberAddress::memberId, address -> Probe.ask(address, keys, Probe.NOBODY, waitMs)));
     }
 
     private static boolean isMachineThere(final String host, final int waitMs)
@@ -94,12 +107,18 @@ public final class Probes
         return results.values().stream().anyMatch(result -> result.reach() == Probe.Reach.ANSWERED);
     }
 
+    /** Whether the member's host reports that no process listens on its port. */
+    public boolean isRefused(final MemberAddress member)
+    {
+        return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.REFUSED;
+    }
+
     /** Members that have another cluster name than this command refuse all that it says; null if one has the same. */
-    Symptom otherCluster()
+    public Symptom otherCluster()
     {
         final List<Probe.Reply> replies = results.values().stream().map(Probe.Result::reply)
             .filter(Objects::nonNull).toList();
-        return replies.stream().anyMatch(reply -> reply.clusterName().equals(clusterName)) ? null :
+        return replies.stream().anyMatch(reply -> reply.isOf(clusterName)) ? null :
             replies.stream().findFirst()
             .map(reply -> new Symptom(
                 "the members at these addresses belong to cluster '" + reply.clusterName() +
@@ -130,7 +149,7 @@ public final class Probes
 
     private Symptom of(final int memberId, final String who, final Probe.Reply reply)
     {
-        if (!reply.clusterName().equals(clusterName))
+        if (!reply.isOf(clusterName))
         {
             return new Symptom(
                 who + " belongs to cluster '" + reply.clusterName() + "', and not to '" + clusterName + "'",

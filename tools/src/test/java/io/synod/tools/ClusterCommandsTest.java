@@ -293,8 +293,7 @@ final class ClusterCommandsTest
         final Run append = Processes.synod(
             "append", "--members", all(), "--timeout", "1", "--file", directory.resolve("lines").toString());
         assertEquals(3, append.exitCode());
-        assertHolds(append.err(),
-            "gave up after 1 s, nothing was appended: there is no leader, or no member is reachable");
+        assertHolds(append.err(), "gave up after 1 s, nothing was appended: no process is listening at ");
     }
 
     private static void assertHolds(final String text, final String part)

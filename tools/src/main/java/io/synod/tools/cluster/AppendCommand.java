@@ -73,7 +73,7 @@ public final class AppendCommand extends ToolCommand implements Callable<Integer
             SynodClient client = SynodClient.connect(config))
         {
             final AppendRun run = new AppendRun(client.newAppender(), lines, pacer, isQuiet ? null : printer, err,
-                timeoutNs, stop::isAsked);
+                timeoutNs, stop::isAsked, () -> Silence.probe(config));
             final int exitCode = run.run();
             if (lines.problem() != null)
             {

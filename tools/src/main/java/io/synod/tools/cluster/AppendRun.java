@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -39,6 +40,7 @@ final class AppendRun implements AckHandler
     private final PrintWriter err;
     private final long timeoutNs;
     private final BooleanSupplier isStopped;
+    private final Supplier<Silence> silence;
     private final Latencies latencies = new Latencies();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -59,6 +61,7 @@ final class AppendRun implements AckHandler
      * @param appender  used only by this run.
      * @param printer   prints the outcomes, and is closed at the end; null for none.
      * @param isStopped whether the user has stopped the command.
+     * @param silence   probes the members when the run gives up.
      */
     AppendRun(
         final Appender appender,
@@ -67,7 +70,8 @@ final class AppendRun implements AckHandler
         final LinePrinter printer,
         final PrintWriter err,
         final long timeoutNs,
-        final BooleanSupplier isStopped)
+        final BooleanSupplier isStopped,
+        final Supplier<Silence> silence)
     {
         this.appender = appender;
         this.lines = lines;
@@ -76,6 +80,7 @@ final class AppendRun implements AckHandler
         this.err = err;
         this.timeoutNs = timeoutNs;
         this.isStopped = isStopped;
+        this.silence = silence;
     }
 
     int run()
@@ -273,7 +278,7 @@ final class AppendRun implements AckHandler
         if (!wasConnected && !isStopped.getAsBoolean())
         {
             tell("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
-                Appender.describe(appender.obstacle()));
+                silence.get().causeOr(Appender.describe(appender.obstacle())));
             return;
         }
         final double rate = acknowledged / Math.max(1e-9, tookNs / 1e9);
@@ -282,8 +287,8 @@ final class AppendRun implements AckHandler
         if (!isComplete())
         {
             tell("synod append: " + (isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was " +
-                "acknowledged for " + TimeOption.text(timeoutNs) + ", run 'synod doctor' to find the cause") +
-                "; line " +
+                "acknowledged for " + TimeOption.text(timeoutNs) + ", " +
+                silence.get().causeOr("run 'synod doctor' to find the cause")) + "; line " +
                 (next == null ? lineNumber + 1 : lineNumber) + " and those after it were not appended");
         }
     }

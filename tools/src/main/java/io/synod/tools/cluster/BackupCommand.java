@@ -153,7 +153,8 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             }
             if (answers.isEmpty())
             {
-                complain("no member of " + config.members() + " responds; run 'synod doctor' to find the cause");
+                complain(Silence.probe(config).causeOr(
+                    "no member of " + config.members() + " responds; run 'synod doctor' to find the cause"));
                 return Exit.UNREACHABLE;
             }
             if (memberId != null && !present.members().contains(memberId))

@@ -75,24 +75,30 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             now = admin.status(Duration.ofNanos(timeoutNs));
         }
         final PrintWriter out = out();
-        final int exitCode = tell(before, now, Probes.ask(
-            present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs), out);
-        StatusWords.tellOfKeys(present.transport().keys(), now, out);
+        final Silence silence = new Silence(now.stream().map(Answer::address).toList(),
+            Probes.ask(present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs));
+        final int exitCode = tell(before, now, silence, out);
+        if (silence.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
+        {
+            StatusWords.tellOfKeys(present.transport().keys(), now, out);
+        }
         LinkWords.print(out, now);
         out.flush();
         return exitCode;
     }
 
     private static int tell(
-        final List<Answer> before, final List<Answer> now, final Probes probes, final PrintWriter out)
+        final List<Answer> before, final List<Answer> now, final Silence silence, final PrintWriter out)
     {
+        final Probes probes = silence.probes();
         if (now.stream().allMatch(answer -> answer.reach() == Reach.NOBODY) && !probes.areAnyAnswered())
         {
             out.println("no member is reachable from here:");
             now.forEach(answer -> out.println("  member " + answer.address().memberId() + " at " +
                 answer.address().endpoint()));
-            out.println("Possible causes: no member is running, --members has wrong addresses, UDP is blocked, the " +
-                "members do not accept this command's credentials, or all of them are stalled by their disks.");
+            out.println(silence.causeOr(
+                "Possible causes: no member is running, --members has wrong addresses, UDP is blocked, the " +
+                "members do not accept this command's credentials, or all of them are stalled by their disks."));
             return Exit.UNREACHABLE;
         }
         final List<Symptom> symptoms = Diagnosis.of(before, now, probes);

@@ -42,9 +42,10 @@ final class MemberChanges implements AutoCloseable
             out.flush();
             return Exit.OK;
         }
-        err.println("synod member: " + (leader.isEmpty() && result == MemberChangeResult.NO_LEADER ?
-            "there is no leader, or no member responds; run 'synod doctor' to find the " +
-                "cause" : MemberWords.of(result, order.memberId())));
+        final String problem = leader.isEmpty() && result == MemberChangeResult.NO_LEADER ?
+            "there is no leader, or no member responds; run 'synod doctor' to find the cause" :
+            MemberWords.of(result, order.memberId());
+        err.println("synod member: " + (leader.isEmpty() ? Silence.probe(admin.config()).causeOr(problem) : problem));
         err.flush();
         return leader.isEmpty() ? Exit.UNREACHABLE : Exit.FINDING;
     }

@@ -39,8 +39,9 @@ final class MemberListCommand extends ToolCommand implements Callable<Integer>
             final MemberStatus leader = admin.leader(ANSWER).orElse(null);
             if (leader == null)
             {
-                return complain("there is no leader, or no member responds; run 'synod doctor' to find the " +
-                    "cause", Exit.UNREACHABLE);
+                return complain(Silence.probe(admin.config()).causeOr(
+                    "there is no leader, or no member responds; run 'synod doctor' to find the cause"),
+                    Exit.UNREACHABLE);
             }
             MemberAddresses.parse(leader.members).forEach(address ->
             {

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.StatusWords;
+import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.transport.client.Alarm;
@@ -62,7 +63,8 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         int written = 0;
         int silent = 0;
         final List<Answer> members;
-        try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
+        final ClientConfig config = cluster.toConfig();
+        try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
             members = wanted(admin.status(timeout));
             for (final Answer member : members)
@@ -82,6 +84,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         }
         if (silent == members.size())
         {
+            Silence.probe(config).cause().ifPresent(this::complain);
             return Exit.UNREACHABLE;
         }
         return written == members.size() ? Exit.OK : Exit.FINDING;

@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -82,18 +83,25 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
         {
             answers = admin.status(Duration.ofNanos(timeoutNs));
         }
+        final long answered = answers.stream().filter(answer -> answer.status() != null).count();
+        final Optional<String> cause = answered == 0 ? Silence.probe(config).cause() : Optional.empty();
         if (isJsonWanted)
         {
             StatusJson.print(out, answers);
+        }
+        else if (cause.isPresent())
+        {
+            StatusTable.printSilent(out, answers);
         }
         else
         {
             StatusTable.print(out, answers);
             StatusWords.tellOfKeys(config.transport().keys(), answers, out);
         }
-        final long answered = answers.stream().filter(answer -> answer.status() != null).count();
         if (answered == 0)
         {
+            out.flush();
+            cause.ifPresent(this::complain);
             return Exit.UNREACHABLE;
         }
         return answered == answers.size() ? Exit.OK : Exit.FINDING;

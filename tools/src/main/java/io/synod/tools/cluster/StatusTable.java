@@ -27,15 +27,14 @@ final class StatusTable
 
     static void print(final PrintWriter out, final List<Answer> answers)
     {
-        out.println(String.format(ROW, "member", "address", "role", "ballot", "decided", "lag", "durability",
-            "sessions", "clients", "journal").stripTrailing());
+        printHeader(out);
         final long decided = StatusWords.decidedSequence(answers);
         for (final Answer answer : answers)
         {
             final MemberStatus status = answer.status();
             final int memberId = answer.address().memberId();
             out.println(status == null ?
-                String.format("%-7d %-22s %s", memberId, answer.address().endpoint(), StatusWords.why(answer)) :
+                silentRow(answer, StatusWords.why(answer)) :
                 String.format(ROW, memberId, answer.address().endpoint(), StatusWords.role(answer),
                     StatusWords.ballot(status.leaderBallot), StatusWords.number(status.decidedSequence),
                     StatusWords.number(decided - status.decidedSequence), StatusWords.durability(status),
@@ -51,6 +50,25 @@ final class StatusTable
         }
         LogTable.print(out, answers);
         LinkWords.print(out, answers);
+    }
+
+    /** The table without possible causes, for when no member responds and the cause is known. */
+    static void printSilent(final PrintWriter out, final List<Answer> answers)
+    {
+        printHeader(out);
+        answers.forEach(answer -> out.println(
+            silentRow(answer, answer.isThere() ? "reachable, but sends no status" : StatusWords.why(answer))));
+    }
+
+    private static void printHeader(final PrintWriter out)
+    {
+        out.println(String.format(ROW, "member", "address", "role", "ballot", "decided", "lag", "durability",
+            "sessions", "clients", "journal").stripTrailing());
+    }
+
+    private static String silentRow(final Answer answer, final String text)
+    {
+        return String.format("%-7d %-22s %s", answer.address().memberId(), answer.address().endpoint(), text);
     }
 
     /** One line, unless an upgrade is under way. */

@@ -101,8 +101,7 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
             }
             if (all == null)
             {
-                return complain(
-                    "no leader of " + config.members() + " answers; run 'synod doctor'", Exit.UNREACHABLE);
+                return giveUp(admin, "no leader of " + config.members() + " answers; run 'synod doctor'");
             }
             if (words.isEmpty())
             {
@@ -144,7 +143,7 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
     {
         if (!admin.removeSubscription(name, Duration.ofNanos(timeoutNs)))
         {
-            return complain("no leader has confirmed the removal; run this again", Exit.UNREACHABLE);
+            return giveUp(admin, "no leader has confirmed the removal; run this again");
         }
         out().println("removed " + name);
         return Exit.OK;
@@ -156,8 +155,8 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         {
             if (!admin.assignSubscription(name, client, Duration.ofNanos(timeoutNs)))
             {
-                return complain("no leader has confirmed the change; check with 'synod status' that there is a " +
-                    "leader of release 0.1.0 or later, and run this again", Exit.UNREACHABLE);
+                return giveUp(admin, "no leader has confirmed the change; check with 'synod status' that there is a " +
+                    "leader of release 0.1.0 or later, and run this again");
             }
         }
         catch (final NoSuchElementException ex)
@@ -166,6 +165,11 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         }
         out().println("assigned " + name + " to " + client);
         return Exit.OK;
+    }
+
+    private int giveUp(final ClusterAdmin admin, final String hint)
+    {
+        return complain(Silence.probe(admin.config()).causeOr(hint), Exit.UNREACHABLE);
     }
 
     private int unknown(final String name)

@@ -105,12 +105,16 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
             final long endSequence = endOfOrder(config, stop);
             if (endSequence < 0)
             {
-                complain("no member of " + config.members() + " responds; run 'synod doctor' to find the cause. " +
-                    "Keys: " +
-                    StatusWords.perhaps(config.transport().keys()));
-                return Exit.UNREACHABLE;
+                final String hint = "no member of " + config.members() + " responds; run 'synod doctor' to find the " +
+                    "cause. Keys: " + StatusWords.perhaps(config.transport().keys());
+                return complain(Silence.probe(config).causeOr(hint), Exit.UNREACHABLE);
             }
-            return print(config, fromSequence, endSequence, stop);
+            final int exitCode = print(config, fromSequence, endSequence, stop);
+            if (exitCode != Exit.OK)
+            {
+                Silence.probe(config).cause().ifPresent(this::complain);
+            }
+            return exitCode;
         }
     }
 
