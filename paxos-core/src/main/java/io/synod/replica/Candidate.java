@@ -17,6 +17,13 @@ final class Candidate extends ReplicaPart
 {
     private static final int RECOVERED_PER_STEP = 64;
 
+    /**
+     * A campaign outlasts this many lost fetches of one slot from a reachable peer, but at most so many timeouts. One
+     * fetch may wait longer than a timeout, and the next campaign would have to fetch all bodies again.
+     */
+    private static final int TOLERATED_LOSSES = 3;
+    private static final int MAX_FETCH_TIMEOUTS = 8;
+
     private final Entry value = new Entry();
     private final FetchTimer fetchTimer = new FetchTimer(times);
 
@@ -157,9 +164,15 @@ final class Candidate extends ReplicaPart
     /** How long a campaign may go without progress. */
     private long timeoutNs()
     {
-        final boolean isFetching = campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() < fetchLimit;
-        return config.timing().leaderTimeoutNs() + times.longestRoundTripNs(links.goodVoters(step.nowNs())) +
+        // A missed slot is about to be fetched again.
+        final boolean isFetching = campaign.stage() == Campaign.Stage.RECOVERING &&
+            (campaign.nextSlot() < fetchLimit || campaign.nextSlot() == missedSlot);
+        final long timeoutNs =
+            config.timing().leaderTimeoutNs() + times.longestRoundTripNs(links.goodVoters(step.nowNs())) +
             (isFetching ? times.deliveryNs(lastHolder, step.nowNs()) : 0);
+        final boolean mayFetchAgain = isFetching && times.isMeasured(lastHolder) &&
+            MemberSet.contains(links.good(step.nowNs()), lastHolder) && fetchTimer.losses() <= TOLERATED_LOSSES;
+        return mayFetchAgain ? MAX_FETCH_TIMEOUTS * timeoutNs : timeoutNs;
     }
 
     /** Above every ballot that this member knows of, its own earlier ones included. */

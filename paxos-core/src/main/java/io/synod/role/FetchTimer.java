@@ -94,6 +94,12 @@ public final class FetchTimer
         return !isQueued && nowNs - progressNs >= times.backedOffNs(peer, patientNs, expiries, nowNs);
     }
 
+    /** How many fetches from measured peers were lost since the last entry arrived. */
+    public int losses()
+    {
+        return losses;
+    }
+
     /** The peer that was asked last; {@link MemberSet#NOBODY} before the first fetch. */
     public int peer()
     {

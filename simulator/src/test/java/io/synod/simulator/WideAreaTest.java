@@ -44,6 +44,15 @@ final class WideAreaTest
         assertEquals(List.of(), failures(seeds, seed -> Scenario.MEASURED.run(seed, null)));
     }
 
+    /** In this seed a candidate needs 667 bodies from its peers, and fills overtake each other. */
+    @Test
+    void aLongRecoveryOutlastsLostFetches()
+    {
+        final LongStream seed = LongStream.of(1_798_282_119_731_729L);
+
+        assertEquals(List.of(), failures(seed, each -> Scenario.MEASURED.run(each, null)));
+    }
+
     @Test
     void aSeriesOfSeedsRunsEveryScenario()
     {
