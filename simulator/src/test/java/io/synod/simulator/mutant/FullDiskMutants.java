@@ -23,13 +23,16 @@ final class FullDiskMutants
             "")
             .and("snapshot/SnapshotReserve.java",
                 "        if (lacking() == 0 || free != SnapshotDiskFull.UNKNOWN && free < wanted)\n",
-                "        if (wanted >= 0)\n"),
+                "        if (wanted >= 0)\n"));
+
+    /** Shows only after many elections. */
+    static final Mutant GREEDY_PROMISES =
         Mutant.of("Promises use up the room for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
             "return makeRoom(recordLength, reserveLength / SNAPSHOT_PART);",
             "return makeRoom(recordLength, 0);")
             .and("replica/DecidedMarks.java",
                 "isWanted && !journal.isNearlyFull()",
-                "isWanted"));
+                "isWanted");
 
     private FullDiskMutants()
     {

@@ -26,7 +26,7 @@ public final class FullDisks
         return SimRun.run(options(seed), number -> true, null);
     }
 
-    private static SimOptions options(final long seed)
+    static SimOptions options(final long seed)
     {
         final SimOptions drawn = SimOptions.draw(seed);
         final Limits limits = drawn.limits();

@@ -70,6 +70,14 @@ class MutantTest
     }
 
     @Test
+    void findsPromisesThatLeaveNoRoomForASnapshot() throws InterruptedException
+    {
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "it takes some hundred seeds");
+        assertAllFound(List.of(FullDiskMutants.GREEDY_PROMISES), new MutantRunner(ElectionsOnFullDisks.class),
+            MEMBERSHIP_MEDIAN_LIMIT * 5);
+    }
+
+    @Test
     void findsEveryMistakeWithMemberships() throws InterruptedException
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
@@ -143,7 +151,8 @@ class MutantTest
     void everyMutantCompiles()
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
-            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL)
+            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL,
+            List.of(FullDiskMutants.GREEDY_PROMISES))
             .flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }

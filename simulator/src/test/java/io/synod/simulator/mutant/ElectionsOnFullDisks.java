@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import io.synod.simulator.SimOptions;
+import io.synod.simulator.SimReport;
+import io.synod.simulator.SimRun;
+
+/** Runs the seeds of {@link FullDisks} with so many campaigns that promises fill the room that is reserved for them. */
+public final class ElectionsOnFullDisks
+{
+    private static final int CAMPAIGNS = 200;
+
+    private ElectionsOnFullDisks()
+    {
+    }
+
+    /** Runs a seed. */
+    public static SimReport run(final long seed)
+    {
+        final SimOptions full = FullDisks.options(seed);
+        return SimRun.run(
+            new SimOptions(seed, full.membership(), full.timing(), full.limits(), full.safetyNs(), full.loss(),
+                full.copies(), full.backPressure(), full.delayNs(), full.heavyTail(), full.diskNs(), full.clients(),
+                full.crashes(), full.linkChanges(), full.otherFaults(), CAMPAIGNS, full.maxClockRate(),
+                full.crashInside(), full.disks(), full.hasTimeServer()),
+            number -> true, null);
+    }
+}
