@@ -69,7 +69,8 @@ final class Targets
             add(row, "rate relative to no credentials", median(Metric.RATE, row, SYNOD) / unencryptedRate(row),
                 new Mark(MIN_OF_UNENCRYPTED_RATE, true, true));
         }
-        if (isShort)
+        // Encryption allocates per datagram, and its target is for the tuned datagram size.
+        if (isShort && (row.profile().isTuned() || !row.profile().hasCredentials()))
         {
             add(row, "bytes that a member allocates per command", median(Metric.ALLOCATION, row, SYNOD),
                 new Mark(row.profile().hasCredentials() ? MAX_ENCRYPTED_BYTES : MAX_BYTES, false, true));
