@@ -249,7 +249,7 @@ final class FullDisksTest
             assertNull(node.fault());
             Files.delete(others);
             TestCluster.await("the file is written", () -> Files.exists(disk(0).resolve("membership")));
-            assertEquals(COMMANDS_OF_A_FILE + 1, node.decidedSequence());
+            TestCluster.assertDecided(COMMANDS_OF_A_FILE + 1, node);
         }
     }
 

@@ -143,7 +143,7 @@ final class FullMemoryTest
             });
             TestCluster.append(last, 1, 10, TestCluster.NOBODY);
             assertNull(node.fault());
-            assertEquals(20, node.decidedSequence());
+            TestCluster.assertDecided(20, node);
         }
         finally
         {

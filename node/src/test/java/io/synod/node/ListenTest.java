@@ -72,7 +72,7 @@ final class ListenTest
                     assertTrue(node.append(COMMAND).get() > 0);
                 }
             }
-            assertEquals(4, mapped.decidedSequence());
+            TestCluster.assertDecided(4, mapped);
             assertTrue(admin.status(LONG).stream().allMatch(answer -> answer.status() != null));
             assertTrue(mapping.passed() > 0);
         }

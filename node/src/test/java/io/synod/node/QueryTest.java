@@ -67,7 +67,8 @@ final class QueryTest
                 assertEquals(expected.balance(account), ask(third, account, Consistency.atLeast(i)), "after " + i);
             }
             assertTrue(ask(cluster.node(0), 0, Consistency.LOCAL) >= 0);
-            assertEquals(TRANSFERS, cluster.node(0).decidedSequence(), "queries are not in the log");
+            // Queries are not in the log.
+            TestCluster.assertDecided(TRANSFERS, cluster.node(0));
         }
     }
 

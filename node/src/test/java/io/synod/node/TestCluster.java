@@ -20,6 +20,8 @@ import io.synod.Subscription;
 import io.synod.journal.Durability;
 import io.synod.testkit.LoopbackPorts;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Members of one cluster in this process: real sockets, real files, real threads. */
 final class TestCluster implements AutoCloseable
 {
@@ -141,6 +143,13 @@ final class TestCluster implements AutoCloseable
                 throw new AssertionError("not within the deadline: " + what);
             }
         }
+    }
+
+    /** A member publishes its decided sequence only after it has sent the acknowledgements. */
+    static void assertDecided(final long sequence, final SynodNode node)
+    {
+        await("command " + sequence + " is decided", () -> node.decidedSequence() >= sequence);
+        assertEquals(sequence, node.decidedSequence());
     }
 
     /** For code that must not throw {@link InterruptedException}. */
