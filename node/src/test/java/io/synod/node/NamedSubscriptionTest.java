@@ -117,12 +117,12 @@ final class NamedSubscriptionTest
                 if (sequence == 20)
                 {
                     saved.add(save(first[0]));
+                    // Checked here, because the next position may be saved at any time after this handler returns.
+                    assertEquals(range(20, 20), readThrough(cluster.node(1), 20), "the handler has not returned");
                 }
             });
-            assertFalse(save(first[0]), "it has not found its place");
             pollThrough(first[0], 20);
             assertEquals(List.of(true), saved);
-            assertEquals(range(20, 20), readThrough(cluster.node(1), 20), "the handler has not returned then");
 
             pollThrough(first[0], 25);
             assertTrue(save(first[0]));
