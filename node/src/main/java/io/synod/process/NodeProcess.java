@@ -401,7 +401,7 @@ public final class NodeProcess implements AutoCloseable
     {
         for (final Thread thread : threads)
         {
-            if (thread.isAlive())
+            if (!awaitEnd(thread))
             {
                 throw new SynodException(Reason.TIMED_OUT, thread.getName() + " did not stop: the files of member " +
                     config.member().memberId() + " stay open");
@@ -416,6 +416,20 @@ public final class NodeProcess implements AutoCloseable
             closingFault = ex;
             throw ex;
         }
+    }
+
+    /** AgentRunner does not wait for a thread whose agent has already stopped by itself, as after a fault. */
+    private static boolean awaitEnd(final Thread thread)
+    {
+        try
+        {
+            thread.join(AgentRunner.RETRY_CLOSE_TIMEOUT_MS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        return !thread.isAlive();
     }
 
     /** What the log calls the reason of the end. */
