@@ -47,6 +47,7 @@
         <module>node</module>
         <module>simulator</module>
         <module>state-machines</module>
+        <module>partitions</module>
         <module>jmh-bench</module>
         <module>tools</module>
         <module>gateways/connections</module>
@@ -113,6 +114,7 @@
         <synod.linkNode>-linkoffline ../synod-node '${maven.multiModuleProjectDirectory}/node/target/reports/apidocs'</synod.linkNode>
 
         <synod.linkMachines>-linkoffline ../synod-state-machines '${maven.multiModuleProjectDirectory}/state-machines/target/reports/apidocs'</synod.linkMachines>
+        <synod.linkPartitions>-linkoffline ../synod-partitions '${maven.multiModuleProjectDirectory}/partitions/target/reports/apidocs'</synod.linkPartitions>
         <!-- Modules without public classes set this to "package": Maven Central wants a jar of Javadoc of them too. -->
         <synod.noJavadoc>none</synod.noJavadoc>
 
@@ -195,6 +197,11 @@
             <dependency>
                 <groupId>io.synod</groupId>
                 <artifactId>synod-state-machines</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
+                <artifactId>synod-partitions</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

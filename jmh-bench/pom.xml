@@ -64,6 +64,10 @@
             <artifactId>synod-state-machines</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-partitions</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>

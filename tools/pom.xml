@@ -33,6 +33,10 @@
             <artifactId>synod-node</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-partitions</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
         </dependency>

@@ -57,6 +57,11 @@
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-partitions</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-simulator</artifactId>
                 <version>${project.version}</version>
             </dependency>
