@@ -61,7 +61,14 @@ public enum Reason
     /** The calling thread was interrupted. */
     INTERRUPTED,
     /** The method must not be called at this time or from this thread. */
-    MISUSE;
+    MISUSE,
+
+    /** There is no named log with this name. It was never created, or it has been dropped. */
+    NO_SUCH_LOG,
+    /** A named log with this name exists already. */
+    LOG_EXISTS,
+    /** The members were not started with {@code namedLogs=true}. */
+    NAMED_LOGS_DISABLED;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */
     public boolean isTransient()

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+/**
+ * The surroundings of the state machine of one replica of a named log. All methods are thread-safe. Only the name, id
+ * and options are the same on every member, so the replicated state must not depend on anything else.
+ */
+public interface MachineContext
+{
+    /** Returns the log's name. */
+    String logName();
+
+    /** Returns the log's id, which no other log of the cluster ever has. */
+    int logId();
+
+    /** Returns the options with which the log was created. */
+    LogOptions options();
+
+    /** Returns the id of the member that hosts this replica. */
+    int memberId();
+
+    /**
+     * Returns this node's access to the named logs. Never wait for a log in a method of the state machine: the state
+     * machines of all named logs share one thread.
+     */
+    NamedLogs logs();
+
+    /** Returns whether this replica currently leads its log. The answer may be out of date when the call returns. */
+    boolean isLeader();
+
+    /**
+     * Registers an action for when this replica closes: the log was dropped or moved, the replica failed, or the node
+     * is closing.
+     *
+     * @param action runs once, and must not block.
+     */
+    void onClose(Runnable action);
+}

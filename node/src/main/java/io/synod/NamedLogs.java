@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Creates, finds and drops the named logs of a cluster whose members run with {@code namedLogs=true}. Each named log
+ * has its own order, leader, replicas, retention and state machine.
+ * <pre>{@code
+ * client.logs().createIfAbsent("orders", LogOptions.defaults()).join();
+ * OrderedLog orders = client.log("orders");
+ * }</pre>
+ * A name consists of parts that are separated by {@code /}. Each part starts with an ASCII letter or digit, which
+ * letters, digits, {@code .}, {@code _} and {@code -} may follow. Methods throw {@link IllegalArgumentException} for
+ * any other name. Their futures fail with {@link io.synod.failure.Reason#NAMED_LOGS_DISABLED} if the members run
+ * without the option. All methods are thread-safe.
+ */
+public interface NamedLogs
+{
+    /** The maximum length of a name: 200 characters. */
+    int MAX_NAME_LENGTH = 200;
+
+    /** The maximum number of named logs in a cluster: 16,384. */
+    int MAX_LOGS = 16_384;
+
+    /**
+     * Returns a named log. The first call for a name waits until the cluster has looked it up, and later calls return
+     * the same object. The log is closed with its client or node.
+     *
+     * @param name the log's name.
+     * @throws SynodException with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
+     */
+    OrderedLog log(String name);
+
+    /**
+     * Returns the same log as {@link #log}, without blocking the caller.
+     *
+     * @param name the log's name.
+     * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
+     */
+    default CompletableFuture<OrderedLog> logAsync(final String name)
+    {
+        return CompletableFuture.supplyAsync(() -> log(name));
+    }
+
+    /**
+     * Creates a log.
+     *
+     * @param name    the log's name.
+     * @param options fixed for the life of the log.
+     * @return a future that completes when the log is in the catalog; requests to the log wait until its replicas have
+     *         started. It fails with {@link io.synod.failure.Reason#LOG_EXISTS} if the name is in use, and with
+     *         {@link io.synod.failure.Reason#LIMIT_REACHED} if the cluster has {@link #MAX_LOGS} logs.
+     */
+    CompletableFuture<LogInfo> create(String name, LogOptions options);
+
+    /**
+     * Creates a log, unless the name is in use. It is safe to repeat this call after any failure.
+     *
+     * @param name    the log's name.
+     * @param options ignored if the log exists.
+     * @return a future with the new or the existing log, whose options may differ from those given.
+     */
+    CompletableFuture<LogInfo> createIfAbsent(String name, LogOptions options);
+
+    /**
+     * Drops a log and deletes its data on every node. A node that is down deletes its replica when it returns. The name
+     * can be used again at once, for a new log with another id.
+     *
+     * @param name the log's name.
+     * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
+     */
+    CompletableFuture<Void> drop(String name);
+
+    /**
+     * Looks up a log. The result reflects every creation and drop that completed before the call.
+     *
+     * @param name the log's name.
+     * @return a future with an empty result if there is no such log.
+     */
+    CompletableFuture<Optional<LogInfo>> find(String name);
+
+    /**
+     * Lists logs in the order of their names. A long list is read in several pages, so it may or may not include logs
+     * that are created or dropped meanwhile.
+     *
+     * @param prefix the start of the names to list; empty for all logs that the caller's credentials can reach.
+     * @return a future with an unmodifiable list.
+     */
+    CompletableFuture<List<LogInfo>> list(String prefix);
+}
