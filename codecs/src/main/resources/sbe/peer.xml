@@ -83,6 +83,10 @@
             <choice name="lacksRoom" sinceVersion="2" description="Its journal has no room for commands">2</choice>
         </set>
 
+        <set name="HandOverFlags" encodingType="uint32">
+            <choice name="automatic" description="The leader chose its successor, not an operator">0</choice>
+        </set>
+
         <set name="RequestFlags" encodingType="uint32">
             <choice name="always" description="Also if the receiver still has the log from neededSlot on">0</choice>
         </set>
@@ -182,6 +186,7 @@
 
     <sbe:message name="HandOver" id="11" description="Asks a peer that has everything to campaign now">
         <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
+        <field name="flags" id="2" type="HandOverFlags" sinceVersion="3" description="Who chose the receiver"/>
     </sbe:message>
 
     <!-- Below: not of the protocol, but of the nodes around it. -->

@@ -89,7 +89,7 @@ final class CountingInbox implements Inbox
     }
 
     @Override
-    public void onHandOver(final int from, final long ballot)
+    public void onHandOver(final int from, final long ballot, final boolean isAutomatic)
     {
         taken++;
     }

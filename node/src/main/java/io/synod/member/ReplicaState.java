@@ -258,7 +258,7 @@ final class ReplicaState
                 best = peer;
             }
         }
-        return best != MemberSet.NOBODY && replica.transferLeadership(best) >= 0;
+        return best != MemberSet.NOBODY && replica.handOver(best) >= 0;
     }
 
     private int rank(final int peer)

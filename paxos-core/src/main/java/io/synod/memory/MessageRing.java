@@ -98,7 +98,7 @@ final class MessageRing
             case HEARTBEAT -> inbox.onHeartbeat(m.from, m.heartbeat);
             case FETCH -> inbox.onFetch(m.from, m.a, m.b);
             case FILL -> inbox.onFill(m.from, m.a, m.entry);
-            case HAND_OVER -> inbox.onHandOver(m.from, m.a);
+            case HAND_OVER -> inbox.onHandOver(m.from, m.a, m.b != 0);
             default -> throw new AssertionError(m.type);
         }
     }
@@ -217,9 +217,9 @@ final class MessageRing
         }
 
         @Override
-        public boolean sendHandOver(final int to, final long ballot)
+        public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
         {
-            return post(Type.HAND_OVER, to, ballot, 0);
+            return post(Type.HAND_OVER, to, ballot, isAutomatic ? 1 : 0);
         }
 
         private boolean isFull()

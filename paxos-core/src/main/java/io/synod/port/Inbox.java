@@ -32,5 +32,5 @@ public interface Inbox
 
     void onFill(int from, long decidedThrough, Entry entry);
 
-    void onHandOver(int from, long ballot);
+    void onHandOver(int from, long ballot, boolean isAutomatic);
 }

@@ -60,6 +60,9 @@ public interface Outbox
      */
     boolean sendFill(int to, long decidedThrough, Entry entry);
 
-    /** Asks a peer that has accepted the whole log to campaign now, because the leader hands over to it. */
-    boolean sendHandOver(int to, long ballot);
+    /**
+     * Asks a peer that has accepted the whole log to campaign now, because the leader hands over to it. The handover
+     * is automatic unless an operator chose that peer.
+     */
+    boolean sendHandOver(int to, long ballot, boolean isAutomatic);
 }

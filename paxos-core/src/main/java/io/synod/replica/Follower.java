@@ -3,6 +3,7 @@ package io.synod.replica;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
+import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.role.Acceptor;
@@ -122,6 +123,21 @@ final class Follower extends ReplicaPart
     {
         elector.follow(ballot);
         log.learnFrom(ballot, leaderDecided);
+    }
+
+    /**
+     * Called before {@link #links} takes a heartbeat. A leader that has just stepped down, but does not report a lost
+     * leader, has given way to a candidate. If that one is distant, its prepare arrives later than this news.
+     */
+    void deferToSuccessor(final int from, final Heartbeat heartbeat)
+    {
+        final long followed = elector.followedBallot();
+        final boolean wasLeader =
+            followed != Ballot.NONE && Ballot.memberId(followed) == from && links.leaderBallot(from) == followed;
+        if (wasLeader && heartbeat.leaderBallot() != followed && heartbeat.leaderAlive() && times.isMeasured(from))
+        {
+            elector.deferToCandidate(step.nowNs() + times.longestRoundTripNs(links.goodVoters(step.nowNs())));
+        }
     }
 
     /** A peer sends an entry that it knows decided. */

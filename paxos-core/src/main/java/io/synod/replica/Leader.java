@@ -34,6 +34,7 @@ final class Leader extends ReplicaPart
     /** Whether this ballot still lacks its first own entry. */
     private boolean isFirstDue;
     private boolean isDecisionHeldBack;
+    private boolean isHandOverAutomatic;
 
     Leader(final ReplicaPart replica, final long restoredSlot)
     {
@@ -51,7 +52,7 @@ final class Leader extends ReplicaPart
     }
 
     /** Begins to lead at the ballot of the campaign that was won. The stream to each peer starts at its first slot. */
-    void start(final RoleCause cause)
+    void start(final boolean isOperatorsChoice)
     {
         final long ballot = campaign.ballot();
         final long fromSlot = campaign.fromSlot();
@@ -65,7 +66,7 @@ final class Leader extends ReplicaPart
         pipeline.start(ballot, fromSlot, fence, recoveredBytes);
         handOver.end();
         successor.start();
-        preference.start(cause == RoleCause.HANDED_OVER || cause == RoleCause.ORDERED);
+        preference.start(isOperatorsChoice);
         positions.start();
         lease.onElected(step.nowNs());
         isDecisionHeldBack = false;
@@ -284,13 +285,13 @@ final class Leader extends ReplicaPart
         }
     }
 
-    long handOver(final int to)
+    long handOver(final int to, final boolean isAutomatic)
     {
         if (to == memberId || !group.isVoter(to))
         {
             return Proposal.NOT_A_VOTER;
         }
-        handOver.start(to, step.nowNs());
+        startHandOver(to, isAutomatic);
         return pipeline.proposedThrough();
     }
 
@@ -320,7 +321,7 @@ final class Leader extends ReplicaPart
         final int preferred = preference.review(streams, pipeline);
         if (preferred != MemberSet.NOBODY && !handOver.isActive())
         {
-            handOver.start(preferred, step.nowNs());
+            startHandOver(preferred, true);
         }
         return workCount + (handOver.isActive() ? workHandOver() : leaveIfFull());
     }
@@ -338,8 +339,14 @@ final class Leader extends ReplicaPart
         {
             return 0;
         }
-        handOver.start(to, step.nowNs());
+        startHandOver(to, true);
         return 1;
+    }
+
+    private void startHandOver(final int to, final boolean isAutomatic)
+    {
+        handOver.start(to, step.nowNs());
+        isHandOverAutomatic = isAutomatic;
     }
 
     private int workHandOver()
@@ -355,7 +362,7 @@ final class Leader extends ReplicaPart
         }
         final long heldThrough = successor.heldThrough(handOver.to(), streams);
         if (handOver.isReady(heldThrough, pipeline.decidedThrough(), pipeline.proposedThrough()) &&
-            outbox.sendHandOver(handOver.to(), pipeline.ballot()))
+            outbox.sendHandOver(handOver.to(), pipeline.ballot(), isHandOverAutomatic))
         {
             handOver.asked();
             return 1;

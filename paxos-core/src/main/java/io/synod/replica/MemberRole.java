@@ -22,6 +22,8 @@ final class MemberRole extends ReplicaPart
     private final DiskWatch diskWatch;
     private Role role = Role.FOLLOWER;
     private RoleCause cause = RoleCause.NONE;
+    /** Whether an operator asked for the last campaign. */
+    private boolean isOperatorsChoice;
 
     MemberRole(
         final ReplicaPart replica,
@@ -70,16 +72,17 @@ final class MemberRole extends ReplicaPart
         }
         role = Role.CANDIDATE;
         cause = newCause;
+        isOperatorsChoice = newCause == RoleCause.ORDERED;
         return true;
     }
 
     /** The leader of a ballot asks this member to take its place. */
-    void onHandOver(final long ballot)
+    void onHandOver(final long ballot, final boolean isAutomatic)
     {
         if (role == Role.FOLLOWER && ballot == elector.followedBallot() &&
             elector.isQuorumConnectedCandidate(step.nowNs()))
         {
-            campaign(RoleCause.HANDED_OVER);
+            isOperatorsChoice = campaign(RoleCause.HANDED_OVER) && !isAutomatic;
         }
         else
         {
@@ -189,7 +192,7 @@ final class MemberRole extends ReplicaPart
         candidate.end();
         role = Role.LEADER;
         elector.follow(candidate.ballot());
-        leader.start(cause);
+        leader.start(isOperatorsChoice);
     }
 
     private void failCampaign()

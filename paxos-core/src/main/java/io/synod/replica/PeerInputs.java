@@ -136,6 +136,10 @@ final class PeerInputs extends ReplicaPart implements Inbox
         leader.beginInput();
         if (!ignoresStranger(from))
         {
+            if (memberRole.role() == Role.FOLLOWER)
+            {
+                follower.deferToSuccessor(from, heartbeat);
+            }
             links.onHeartbeat(from, heartbeat, step.nowNs());
             times.onHeartbeat(from, heartbeat);
             final long ballot = heartbeat.leaderBallot();
@@ -183,12 +187,12 @@ final class PeerInputs extends ReplicaPart implements Inbox
     }
 
     @Override
-    public void onHandOver(final int from, final long ballot)
+    public void onHandOver(final int from, final long ballot, final boolean isAutomatic)
     {
         leader.beginInput();
         if (!ignoresProposer(from, ballot))
         {
-            memberRole.onHandOver(ballot);
+            memberRole.onHandOver(ballot, isAutomatic);
         }
         step.end();
     }

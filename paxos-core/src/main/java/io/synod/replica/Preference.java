@@ -11,7 +11,7 @@ import io.synod.role.Pipeline;
  * ({@code docs/internals/protocol-timers.md}). The leader reviews its peers about once per leader timeout, and the
  * preferred one must be ready and keep up with the log in several reviews in a row.
  * <p>
- * A leader that was chosen by a transfer does not undo it: it passes over the peers that were ready at that time, each
+ * A leader that an operator chose does not undo that: it passes over the peers that were ready at that time, each
  * until it has been away or a priority has changed.
  */
 final class Preference extends ReplicaPart

@@ -231,7 +231,14 @@ public final class Replica extends ReplicaPart
     public long transferLeadership(final int to)
     {
         leader.beginInput();
-        return step.end(memberRole.isLeader() ? leader.handOver(to) : Proposal.NOT_LEADER);
+        return step.end(memberRole.isLeader() ? leader.handOver(to, false) : Proposal.NOT_LEADER);
+    }
+
+    /** As {@link #transferLeadership}, to a voter that no operator chose: priorities still apply afterwards. */
+    public long handOver(final int to)
+    {
+        leader.beginInput();
+        return step.end(memberRole.isLeader() ? leader.handOver(to, true) : Proposal.NOT_LEADER);
     }
 
     /**

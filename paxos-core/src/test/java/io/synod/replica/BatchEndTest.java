@@ -110,6 +110,10 @@ final class BatchEndTest
             {
                 return peer;
             }
+            if (type == boolean.class)
+            {
+                return false;
+            }
             if (type == Claimant.class)
             {
                 return Claimant.ANONYMOUS;

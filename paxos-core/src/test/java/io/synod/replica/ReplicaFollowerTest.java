@@ -236,7 +236,7 @@ final class ReplicaFollowerTest
         replica.inbox().onGap(0, Ballot.pack(1, 1), 5);
         replica.inbox().onNack(0, Ballot.pack(1, 1), B2);
         assertEquals(3, replica.ignored(Ignored.OTHER_BALLOT));
-        replica.inbox().onHandOver(0, B1);
+        replica.inbox().onHandOver(0, B1, false);
         assertEquals(1, replica.ignored(Ignored.UNWANTED_HAND_OVER));
     }
 

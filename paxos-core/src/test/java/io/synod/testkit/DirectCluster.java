@@ -283,9 +283,9 @@ public final class DirectCluster
         }
 
         @Override
-        public boolean sendHandOver(final int to, final long ballot)
+        public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
         {
-            return post(to, inbox -> inbox.onHandOver(from, ballot));
+            return post(to, inbox -> inbox.onHandOver(from, ballot, isAutomatic));
         }
     }
 }

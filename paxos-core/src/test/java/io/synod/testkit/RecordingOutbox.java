@@ -128,7 +128,7 @@ public final class RecordingOutbox implements Outbox
     }
 
     @Override
-    public boolean sendHandOver(final int to, final long ballot)
+    public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
     {
         return add("handOver -> %d %s", to, Ballot.toString(ballot));
     }

@@ -109,9 +109,9 @@ record SpyOutbox(
     }
 
     @Override
-    public boolean sendHandOver(final int to, final long ballot)
+    public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
     {
         crashPoint.onCall();
-        return outbox.sendHandOver(to, ballot);
+        return outbox.sendHandOver(to, ballot, isAutomatic);
     }
 }

@@ -33,7 +33,9 @@ final class WideAreaTest
     @Test
     void seedsThatOnceFailedDoNotFailAgain()
     {
-        assertEquals(List.of(), failures(LongStream.of(1934, 2015), WideAreaRun::run));
+        final LongStream seeds = LongStream.of(1934, 2015, 1_798_287_697_247_284L, 1_798_288_660_595_069L);
+
+        assertEquals(List.of(), failures(seeds, WideAreaRun::run));
     }
 
     @Test

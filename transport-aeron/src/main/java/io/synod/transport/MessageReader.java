@@ -27,6 +27,7 @@ import io.synod.protocol.MembershipDescriptor;
 final class MessageReader
 {
     private static final int KNOWN_LINK_FLAGS = 0b111;
+    private static final int KNOWN_HAND_OVER_FLAGS = 0b1;
 
     private final PrepareDecoder prepare = new PrepareDecoder();
     private final AcceptDecoder accept = new AcceptDecoder();
@@ -314,10 +315,16 @@ final class MessageReader
         handOver.wrap(buffer, block, layout.blockLength(), layout.version());
         final long ballot = handOver.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, from);
-        if (owned == FrameError.NONE)
+        if (owned != FrameError.NONE)
         {
-            inbox.onHandOver(from, ballot);
+            return owned;
         }
-        return owned;
+        final boolean hasFlags = layout.version() >= HandOverDecoder.flagsSinceVersion();
+        if (hasFlags && !layout.isNewer() && (handOver.flags().getRaw() & ~KNOWN_HAND_OVER_FLAGS) != 0)
+        {
+            return FrameError.FLAGS;
+        }
+        inbox.onHandOver(from, ballot, hasFlags && handOver.flags().automatic());
+        return FrameError.NONE;
     }
 }

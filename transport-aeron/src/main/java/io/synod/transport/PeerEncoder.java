@@ -194,10 +194,12 @@ public final class PeerEncoder implements Outbox
     }
 
     @Override
-    public boolean sendHandOver(final int to, final long ballot)
+    public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
     {
         handOver.wrap(buffer, FrameHead.BLOCK)
-            .ballot(ballot);
+            .ballot(ballot)
+            .flags().clear()
+            .automatic(isAutomatic);
         return head.send(to, HandOverEncoder.TEMPLATE_ID, HandOverEncoder.BLOCK_LENGTH, handOver.limit());
     }
 }

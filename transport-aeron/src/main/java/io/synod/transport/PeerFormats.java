@@ -42,7 +42,9 @@ final class PeerFormats
             HeartbeatDecoder.sentNsEncodingOffset())
         .with(FetchDecoder.TEMPLATE_ID, FetchDecoder.BLOCK_LENGTH)
         .withBody(FillDecoder.TEMPLATE_ID, FillDecoder.BLOCK_LENGTH)
-        .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH);
+        .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH)
+        .grownAt(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.flagsSinceVersion(),
+            HandOverDecoder.flagsEncodingOffset());
 
     /** The messages for {@link GreetingAdapter}. */
     static final FrameFormat GREETINGS = format()

@@ -75,7 +75,7 @@ class AllocationTest
             encoder.sendHeartbeat(Frames.RECEIVER, heartbeat) &&
             encoder.sendFetch(Frames.RECEIVER, 1, 3) &&
             encoder.sendFill(Frames.RECEIVER, 99, batch) &&
-            encoder.sendHandOver(Frames.RECEIVER, own);
+            encoder.sendHandOver(Frames.RECEIVER, own, true);
     }
 
     private long allocatedInRounds()

@@ -54,7 +54,7 @@ enum Message
             case HEARTBEAT_MEASURING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().link(7, -5, 900).priority(2));
             case FETCH -> outbox.sendFetch(Frames.RECEIVER, 3, 9);
             case FILL -> outbox.sendFill(Frames.RECEIVER, 30, batch());
-            case HAND_OVER -> outbox.sendHandOver(Frames.RECEIVER, theirs(5));
+            case HAND_OVER -> outbox.sendHandOver(Frames.RECEIVER, theirs(5), false);
         };
     }
 

@@ -218,7 +218,7 @@ final class RangeInbox implements Inbox
     }
 
     @Override
-    public void onHandOver(final int from, final long ballot)
+    public void onHandOver(final int from, final long ballot, final boolean isAutomatic)
     {
         called(from);
         isOwned(ballot, from);

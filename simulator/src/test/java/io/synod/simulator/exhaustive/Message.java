@@ -56,7 +56,7 @@ record Message(
             case HEARTBEAT -> inbox.onHeartbeat(from, heartbeat);
             case FETCH -> inbox.onFetch(from, first, second);
             case FILL -> inbox.onFill(from, third, Copies.of(entry));
-            case HAND_OVER -> inbox.onHandOver(from, ballot);
+            case HAND_OVER -> inbox.onHandOver(from, ballot, first != 0);
             default -> throw new AssertionError(kind);
         }
     }

@@ -164,8 +164,8 @@ final class Recorder implements Outbox
     }
 
     @Override
-    public boolean sendHandOver(final int to, final long ballot)
+    public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
     {
-        return add(Message.Kind.HAND_OVER, to, ballot, 0, 0, 0);
+        return add(Message.Kind.HAND_OVER, to, ballot, isAutomatic ? 1 : 0, 0, 0);
     }
 }

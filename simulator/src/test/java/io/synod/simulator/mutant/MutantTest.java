@@ -130,6 +130,15 @@ class MutantTest
         assertAllFound(WideAreaMutants.ALL, new MutantRunner(WideAreaRun.class), MEDIAN_LIMIT);
     }
 
+    @Test
+    void findsRareMistakesWithHandOvers() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        final MutantRunner rare = new MutantRunner(RareHandOvers.class);
+
+        assertEquals(List.of(), MutantTrial.run(rare, WideAreaMutants.RARE, RareHandOvers.SEEDS.size()).survivors());
+    }
+
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
         throws InterruptedException
     {
@@ -152,7 +161,7 @@ class MutantTest
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
             ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL,
-            List.of(FullDiskMutants.GREEDY_PROMISES))
+            WideAreaMutants.RARE, List.of(FullDiskMutants.GREEDY_PROMISES))
             .flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }

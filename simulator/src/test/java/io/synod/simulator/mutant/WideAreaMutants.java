@@ -42,6 +42,15 @@ final class WideAreaMutants
             "passedOver = MemberSet.with(passedOver, peer);",
             ""));
 
+    /** Chance needs thousands of seeds for these: {@link RareHandOvers} has seeds that show them. */
+    static final List<Mutant> RARE = List.of(
+        Mutant.of("An automatic handover counts as an operator's", "13, V8", "replica/MemberRole.java",
+            " && !isAutomatic;",
+            ";"),
+        Mutant.of("A follower campaigns against its leader's distant successor", "13, V8", "replica/PeerInputs.java",
+            "follower.deferToSuccessor(from, heartbeat);",
+            ""));
+
     private WideAreaMutants()
     {
     }

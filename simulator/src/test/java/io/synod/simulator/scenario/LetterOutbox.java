@@ -140,8 +140,8 @@ final class LetterOutbox implements Outbox
     }
 
     @Override
-    public boolean sendHandOver(final int to, final long ballot)
+    public boolean sendHandOver(final int to, final long ballot, final boolean isAutomatic)
     {
-        return post(to, "hand-over", Names.ofBallot(ballot), inbox -> inbox.onHandOver(from, ballot));
+        return post(to, "hand-over", Names.ofBallot(ballot), inbox -> inbox.onHandOver(from, ballot, isAutomatic));
     }
 }
