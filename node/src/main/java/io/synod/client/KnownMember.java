@@ -7,7 +7,7 @@ import io.synod.transport.client.ClusterMembers;
 /** What a client knows of one member. {@link Members} changes it. */
 final class KnownMember
 {
-    private static final long LONG_AGO = Long.MIN_VALUE / 2;
+    static final long LONG_AGO = Long.MIN_VALUE / 2;
 
     final int memberId;
     boolean isServing;
@@ -20,6 +20,8 @@ final class KnownMember
     ClusterMembers cluster;
     long heardNs = LONG_AGO;
     long connectSentNs = LONG_AGO;
+    /** When the first unanswered Connect was sent; {@link #LONG_AGO} if there is none. */
+    long soughtSinceNs = LONG_AGO;
     long keepAliveSentNs = LONG_AGO;
     /** When a part of a long answer came last. */
     long partNs = LONG_AGO;

@@ -36,6 +36,12 @@ public interface MemberLinks
         // Only links over a network can change.
     }
 
+    /** Whether these are links to the replicas of a named log, which share their streams with those of other logs. */
+    default boolean isNamedLog()
+    {
+        return false;
+    }
+
     /**
      * The longest command that fits into a frame, in bytes.
      *

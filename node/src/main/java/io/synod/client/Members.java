@@ -81,6 +81,12 @@ public final class Members
         }
     }
 
+    /** The number of members that the links go to. */
+    int size()
+    {
+        return members.length;
+    }
+
     /** Null if this client does not know the member. */
     private KnownMember find(final int memberId)
     {
@@ -178,10 +184,9 @@ public final class Members
         }
         if (!member.isServing)
         {
-            final long intervalNs =
-                isAdministrator && member.isRefusing ? pace.memberTimeoutNs() : pace.connectIntervalNs();
-            if (nowNs - member.connectSentNs >= intervalNs && links.sendConnect(member.memberId))
+            if (nowNs - member.connectSentNs >= connectIntervalNs(member) && links.sendConnect(member.memberId))
             {
+                member.soughtSinceNs = member.soughtSinceNs == KnownMember.LONG_AGO ? nowNs : member.soughtSinceNs;
                 member.connectSentNs = nowNs;
                 return 1;
             }
@@ -197,6 +202,16 @@ public final class Members
             return 1;
         }
         return 0;
+    }
+
+    private long connectIntervalNs(final KnownMember member)
+    {
+        if (isAdministrator && member.isRefusing)
+        {
+            return pace.memberTimeoutNs();
+        }
+        return links.isNamedLog() && member.soughtSinceNs != KnownMember.LONG_AGO ?
+            pace.searchIntervalNs(nowNs - member.soughtSinceNs, leader != NOBODY) : pace.connectIntervalNs();
     }
 
     /** Takes the state of a member, which says who leads. */
@@ -221,6 +236,7 @@ public final class Members
         if (!member.isServing)
         {
             member.isServing = true;
+            member.soughtSinceNs = KnownMember.LONG_AGO;
             member.keepAliveSentNs = nowNs;
             member.isSessionTold = false;
             changes += memberId == leader ? 1 : 0;
@@ -276,6 +292,12 @@ public final class Members
     public int leader()
     {
         return leader;
+    }
+
+    /** The ballot of {@link #leader}; {@link Ballot#NONE} if none is known. */
+    public long leaderBallot()
+    {
+        return leader == NOBODY ? Ballot.NONE : leaderBallot;
     }
 
     /**

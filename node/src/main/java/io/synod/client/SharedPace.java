@@ -16,6 +16,8 @@ final class SharedPace
     /** Of a hash of the time (Knuth, "The Art of Computer Programming", 6.4). */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
+    private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
+
     private final MemberLinks links;
     private final ClientTimes times;
     /** As a member has said; 0 before. */
@@ -42,6 +44,16 @@ final class SharedPace
     long connectIntervalNs()
     {
         return times.connectIntervalNs() + addedNs() / 4;
+    }
+
+    /**
+     * The interval between attempts to connect to a replica of a named log. It starts short, because a log that was
+     * just created opens within milliseconds. It ends long for a replica that the client can do without.
+     */
+    long searchIntervalNs(final long soughtNs, final boolean hasLeader)
+    {
+        return Math.min(Math.max(FIRST_SEARCH_INTERVAL_NS, soughtNs / 4),
+            hasLeader ? memberTimeoutNs() : connectIntervalNs());
     }
 
     long keepAliveIntervalNs()

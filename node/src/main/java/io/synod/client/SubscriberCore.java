@@ -55,7 +55,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     {
         super(links, times);
         this.handler = handler;
-        truncations = new Truncations(members, links.memberIds().length, times.memberTimeoutNs());
+        truncations = new Truncations(members, times.memberTimeoutNs());
         nextSequence = fromSequence;
         serving = preferred;
     }

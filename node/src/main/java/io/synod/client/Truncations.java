@@ -11,17 +11,15 @@ import io.synod.protocol.MemberSet;
 final class Truncations
 {
     private final Members members;
-    private final int memberCount;
     private final long memberTimeoutNs;
     private final long[] firstSequences = new long[Ballot.MAX_MEMBER_ID + 1];
     private long told = MemberSet.EMPTY;
     /** Since when only members that have truncated the wanted command serve this client. */
     private long waitingSinceNs;
 
-    Truncations(final Members members, final int memberCount, final long memberTimeoutNs)
+    Truncations(final Members members, final long memberTimeoutNs)
     {
         this.members = members;
-        this.memberCount = memberCount;
         this.memberTimeoutNs = memberTimeoutNs;
     }
 
@@ -78,7 +76,7 @@ final class Truncations
             waitingSinceNs = nowNs;
             return 0;
         }
-        final boolean isSure = MemberSet.size(without) == memberCount || nowNs - waitingSinceNs >= memberTimeoutNs;
+        final boolean isSure = MemberSet.size(without) == members.size() || nowNs - waitingSinceNs >= memberTimeoutNs;
         return isSure ? least : 0;
     }
 }

@@ -94,7 +94,12 @@ public final class ClusterAdmin implements AutoCloseable
 
     ClusterAdmin(final ClientConfig config, final LogFutures futures)
     {
-        party = KeyFile.partyOf(config.transport().keys());
+        this(config, futures, KeyFile.partyOf(config.transport().keys()));
+    }
+
+    ClusterAdmin(final ClientConfig config, final LogFutures futures, final Party party)
+    {
+        this.party = party;
         calls = new AdminCalls(config, new AdminPoller.Shared(futures));
     }
 

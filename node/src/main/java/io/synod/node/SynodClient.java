@@ -36,6 +36,7 @@ public final class SynodClient extends FutureLog
     private final SharedChannels channels;
     private final LogHandles handles = new LogHandles("the client");
     private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
+    private final LogConnector connector;
     /** Null until somebody wants it. */
     private ClusterAdmin admin;
 
@@ -47,6 +48,8 @@ public final class SynodClient extends FutureLog
         channels = new SharedChannels(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);
         channels.probeSilentMembers(config.clusterName());
+        connector = new LogConnector(new LogConnector.Owner(party, config.times(), Members.NOBODY,
+            config.maxCommandLength(), () -> config, handles::refuseIfClosed, () -> null), channels, handles, futures);
     }
 
     /**
@@ -151,6 +154,11 @@ public final class SynodClient extends FutureLog
             admin = new ClusterAdmin(config, futures);
         }
         return admin;
+    }
+
+    LogConnector connector()
+    {
+        return connector;
     }
 
     @Override

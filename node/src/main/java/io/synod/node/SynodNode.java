@@ -41,6 +41,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.transport.FieldRules;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.keys.Party;
 
 /**
  * Runs a cluster member in this process; start one with {@link #builder}. Commands go to the leader, whichever member
@@ -64,6 +65,7 @@ public final class SynodNode extends FutureLog
     private final LogHandles handles;
     private final PollingThreads threads;
     private final LogFutures futures;
+    private final LogConnector connector;
     /** Null until somebody wants it. */
     private ClusterAdmin admin;
 
@@ -81,6 +83,9 @@ public final class SynodNode extends FutureLog
             config.clientIdentity(), threads);
         futures = new LogFutures(
             this::newClient, () -> config.idleMode().newStrategy(threads), this::refuseIfEnded);
+        connector = new LogConnector(new LogConnector.Owner(Party.MEMBER, ClientTimes.defaults(), config.memberId(),
+            config.limits().maxCommandLength(), this::clientConfig, this::refuseIfEnded, process::fault),
+            channels, handles, futures);
         process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures.onFault(process.fault()));
     }
@@ -265,6 +270,11 @@ public final class SynodNode extends FutureLog
             admin = new ClusterAdmin(clientConfig(), futures);
         }
         return admin;
+    }
+
+    LogConnector connector()
+    {
+        return connector;
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.synod.client.MemberLinks;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestEncoder;
@@ -23,29 +22,38 @@ public final class AeronMemberLinks implements MemberLinks
         (32 << 10) - DataHeaderFlyweight.HEADER_LENGTH - RequestEncoder.APPEND_HEAD_LENGTH;
 
     private final SharedChannels shared;
-    private final ClientIdentity identity;
+    /** Null for log 0. */
+    private final LogRoute route;
     private final RequestOutbox[] outboxes = new RequestOutbox[Ballot.MAX_MEMBER_ID + 1];
     private int[] memberIds = {};
+    private ClientIdentity identity;
+    private long connectionId;
     private int commandsStreamId;
     private boolean isNew;
     /** What a member has said last; null before. */
     private ClusterMembers told;
 
-    AeronMemberLinks(final SharedChannels shared, final ClientIdentity identity)
+    AeronMemberLinks(final SharedChannels shared, final LogRoute route)
     {
         this.shared = shared;
-        this.identity = identity;
+        this.route = route;
     }
 
     /**
      * Uses a new connection id, which no member knows. Until {@link #settle} no member seems to be connected: so the
      * client notices that it has to connect again, also if others have reached the members in the meantime.
      */
-    void use(final MemberAddresses members, final long connectionId, final int newCommandsStreamId)
+    void use(final ClientIdentity newIdentity, final long newConnectionId, final int newCommandsStreamId)
     {
         isNew = true;
+        identity = newIdentity;
+        connectionId = newConnectionId;
         commandsStreamId = newCommandsStreamId;
-        final long all = members.members();
+    }
+
+    /** Goes to these members from now on. Those that it went to before stay connected. */
+    void goTo(final long all)
+    {
         final int[] ids = new int[MemberSet.size(all)];
         int i = 0;
         for (int member = MemberSet.first(all); member != MemberSet.NOBODY; member = MemberSet.next(all, member))
@@ -64,6 +72,12 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public void follow(final ClusterMembers newMembers)
     {
+        if (route != null)
+        {
+            // Only log 0 decides which nodes there are.
+            route.onMembers(newMembers);
+            return;
+        }
         told = newMembers;
         shared.news().hear(newMembers);
     }
@@ -71,8 +85,17 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public void replaced(final long formation)
     {
-        // A member says who the members are before it says which cluster it is.
-        shared.news().replace(formation, told);
+        if (route == null)
+        {
+            // A member says who the members are before it says which cluster it is.
+            shared.news().replace(formation, told);
+        }
+    }
+
+    @Override
+    public boolean isNamedLog()
+    {
+        return route != null;
     }
 
     @Override

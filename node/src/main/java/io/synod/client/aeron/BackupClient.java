@@ -77,6 +77,7 @@ public final class BackupClient implements AutoCloseable
             {
                 refusal = "has sent nothing for " + SILENCE_NS / 1_000_000_000L + " s";
             }
+            connection.refuseIfFailed();
             core.onTime(nowNs);
             idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + core.work());
             if (core.members().isRefusing(from))

@@ -2,6 +2,8 @@
 package io.synod.client.aeron;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 
@@ -9,8 +11,10 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
+import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.FrameTaker;
+import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
@@ -39,6 +43,9 @@ public final class ClientConnection implements AutoCloseable
 
     private final SharedChannels shared;
     private final ClientIdentity identity;
+    /** Null for log 0, as is the next one. */
+    private final LogRoute route;
+    private LogRoute.Place place;
     private final AeronMemberLinks links;
     private final WaitWatch waits;
     private final long seed = newConnectionId();
@@ -48,6 +55,7 @@ public final class ClientConnection implements AutoCloseable
     private ReplyInbox repliesInbox;
     private CommandsInbox commandsInbox;
     private long openings;
+    private boolean isCarried;
     /** The application polls again by this time, or has last polled then. Read by the caretaker. */
     private final AtomicLong attendedNs = new AtomicLong(System.nanoTime());
     /** Null until the first blocking poll. */
@@ -64,12 +72,13 @@ public final class ClientConnection implements AutoCloseable
     private CommandsStream commandsStream;
     private volatile int commandsStreamId;
 
-    ClientConnection(final SharedChannels shared, final ClientIdentity identity)
+    ClientConnection(final SharedChannels shared, final ClientIdentity identity, final LogRoute route)
     {
         this.shared = shared;
         this.identity = identity;
-        links = new AeronMemberLinks(shared, identity);
-        waits = new WaitWatch(shared);
+        this.route = route;
+        links = new AeronMemberLinks(shared, route);
+        waits = new WaitWatch(shared, route);
         renew();
     }
 
@@ -110,14 +119,62 @@ public final class ClientConnection implements AutoCloseable
     {
         openings = shared.openings();
         final long id = connectionId;
-        links.use(shared.members(), id, commandsStreamId);
-        final ReplyAdapter repliesAdapter = new ReplyAdapter(identity, id, repliesInbox);
+        place = route == null ? null : route.place();
+        final ClientIdentity log = route == null ? identity : new ClientIdentity(identity.clusterId(), place.id());
+        links.use(log, id, commandsStreamId);
+        chooseMembers();
+        final ReplyAdapter repliesAdapter = new ReplyAdapter(log, id, repliesInbox);
         repliesTaker = (buffer, offset, length) ->
         {
             repliesAdapter.onFrame(buffer, offset, length);
             return true;
         };
-        commandsTaker = commandsInbox == null ? null : new CommandsAdapter(identity, id, commandsInbox)::onFrame;
+        commandsTaker = commandsInbox == null ? null : new CommandsAdapter(log, id, commandsInbox)::onFrame;
+    }
+
+    private void chooseMembers()
+    {
+        final long nodes = shared.members().members();
+        links.goTo(route == null ? nodes : nodes & place.replicas());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each change makes a new instance.
+    private void followRoute()
+    {
+        final LogRoute.Place present = route.place();
+        if (present.id() != place.id())
+        {
+            renew();
+            // Nothing was sent without an id, so there is no earlier connection that the client has to forget.
+            links.settle();
+        }
+        else if (present != place)
+        {
+            place = present;
+            chooseMembers();
+        }
+    }
+
+    /** Leaves the work of the transport to another connection that the same thread polls. */
+    public ClientConnection carried()
+    {
+        isCarried = true;
+        return this;
+    }
+
+    /** Whether this is a connection to a named log that can no longer be used. */
+    boolean hasFailed()
+    {
+        return route != null && route.hasFailed();
+    }
+
+    /** See {@link LogRoute#refuseIfFailed}. */
+    void refuseIfFailed()
+    {
+        if (route != null)
+        {
+            route.refuseIfFailed();
+        }
     }
 
     private static long newConnectionId()
@@ -145,9 +202,21 @@ public final class ClientConnection implements AutoCloseable
         return waits;
     }
 
+    /** The members that this connection goes to; all nodes if it knows none of a named log's replicas. */
     MemberAddresses addresses()
     {
-        return shared.members();
+        final MemberAddresses nodes = shared.members();
+        final long replicas = route == null ? MemberSet.EMPTY : nodes.members() & route.replicas();
+        if (replicas == MemberSet.EMPTY)
+        {
+            return nodes;
+        }
+        final List<MemberAddress> chosen = new ArrayList<>();
+        for (int id = MemberSet.first(replicas); id != MemberSet.NOBODY; id = MemberSet.next(replicas, id))
+        {
+            chosen.add(nodes.address(id));
+        }
+        return MemberAddresses.of(chosen);
     }
 
     /** A random number, different for each client. */
@@ -165,10 +234,14 @@ public final class ClientConnection implements AutoCloseable
     public int work()
     {
         links.settle();
-        final int workCount = shared.work(this);
+        final int workCount = isCarried ? 0 : shared.work(this);
         if (openings != shared.openings())
         {
             renew();
+        }
+        if (route != null)
+        {
+            followRoute();
         }
         return workCount;
     }

@@ -111,6 +111,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         try
         {
+            connection.refuseIfFailed();
             final long nowNs = clock.nanoTime();
             connection.attendUntil(nowNs);
             if (position.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
@@ -150,6 +151,10 @@ public final class NamedSubscription extends WaitingSubscription
         }
         try
         {
+            if (connection.hasFailed())
+            {
+                return 0;
+            }
             final long nowNs = clock.nanoTime();
             final int workCount = work(nowNs);
             if (position.refusal() == 0 && commands == null)
@@ -325,6 +330,7 @@ public final class NamedSubscription extends WaitingSubscription
                 throw new InterruptedException("interrupted while saving the position of '" + name + "'");
             }
             idle.idle(work(clock.nanoTime()));
+            connection.refuseIfFailed();
             checkOwner();
         }
         return true;
@@ -384,7 +390,7 @@ public final class NamedSubscription extends WaitingSubscription
         {
             save(startNs);
         }
-        while (commands != null && position.isWaiting() && fault.get() == null &&
+        while (commands != null && position.isWaiting() && fault.get() == null && !connection.hasFailed() &&
             clock.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
             core.onTime(clock.nanoTime());

@@ -238,7 +238,9 @@ public final class RemoteClient extends UsedHandle implements Appender
         try
         {
             refuseIfFaulted();
-            return deferred.replay(handler, answerHandler) + step(handler, answerHandler);
+            final int replayed = deferred.replay(handler, answerHandler);
+            connection.refuseIfFailed();
+            return replayed + step(handler, answerHandler);
         }
         finally
         {
@@ -393,6 +395,32 @@ public final class RemoteClient extends UsedHandle implements Appender
         catch (final AgentTerminationException ex)
         {
             // The media driver has dropped this client already.
+        }
+        finally
+        {
+            endUse();
+        }
+    }
+
+    /**
+     * Ends the session without waiting. Call this in place of {@link #poll} until it returns true: {@link #close} then
+     * does not wait either.
+     */
+    public boolean tryEndSession()
+    {
+        if (!use.tryUse())
+        {
+            return true;
+        }
+        try
+        {
+            if (preparedNs == 0)
+            {
+                preparedNs = clock.nanoTime();
+                core.closeSession();
+            }
+            hear(NO_COMMANDS, NO_QUERIES);
+            return !core.isConnected() || clock.nanoTime() - preparedNs >= 2 * times.retryIntervalNs();
         }
         finally
         {

@@ -60,7 +60,8 @@ public final class RemoteSubscription extends WaitingSubscription
         this.connection = connection;
         this.onClose = onClose;
         final int[] memberIds = connection.links().memberIds();
-        final int preferred = memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
+        final int preferred = memberIds.length == 0 ? Members.NOBODY :
+            memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
         connection.hear(core, core);
         connection.tendWith(this::tend);
@@ -75,6 +76,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
         try
         {
+            connection.refuseIfFailed();
             final long before = core.nextSequence();
             final long nowNs = clock.nanoTime();
             connection.attendUntil(nowNs);
@@ -193,7 +195,8 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.attendUntil(nowNs);
             final int workCount = step(nowNs, 0);
-            return connection.holdsCommands() || core.isTruncated() || core.isReplaced() ? -1 :
+            final boolean hasEnded = core.isTruncated() || core.isReplaced() || connection.hasFailed();
+            return connection.holdsCommands() || hasEnded ? -1 :
                 workCount + (connection.hasNewCommands() ? 1 : 0);
         }
         finally

@@ -10,6 +10,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.handle.Interrupts;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.FrameHandler;
@@ -56,6 +57,7 @@ public final class SharedChannels
     // Read by all connections.
     private volatile MemberAddresses members;
     private volatile int connectionCount;
+    private volatile Runnable nodeSearch = () -> {};
     /** How often the channels were opened. Written after everything that connections must know of them. */
     private volatile long openings;
 
@@ -119,6 +121,12 @@ public final class SharedChannels
         diagnosis.probeWith(new SilenceProbe(clusterName, config.keys()));
     }
 
+    /** Sets what is called repeatedly while a named log has a replica on a node that this process does not know. */
+    public void searchNodesWith(final Runnable search)
+    {
+        nodeSearch = search;
+    }
+
     /** Ignores what members say of who the members are. Call this before the first connection. */
     void stayWithMembers()
     {
@@ -132,6 +140,16 @@ public final class SharedChannels
      */
     public ClientConnection newConnection()
     {
+        return newConnection(null);
+    }
+
+    /**
+     * As {@link #newConnection()}.
+     *
+     * @param route of a named log; null for log 0.
+     */
+    public ClientConnection newConnection(final LogRoute route)
+    {
         working.lock();
         try
         {
@@ -139,7 +157,7 @@ public final class SharedChannels
             {
                 open();
             }
-            final ClientConnection connection = new ClientConnection(this, identity);
+            final ClientConnection connection = new ClientConnection(this, identity, route);
             connections.put(connection.connectionId(), connection);
             connectionCount = connections.size();
             return connection;
@@ -383,6 +401,27 @@ public final class SharedChannels
     }
 
     // Called by any connection at any time.
+
+    void searchUnknownNodes(final long wanted)
+    {
+        if ((wanted & ~members.members()) != MemberSet.EMPTY)
+        {
+            nodeSearch.run();
+        }
+    }
+
+    boolean isAnyNodeReached()
+    {
+        final long all = members.members();
+        for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
+        {
+            if (link(id).isConnected())
+            {
+                return true;
+            }
+        }
+        return false;
+    }
 
     WaitDiagnosis diagnosis()
     {

@@ -19,6 +19,10 @@ public record WaitCause(Reason reason, String text)
         "there is no leader that this client and a majority of the members can reach. Start the members that are " +
         "down; 'synod doctor' lists them");
 
+    static final WaitCause NO_REPLICA = new WaitCause(Reason.NO_LEADER,
+        "no replica of the log responds, although a node can be reached. Start the members that are down; " +
+        "'synod doctor' lists them");
+
     /** No member has responded, and the reason is not known yet. */
     public static final WaitCause CONNECTING = new WaitCause(Reason.UNREACHABLE,
         "no member has responded yet. Allow more time, or run 'synod doctor'");

@@ -18,14 +18,18 @@ final class WaitWatch
 
     private final WaitDiagnosis diagnosis;
     private final SharedChannels channels;
+    /** Null for log 0. */
+    private final LogRoute route;
+    private boolean wasLeaderless;
     private long checkedNs = System.nanoTime() - CHECK_INTERVAL_NS;
     private long sinceNs;
     private boolean isBlocked;
     private boolean wasServed;
     private volatile WaitCause cause = WaitCause.NONE;
 
-    WaitWatch(final SharedChannels channels)
+    WaitWatch(final SharedChannels channels, final LogRoute route)
     {
+        this.route = route;
         this.channels = channels;
         diagnosis = channels.diagnosis();
     }
@@ -45,6 +49,10 @@ final class WaitWatch
     void update(final long nowNs, final String who, final long obstacle, final Members members)
     {
         checkedNs = nowNs;
+        if (route != null)
+        {
+            watchRoute(nowNs, members.leader() == Members.NOBODY);
+        }
         final boolean isServed = members.nextServing(Members.NOBODY, MemberSet.EMPTY) != Members.NOBODY;
         wasServed |= isServed;
         if (obstacle == 0)
@@ -67,6 +75,10 @@ final class WaitWatch
         {
             cause = WaitCause.NO_LEADER;
         }
+        else if (route != null && channels.isAnyNodeReached())
+        {
+            cause = WaitCause.NO_REPLICA;
+        }
         else
         {
             cause = waitedNs < PROBE_AFTER_NS ?
@@ -74,8 +86,22 @@ final class WaitWatch
         }
         if (waitedNs >= WARN_AFTER_NS && !cause.equals(WaitCause.CONNECTING))
         {
-            diagnosis.warn(who, waitedNs, cause, nowNs);
+            diagnosis.warn(route == null ? who : who + " on log '" + route.name() + "'", waitedNs, cause, nowNs);
         }
+    }
+
+    private void watchRoute(final long nowNs, final boolean isLeaderless)
+    {
+        channels.searchUnknownNodes(route.replicas());
+        if (wasLeaderless && isLeaderless)
+        {
+            route.onNoLeader(nowNs);
+        }
+        else if (wasLeaderless)
+        {
+            route.onLeader();
+        }
+        wasLeaderless = isLeaderless;
     }
 
     /** The cause as of the last update. Any thread may call this. */

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.synod.SynodException;
 import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.failure.Reason;
 
@@ -57,6 +58,11 @@ final class AdminQueue
     {
         for (Pending pending = added.poll(); pending != null; pending = added.poll())
         {
+            if (fault instanceof LogRoute.Failure)
+            {
+                pending.over.completeExceptionally(fault);
+                continue;
+            }
             // The request may have been sent already.
             pending.over.completeExceptionally(fault == null ?
                 SynodException.unsafeToRetry(Reason.CLOSED, "the log was closed", null) :

@@ -2,6 +2,7 @@
 package io.synod.client.futures;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
@@ -21,7 +22,10 @@ final class FutureClient implements Agent, AutoCloseable
     private final RequestQueue commands;
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
+    /** Empty unless this is the client of log 0. */
+    private final Guests guests = new Guests(this::wake);
     private final Pollers.Polled polled;
+    /** Null before the start, and while a guest is idle. */
     private volatile RemoteClient client;
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
     private volatile boolean isResting;
@@ -29,14 +33,33 @@ final class FutureClient implements Agent, AutoCloseable
     /**
      * Begins to poll.
      *
+     * @param start     has a thread poll this.
      * @param callbacks runs what applications attach to the futures.
      */
-    FutureClient(final Supplier<RemoteClient> clients, final Pollers pollers, final Callbacks callbacks)
+    FutureClient(
+        final Supplier<RemoteClient> clients,
+        final Function<FutureClient, Pollers.Polled> start,
+        final Callbacks callbacks)
     {
         this.clients = clients;
         commands = new RequestQueue(callbacks, this::waitCause);
         queries = new RequestQueue(callbacks, this::waitCause);
-        polled = pollers.start(this, () -> isResting, this::onError);
+        polled = start.apply(this);
+    }
+
+    private void wake()
+    {
+        polled.wake();
+    }
+
+    Guests guests()
+    {
+        return guests;
+    }
+
+    boolean isResting()
+    {
+        return isResting;
     }
 
     private WaitCause waitCause()
@@ -45,7 +68,7 @@ final class FutureClient implements Agent, AutoCloseable
         return started == null ? WaitCause.CONNECTING : started.waitCause();
     }
 
-    private void onError(final Throwable error)
+    void onError(final Throwable error)
     {
         final boolean isWrapped = error instanceof AgentTerminationException && error.getCause() != null;
         end(isWrapped ? error.getCause() : error);
@@ -57,12 +80,13 @@ final class FutureClient implements Agent, AutoCloseable
         commands.close(fault);
         queries.close(fault);
         adminCalls.close(fault);
+        guests.end(fault);
     }
 
     /** Whether a fault has ended it. Then another one can be started. */
     boolean hasEnded()
     {
-        return commands.hasFailed();
+        return commands.hasFailed() || polled.hasFailed();
     }
 
     /** As {@link RequestQueue#add}. */
@@ -121,13 +145,12 @@ final class FutureClient implements Agent, AutoCloseable
     public int doWork()
     {
         // Before the poll, which lets it leave.
-        final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle());
+        final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + guests.work();
         client.onCommandsWaiting(!commands.isResting());
         final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
         commands.wakeCallbacks();
         queries.wakeCallbacks();
-        final boolean isAtRest =
-            workCount == 0 && commands.isResting() && queries.isResting() && adminCalls.isResting();
+        final boolean isAtRest = workCount == 0 && !hasRequests() && guests.isResting();
         if (isAtRest != isResting)
         {
             isResting = isAtRest;
@@ -135,14 +158,42 @@ final class FutureClient implements Agent, AutoCloseable
         return workCount;
     }
 
-    @Override
-    public void onClose()
+    /** Whether a request waits to be sent, or for its outcome. For the thread that polls, as are the next three. */
+    boolean hasRequests()
+    {
+        return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
+    }
+
+    boolean isStarted()
+    {
+        return client != null;
+    }
+
+    /** Gives up the connection, which the caller must close. {@link #onStart} opens another one. */
+    RemoteClient release()
+    {
+        final RemoteClient released = client;
+        client = null;
+        commands.sendOver(null);
+        queries.sendOver(null);
+        return released;
+    }
+
+    /** Fails all requests, because nothing is polled any more. */
+    void failRequests()
     {
         commands.end();
         queries.end();
         adminCalls.close(null);
-        // Last, because that waits a moment for the leader.
-        CloseHelper.close(client);
+    }
+
+    @Override
+    public void onClose()
+    {
+        failRequests();
+        guests.prepareClose();
+        // Last, because that waits a moment for the leaders.
+        CloseHelper.closeAll(guests::close, client);
     }
 
     @Override

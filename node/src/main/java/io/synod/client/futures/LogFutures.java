@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
@@ -26,7 +27,7 @@ public final class LogFutures implements AutoCloseable
     private static final long CALLBACKS_TIMEOUT_NS = 10_000_000_000L;
 
     private final Supplier<RemoteClient> clients;
-    private final Pollers pollers;
+    private final Function<FutureClient, Pollers.Polled> polling;
     private final Runnable refuseIfClosed;
     private final Callbacks callbacks;
     private volatile FutureClient current;
@@ -62,10 +63,36 @@ public final class LogFutures implements AutoCloseable
         final Runnable refuseIfClosed,
         final Callbacks callbacks)
     {
+        this(clients, refuseIfClosed, callbacks, client -> pollers.start(client, client::isResting, client::onError));
+    }
+
+    private LogFutures(
+        final Supplier<RemoteClient> clients,
+        final Runnable refuseIfClosed,
+        final Callbacks callbacks,
+        final Function<FutureClient, Pollers.Polled> polling)
+    {
         this.clients = clients;
-        this.pollers = pollers;
+        this.polling = polling;
         this.refuseIfClosed = refuseIfClosed;
         this.callbacks = callbacks;
+    }
+
+    /**
+     * Returns the futures of a named log, which use the threads of these and end with them.
+     *
+     * @param guestClients open a connection that leaves the transport's work to others.
+     * @param lingerNs     how long the connection stays open without a request.
+     */
+    public LogFutures newGuest(final Supplier<RemoteClient> guestClients, final long lingerNs)
+    {
+        return new LogFutures(guestClients, refuseIfClosed, callbacks, guest -> client().guests().add(guest, lingerNs));
+    }
+
+    /** Opens the connection now, if it is not open, without a session. */
+    public void connect()
+    {
+        client();
     }
 
     private FutureClient client()
@@ -79,7 +106,7 @@ public final class LogFutures implements AutoCloseable
         refuseIfClosed.run();
         if (current == null || current.hasEnded())
         {
-            current = new FutureClient(clients, pollers, callbacks);
+            current = new FutureClient(clients, polling, callbacks);
         }
         return current;
     }

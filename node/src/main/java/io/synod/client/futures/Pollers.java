@@ -16,6 +16,12 @@ interface Pollers
         /** There is something for the agent to do. Any thread may call this. */
         void wake();
 
+        /** Whether a fault has ended the thread without the agent being told. */
+        default boolean hasFailed()
+        {
+            return false;
+        }
+
         /** Closes the agent, and waits for that. */
         @Override
         void close();

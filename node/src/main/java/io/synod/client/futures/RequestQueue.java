@@ -24,6 +24,7 @@ import io.synod.Appender;
 import io.synod.Consistency;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
@@ -175,6 +176,10 @@ final class RequestQueue implements AckHandler, AnswerHandler
     private RuntimeException notSent()
     {
         final Throwable cause = fault;
+        if (cause instanceof LogRoute.Failure failure)
+        {
+            return failure;
+        }
         return cause == null ?
             new SynodException(Reason.CLOSED, "the log was closed before this command was sent") :
             new SynodException(Reason.FAULTED,
@@ -183,6 +188,10 @@ final class RequestQueue implements AckHandler, AnswerHandler
 
     private RuntimeException unknown(final Reason reason, final String message)
     {
+        if (fault instanceof LogRoute.Failure failure)
+        {
+            return SynodException.unsafeToRetry(failure.reason(), failure.getMessage(), null);
+        }
         final RuntimeException unknown = new UnknownOutcomeException(reason, message);
         unknown.initCause(fault);
         return unknown;

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.concurrent.TimeUnit;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.ClusterMembers;
+
+/**
+ * Where the replicas of a named log are, for all connections of a process to that log. Its owner looks them up in the
+ * catalog, and the replicas report their own membership changes. Requests wait until the first {@link #update}.
+ * Thread-safe.
+ */
+public final class LogRoute
+{
+    private static final long FIRST_LOOKUP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_LOOKUP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * A log and its replicas. Each change makes a new instance, so connections compare references.
+     *
+     * @param id       0 until it is known.
+     * @param replicas as in {@link MemberSet}.
+     */
+    record Place(int id, long replicas)
+    {
+    }
+
+    /** What {@link #refuseIfFailed} throws. It is the fault of one log, and not of the client. */
+    public static final class Failure extends SynodException
+    {
+        private static final long serialVersionUID = 1;
+
+        private Failure(final Reason reason, final String message)
+        {
+            super(reason, message);
+        }
+    }
+
+    private final String name;
+    private final Runnable onLost;
+    private volatile Place place = new Place(0, MemberSet.EMPTY);
+    /** Null while the log can be used. */
+    private volatile Failure failure;
+
+    // Guarded by this object's monitor.
+
+    private int epoch;
+    private long reported = MemberSet.EMPTY;
+    private long lookupIntervalNs = FIRST_LOOKUP_INTERVAL_NS;
+    private long lookupDueNs = System.nanoTime();
+
+    /**
+     * Starts without an id and without replicas.
+     *
+     * @param onLost called while a connection finds no leader, first after about 100 ms and then up to once a second.
+     *               The log may have moved, or may have been dropped. Runs on a thread that polls, so it must neither
+     *               block nor throw.
+     */
+    public LogRoute(final String name, final Runnable onLost)
+    {
+        this.name = name;
+        this.onLost = onLost;
+    }
+
+    /**
+     * Sets the log's id and its replicas. Replicas that the log itself has reported last remain in use too, because the
+     * catalog may lag. Has no effect after {@link #fail}.
+     *
+     * @param id       at least 1, and the same in each call.
+     * @param replicas member ids, as in {@link MemberSet}.
+     */
+    public synchronized void update(final int id, final long replicas)
+    {
+        if (id < 1 || place.id() != 0 && place.id() != id)
+        {
+            throw new IllegalArgumentException("log '" + name + "' with id " + place.id() + " cannot get id " + id);
+        }
+        moveTo(new Place(id, replicas | reported));
+    }
+
+    private void moveTo(final Place next)
+    {
+        if (failure == null && !next.equals(place))
+        {
+            place = next;
+        }
+    }
+
+    /**
+     * Ends all use of the log: its futures fail, and its appenders and subscriptions throw from their next poll. Only
+     * the first call has an effect.
+     */
+    public synchronized void fail(final Reason reason, final String message)
+    {
+        if (failure == null)
+        {
+            failure = new Failure(reason, message);
+            place = new Place(place.id(), MemberSet.EMPTY);
+        }
+    }
+
+    public String name()
+    {
+        return name;
+    }
+
+    /** Returns 0 before the first {@link #update}. */
+    public int id()
+    {
+        return place.id();
+    }
+
+    /** The members that connections go to, as in {@link MemberSet}. */
+    public long replicas()
+    {
+        return place.replicas();
+    }
+
+    public boolean hasFailed()
+    {
+        return failure != null;
+    }
+
+    /** Throws what was passed to {@link #fail}, if anything. */
+    public void refuseIfFailed()
+    {
+        final Failure known = failure;
+        if (known != null)
+        {
+            throw new Failure(known.reason(), known.getMessage());
+        }
+    }
+
+    Place place()
+    {
+        return place;
+    }
+
+    /** A replica has reported the log's membership. */
+    synchronized void onMembers(final ClusterMembers members)
+    {
+        if (members.epoch() > epoch)
+        {
+            epoch = members.epoch();
+            reported = members.voters() | members.learners();
+            moveTo(new Place(place.id(), reported));
+        }
+    }
+
+    /** A connection has found a leader after it had none. */
+    synchronized void onLeader()
+    {
+        lookupIntervalNs = FIRST_LOOKUP_INTERVAL_NS;
+    }
+
+    /** A connection has had no leader for a while. */
+    void onNoLeader(final long nowNs)
+    {
+        if (claimLookup(nowNs))
+        {
+            onLost.run();
+        }
+    }
+
+    private synchronized boolean claimLookup(final long nowNs)
+    {
+        if (failure != null || nowNs - lookupDueNs < 0)
+        {
+            return false;
+        }
+        lookupDueNs = nowNs + lookupIntervalNs;
+        lookupIntervalNs = Math.min(2 * lookupIntervalNs, MAX_LOOKUP_INTERVAL_NS);
+        return true;
+    }
+}

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.Appender;
+import io.synod.CommandHandler;
+import io.synod.Querier;
+import io.synod.Subscription;
+import io.synod.annotation.Internal;
+import io.synod.client.AdminRequests;
+import io.synod.client.ClientCore;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.BackupClient;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.LogRoute;
+import io.synod.client.aeron.NamedSubscription;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.RemoteQuerier;
+import io.synod.client.aeron.RemoteSubscription;
+import io.synod.client.futures.LogFutures;
+import io.synod.transport.keys.Party.Right;
+
+/**
+ * A named log, as a client or node uses it. It has no thread, and no connection while it is not in use. Its appenders
+ * and subscriptions are closed with the client or node. Subscriptions read from any replica, also on a node.
+ */
+@Internal
+public final class NamedLog extends FutureLog
+{
+    private final LogConnector connector;
+    private final LogConnector.Owner owner;
+    private final LogHandles handles;
+    private final LogRoute route;
+    private final LogFutures futures;
+
+    NamedLog(final LogConnector connector, final LogRoute route, final long lingerNs)
+    {
+        this.connector = connector;
+        this.route = route;
+        owner = connector.owner;
+        handles = connector.handles;
+        futures = connector.futures.newGuest(() -> newClient(connect().carried()), lingerNs);
+    }
+
+    /** Where the log's replicas are. */
+    public LogRoute route()
+    {
+        return route;
+    }
+
+    @Override
+    void require(final Right right)
+    {
+        owner.refuseIfEnded().run();
+        owner.party().require(right);
+    }
+
+    private ClientConnection connect()
+    {
+        owner.refuseIfEnded().run();
+        route.refuseIfFailed();
+        return connector.channels.newConnection(route);
+    }
+
+    /** Opens a connection that the application polls. Only the connection to log 0 learns of changes to the nodes. */
+    private ClientConnection connectHandle()
+    {
+        connector.futures.connect();
+        return connect();
+    }
+
+    private RemoteClient newClient(final ClientConnection connection)
+    {
+        return handles.keep(RemoteClient.over(
+            connection, owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault()));
+    }
+
+    @Override
+    public Appender newAppender()
+    {
+        require(Right.APPEND);
+        return newClient(connectHandle()).asAppender();
+    }
+
+    @Override
+    public Appender newSubmitter()
+    {
+        require(Right.APPEND);
+        return newClient(connectHandle()).asSubmitter();
+    }
+
+    @Override
+    public Querier newQuerier()
+    {
+        require(Right.READ);
+        return new RemoteQuerier(newClient(connectHandle()).tended());
+    }
+
+    @Override
+    Starts starts()
+    {
+        require(Right.READ);
+        return new Starts(this, () -> newClient(connectHandle()), AdminRequests.ALL, Starts.TIMEOUT);
+    }
+
+    @Override
+    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    {
+        SubscriptionNames.check(fromSequence);
+        require(Right.READ);
+        return handles.keep(
+            new RemoteSubscription(connectHandle(), owner.times(), fromSequence, handler, handles::remove));
+    }
+
+    @Override
+    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
+    {
+        SubscriptionNames.check(name, fromSequence);
+        require(Right.READ);
+        return handles.keep(new NamedSubscription(connectHandle(), owner.times(), name, fromSequence,
+            from -> subscribe(from, handler), null, handles::remove, owner.fault()));
+    }
+
+    /** Opens no session, so it writes nothing to the log and needs no right. */
+    @Override
+    public boolean awaitLeader(final Duration timeout) throws InterruptedException
+    {
+        try (RemoteClient client = newClient(connectHandle()))
+        {
+            return LeaderWait.await(
+                () -> pollLeaderBallot(client), owner.refuseIfEnded(), TimeUnit.NANOSECONDS.convert(timeout));
+        }
+    }
+
+    private static long pollLeaderBallot(final RemoteClient client)
+    {
+        client.poll(ClientCore.NO_COMMANDS);
+        return client.core().members().leaderBallot();
+    }
+
+    /** Returns an administration interface for this log. Closing it has no effect. */
+    public ClusterAdmin admin()
+    {
+        owner.refuseIfEnded().run();
+        return new ClusterAdmin(owner.config().get(), futures, owner.party());
+    }
+
+    /** Runs a request on the client's I/O thread, and does not wait. Cancelling the future ends the request. */
+    public CompletableFuture<Void> call(final AdminCall call)
+    {
+        owner.refuseIfEnded().run();
+        return futures.call(call);
+    }
+
+    /** Opens a connection for backups, which the caller must close. */
+    public BackupClient newBackupClient(final long bytesPerSecond)
+    {
+        require(Right.ADMINISTER);
+        require(Right.READ);
+        return new BackupClient(connectHandle(), bytesPerSecond);
+    }
+
+    @Override
+    LogFutures futures()
+    {
+        return futures;
+    }
+
+    /** Has no effect, because all users of the client or node share this object. */
+    @Override
+    public void close()
+    {
+        // An unused log holds no resources.
+    }
+
+    @Override
+    public String toString()
+    {
+        return "log '" + route.name() + "'";
+    }
+}
