@@ -43,7 +43,11 @@ public final class MariaDb extends TestDatabase
             throw new IllegalStateException(NEEDS);
         }
         final MariaDb mariaDb = new MariaDb(List.of(settings));
-        mariaDb.createAndStart(List.of("mkdir", "-p", "data/test"));
+        // InnoDB can recover from a crash only after its first checkpoint, which the end of this run writes.
+        final List<String> create =
+            new ArrayList<>(List.of("sh", "-c", "mkdir -p data/test && exec \"$@\" --bootstrap < /dev/null", "sh"));
+        create.addAll(mariaDb.command());
+        mariaDb.createAndStart(create);
         return mariaDb;
     }
 

@@ -36,6 +36,7 @@ public abstract class TestDatabase implements AutoCloseable
         wait "$server"
         status=$?
         kill "$!" 2> /dev/null
+        wait
         exit "$status"
         """;
 
