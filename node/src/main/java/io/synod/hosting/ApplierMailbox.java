@@ -59,7 +59,8 @@ public final class ApplierMailbox implements ReplySink
     {
     }
 
-    private static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
+    /** The lengths for log 0. */
+    public static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
     private static final int LONG_REPLIES = 4;
 
     private final OneToOneRingBuffer toReplica;
@@ -80,7 +81,7 @@ public final class ApplierMailbox implements ReplySink
     /** Whether the replica's thread applies commands now. */
     private boolean isOnReplica;
     private final HostedLimit limit = new HostedLimit(this::report);
-    private final Sleeper applier = new Sleeper();
+    private final Sleeper applier;
     private final Sleeper replica;
     /** Whether there are answers of which the replica's thread was not told. */
     private boolean hasNews;
@@ -101,7 +102,7 @@ public final class ApplierMailbox implements ReplySink
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica)
     {
-        this(reports, replica, USUAL);
+        this(reports, replica, new Sleeper(), USUAL);
     }
 
     /**
@@ -111,6 +112,14 @@ public final class ApplierMailbox implements ReplySink
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica, final Lengths lengths)
     {
+        this(reports, replica, new Sleeper(), lengths);
+    }
+
+    /** For a state machine that shares its thread with others: {@code applier} is woken when it has work. */
+    public ApplierMailbox(
+        final Consumer<Throwable> reports, final Sleeper replica, final Sleeper applier, final Lengths lengths)
+    {
+        this.applier = applier;
         this.replica = replica;
         this.reports = reports;
         toReplica = newRing(lengths.toReplica());

@@ -2,9 +2,7 @@
 package io.synod.member;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongUnaryOperator;
@@ -62,26 +60,10 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         SUBSCRIBE, UNSUBSCRIBE, BACK_UP, FORGET
     }
 
-    /** The stream of answers to one process, for all connections that name the same channel and stream. */
-    private static final class SharedReplies
-    {
-        private final String key;
-        private final ResponseLink stream;
-        private final long openedNs;
-        private int connections;
-
-        private SharedReplies(final String key, final ResponseLink stream, final long openedNs)
-        {
-            this.key = key;
-            this.stream = stream;
-            this.openedNs = openedNs;
-        }
-    }
-
     /** The streams of one connection. */
     private static final class Link
     {
-        private final SharedReplies answers;
+        private final ReplyStreams.Shared answers;
         private final String channel;
         private final int commandsStreamId;
         /** The credentials that opened the connection, as in {@link Sender#owner}. */
@@ -89,7 +71,8 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         private ResponseLink commands;
         private CommandsEncoder commandsOutbox;
 
-        private Link(final SharedReplies answers, final String channel, final int commandsStreamId, final long owner)
+        private Link(
+            final ReplyStreams.Shared answers, final String channel, final int commandsStreamId, final long owner)
         {
             this.owner = owner;
             this.answers = answers;
@@ -103,15 +86,12 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /** Of the peer schema. */
     private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
-    /** A failed stream of answers is opened again at most once a second: each attempt may do a DNS lookup. */
-    private static final long REOPEN_AFTER_NS = 1_000_000_000L;
-
     private final ClientIngress ingress;
     private final TransportConfig config;
     private final ClientIdentity identity;
     private final int memberId;
     private final Long2ObjectHashMap<Link> links = new Long2ObjectHashMap<>();
-    private final Map<String, SharedReplies> repliesByKey = new HashMap<>();
+    private final ReplyStreams replies;
     private final Senders senders = new Senders();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<ResponseLink> leaving = new ArrayList<>();
@@ -121,18 +101,20 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /** Searches for the feeder's thread; a connection has one at a time. */
     final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
     /** The feeder's thread, which sleeps while it has nothing to send and no order. */
-    final Sleeper feeder = new Sleeper();
+    final Sleeper feeder;
     /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
     final Queue<ResponseLink> forgotten = new OneToOneConcurrentArrayQueue<>(ORDERS);
-    final Audit audit = new Audit();
+    final Audit audit;
 
-    AeronResponseLinks(
-        final ClientIngress ingress, final TransportConfig config, final ClientIdentity identity, final int memberId)
+    AeronResponseLinks(final MemberWiring wiring, final MemberConfig member)
     {
-        this.ingress = ingress;
-        this.config = config;
-        this.identity = identity;
-        this.memberId = memberId;
+        ingress = wiring.streams().ingress();
+        replies = wiring.streams().replies;
+        audit = wiring.streams().audit;
+        feeder = wiring.feeder();
+        config = member.transport();
+        identity = member.identity();
+        memberId = member.memberId();
     }
 
     /** Lets clients with credentials do no more than they may. */
@@ -198,44 +180,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     public ReplyOutbox open(
         final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
     {
-        final SharedReplies answers = answersTo(channel, repliesStreamId);
+        final ReplyStreams.Shared answers = replies.join(owner(), channel, repliesStreamId);
         if (answers == null)
         {
             return null;
         }
-        answers.connections++;
         links.put(connectionId, new Link(answers, channel, commandsStreamId, owner()));
         return new ReplyEncoder(identity, memberId, connectionId, answers.stream);
-    }
-
-    private SharedReplies answersTo(final String channel, final int streamId)
-    {
-        final String key = owner() + " " + streamId + " " + channel;
-        final SharedReplies known = repliesByKey.get(key);
-        final long nowNs = clock.nanoTime();
-        if (known != null && !(known.stream.isFailed() && nowNs - known.openedNs >= REOPEN_AFTER_NS))
-        {
-            return known;
-        }
-        final ResponseLink stream = ingress.openResponse(channel, streamId, config.answersTermLength());
-        if (stream == null)
-        {
-            return null;
-        }
-        // Connections that use a failed one keep it until they connect again.
-        final SharedReplies opened = new SharedReplies(key, stream, nowNs);
-        repliesByKey.put(key, opened);
-        return opened;
-    }
-
-    private void leave(final SharedReplies answers)
-    {
-        answers.connections--;
-        if (answers.connections == 0)
-        {
-            repliesByKey.remove(answers.key, answers);
-            answers.stream.close();
-        }
     }
 
     @Override
@@ -250,7 +201,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         final Link link = links.remove(connectionId);
         if (link != null)
         {
-            leave(link.answers);
+            replies.leave(link.answers);
             takeFromFeeder(connectionId, link);
         }
     }
@@ -356,7 +307,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     {
         links.forEach((final Long connectionId, final Link link) ->
         {
-            leave(link.answers);
+            replies.leave(link.answers);
             CloseHelper.close(link.commands);
         });
         leaving.forEach(ResponseLink::close);

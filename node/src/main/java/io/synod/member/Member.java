@@ -29,13 +29,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.retention.LowWater;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.GreetingEncoder;
-import io.synod.transport.aeron.ClientIngress;
-import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.Sleeper;
-import io.synod.transport.aeron.TransportDriver;
 
 /**
- * A member of one replicated log: its journal, its streams to peers and clients, and its state machine. It has no
+ * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no
  * threads. The process runs its agents, and calls {@link MemberDuty} on the media driver's thread.
  */
 public final class Member implements AutoCloseable
@@ -52,46 +49,39 @@ public final class Member implements AutoCloseable
     final MemberConfig config;
     final MappedJournal journal;
     final MemberMetrics metrics;
-    final PeerChannels peers;
-    final ClientIngress ingress;
+    final MemberWiring wiring;
     final AeronResponseLinks links;
     final MemberSnapshots snapshots;
     final DecidedWaiters waiters;
     private boolean isMachineHosted;
     private final OpenHandles subscriptions = new OpenHandles();
-    private final Sleeper syncer = new Sleeper();
     private final int life;
     private volatile boolean isClosed;
     private volatile LiveOptions options;
     /** Options that the replica's thread has not taken yet; null if it is up to date. */
     private final AtomicReference<LiveOptions> changed = new AtomicReference<>();
 
-    private Member(
-        final MemberConfig config,
-        final MappedJournal journal,
-        final MemberMetrics metrics,
-        final PeerChannels peers,
-        final ClientIngress ingress,
-        final MemberSnapshots snapshots)
+    /** Opens the snapshots; the member does not take part yet. The caller closes the journal, after the member. */
+    public Member(
+        final MemberConfig config, final MappedJournal journal, final MemberMetrics metrics, final MemberWiring wiring)
     {
         this.config = config;
         options = config.live();
         this.journal = journal;
         this.metrics = metrics;
+        this.wiring = wiring;
         waiters = new DecidedWaiters(() -> metrics.get(Metric.DECIDED_THROUGH));
-        this.peers = peers;
-        metrics.links(peers::links);
-        this.ingress = ingress;
-        this.snapshots = snapshots;
+        metrics.links(wiring.streams().peers()::links);
+        links = new AeronResponseLinks(wiring, config);
+        life = journal.life();
+        snapshots = new MemberSnapshots(config, wiring.reports());
         // The syncer's thread may make a file before the replica's thread says so.
         journal.syncer().leave(snapshots.store.lackingReserve());
-        links = new AeronResponseLinks(ingress, config.transport(), config.identity(), config.memberId());
-        life = journal.life();
     }
 
     /**
-     * Opens and recovers the journal, for {@link #open}. Its lock keeps a second process away from the directory, so
-     * this comes before all else.
+     * Opens and recovers the journal. Its lock keeps a second process away from the directory, so this comes before
+     * all else.
      */
     public static MappedJournal openJournal(final MemberConfig config)
     {
@@ -101,37 +91,6 @@ public final class Member implements AutoCloseable
             new Incarnation(random.nextLong(), random.nextLong()));
     }
 
-    /**
-     * Binds the member's address; the member does not take part yet. The caller closes the journal, after the member
-     * and the driver. {@code reports} takes errors that do not stop the member.
-     */
-    public static Member open(
-        final MemberConfig config,
-        final MappedJournal journal,
-        final MemberMetrics metrics,
-        final TransportDriver driver,
-        final Consumer<Throwable> reports)
-    {
-        PeerChannels peers = null;
-        ClientIngress ingress = null;
-        Member opened = null;
-        try
-        {
-            peers = new PeerChannels(driver, config.transport(), config.members(), config.listen());
-            ingress = new ClientIngress(driver, config.transport(), config.members(), config.listen(), peers);
-            opened =
-                new Member(config, journal, metrics, peers, ingress, new MemberSnapshots(config, reports));
-            return opened;
-        }
-        finally
-        {
-            if (opened == null)
-            {
-                CloseHelper.quietCloseAll(ingress, peers);
-            }
-        }
-    }
-
     /** The part of the member that the media driver's thread calls. The mailbox is null without a state machine. */
     public MemberDuty newDuty(final ApplierMailbox mailbox)
     {
@@ -139,10 +98,10 @@ public final class Member implements AutoCloseable
         use(config.live());
         final long ownDigest = journal.incarnation().digest();
         final RestoreMark restored = RestoreMark.read(config.directory());
-        final GreetingEncoder greetings = new GreetingEncoder(config.peerIdentity(), ownDigest, peers);
+        final GreetingEncoder greetings = new GreetingEncoder(config.peerIdentity(), ownDigest, wiring.peers());
         final Formation.Voice hellos =
             (to, wantsAnswer, digests) -> greetings.sendHello(to, wantsAnswer, restored.origin(), digests);
-        final AdmissionSender admissions = new AdmissionSender(config.peerIdentity(), ownDigest, peers);
+        final AdmissionSender admissions = new AdmissionSender(config.peerIdentity(), ownDigest, wiring.peers());
         return new MemberDuty(this, beginning(ownDigest, restored, hellos, admissions),
             new StrangerMessages(hellos, admissions), mailbox);
     }
@@ -191,7 +150,7 @@ public final class Member implements AutoCloseable
      */
     public Sleeper syncer()
     {
-        return syncer;
+        return wiring.syncer();
     }
 
     /** The feeder's thread, which sleeps while it has nothing to send. The replica's thread wakes it. */
@@ -315,6 +274,11 @@ public final class Member implements AutoCloseable
         return subscriptions.isHandling();
     }
 
+    public NodeStreams streams()
+    {
+        return wiring.streams();
+    }
+
     public MemberMetrics metrics()
     {
         return metrics;
@@ -326,12 +290,18 @@ public final class Member implements AutoCloseable
         return life;
     }
 
-    /** Call this only when the threads of the member's agents have ended. */
+    /** Closes the streams to this log's clients. For the replica thread, once the feeder has stopped. */
+    public void closeStreams()
+    {
+        links.close();
+    }
+
+    /** Call this only when the member's agents have stopped. */
     @Override
     public void close()
     {
         isClosed = true;
         subscriptions.closeAll();
-        CloseHelper.closeAll(snapshots, links, ingress, peers);
+        CloseHelper.closeAll(snapshots, links);
     }
 }

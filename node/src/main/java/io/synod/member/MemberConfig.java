@@ -37,6 +37,12 @@ public record MemberConfig(
     /** Longest part of a batch that is sent to a subscriber at once, in bytes. */
     public static final int MAX_PART_LENGTH = 32 << 10;
 
+    /** Whether this is a named log. Only log 0 determines the node's peers and watches the process's resources. */
+    boolean isNamed()
+    {
+        return identity.groupId() != 0;
+    }
+
     MemberIdentity peerIdentity()
     {
         return new MemberIdentity(identity.clusterId(), identity.groupId(), memberId);

@@ -18,8 +18,6 @@ import io.synod.transport.Greetings;
 import io.synod.transport.NeighbourCheck;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.SnapshotAdapter;
-import io.synod.transport.aeron.FrameHandler;
-import io.synod.transport.aeron.FrameTaker;
 
 /**
  * The work of a member on the media driver's thread. At the first start it forms the cluster with the other members;
@@ -27,16 +25,8 @@ import io.synod.transport.aeron.FrameTaker;
  */
 public final class MemberDuty
 {
-    private static final int FRAGMENT_LIMIT = 64;
-
     /** Greetings are taken from members of any id: the cluster may have more than this one was told of. */
     private static final long ANYBODY = -1;
-
-    /**
-     * Limit for frames of clients. Commands polled together become one entry, which costs about the same for one as for
-     * many.
-     */
-    private static final int CLIENT_FRAGMENT_LIMIT = 512;
 
     private final Member member;
     private final MemberConfig config;
@@ -46,9 +36,6 @@ public final class MemberDuty
     private final ApplierMailbox mailbox;
     private final GreetingAdapter greetings;
     private final NeighbourCheck neighbours;
-    private final FrameHandler peerFrames = this::onPeerFrame;
-    private final FrameTaker clientFrames = this::onClientFrame;
-    private final BatchDelay batchDelay = new BatchDelay();
     private final IdleForces forces;
     private final CountDownLatch takingPart = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
@@ -61,7 +48,6 @@ public final class MemberDuty
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
-    private boolean isGathering;
 
     MemberDuty(
         final Member member,
@@ -89,24 +75,26 @@ public final class MemberDuty
         admissions = new AdmissionAdapter(config.peerIdentity(), new AdmissionsNow());
     }
 
+    /** A step before the member takes part: meets the others and then replays the journal. May wait for the disk. */
+    public void begin(final long nowNs)
+    {
+        beginning.work(nowNs);
+        form();
+    }
+
+    /** The first half of a step, after the frames of peers and before those of clients. */
+    public int prepare(final long nowNs)
+    {
+        return beginning.work(nowNs) + (state == null ? 0 : state.onDurable());
+    }
+
     /**
-     * Receives messages, does the work of the replica, and sends answers. {@code timeNs} is the wall clock in
+     * The second half of a step: does the work of the replica, and sends responses. {@code timeNs} is the wall clock in
      * nanoseconds since 1970, for replicated time.
      */
     public int doWork(final long nowNs, final long timeNs)
     {
-        int workCount = member.peers.poll(peerFrames, FRAGMENT_LIMIT) + beginning.work(nowNs);
-        if (state != null)
-        {
-            workCount += state.onDurable();
-            workCount += pollClients(nowNs);
-            workCount += state.work(nowNs, timeNs);
-            workCount += member.links.work();
-        }
-        else
-        {
-            workCount += form();
-        }
+        final int workCount = state == null ? form() : state.work(nowNs, timeNs) + member.links.work();
         if (isLeaving)
         {
             leave(nowNs);
@@ -114,10 +102,16 @@ public final class MemberDuty
         return workCount;
     }
 
-    /** Whether this member leads and has entries under way. The media driver then continues as long as it has work. */
-    public boolean isBusy()
+    /** The number of entries that this member has proposed and that are not decided; 0 unless it leads. */
+    public long undecidedSlots()
     {
-        return isLeader() && state.undecidedSlots() >= BatchDelay.BUSY;
+        return isLeader() ? state.undecidedSlots() : 0;
+    }
+
+    /** The end of the journal. */
+    public long tailPosition()
+    {
+        return member.journal.tailPosition();
     }
 
     /** Forces the journal if this member had no work and the media driver little. Returns 0 if nothing was forced. */
@@ -125,23 +119,6 @@ public final class MemberDuty
     {
         final boolean isForced = member.journal.durablePosition() >= member.journal.tailPosition();
         return forces.work(isForced, isIdle, state != null && state.needsVotes()) ? 1 : 0;
-    }
-
-    private int pollClients(final long nowNs)
-    {
-        isGathering = batchDelay.isWaiting(nowNs, state.role(), state.undecidedSlots());
-        final int frames = isGathering ? 0 : member.ingress.poll(clientFrames, CLIENT_FRAGMENT_LIMIT);
-        batchDelay.onPolled(nowNs, frames);
-        return frames;
-    }
-
-    /**
-     * Whether this member leaves its clients' commands waiting for a moment. This thread must not sleep then, because
-     * nothing would wake it for them.
-     */
-    public boolean isGathering()
-    {
-        return isGathering;
     }
 
     private int form()
@@ -169,7 +146,8 @@ public final class MemberDuty
         return state == null ? beginning : state.membership;
     }
 
-    private void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
+    /** Takes a frame of a peer. */
+    public void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final int templateId = PeerAdapter.templateId(buffer, offset, length);
         if (templateId == GreetingAdapter.TEMPLATE_ID)
@@ -230,7 +208,8 @@ public final class MemberDuty
         }
     }
 
-    private boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
+    /** Takes a request, once the member takes part. Returns false if the frame must be passed again later. */
+    public boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         return state.onClientFrame(buffer, offset, length);
     }

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.agrona.concurrent.AtomicBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
@@ -44,6 +46,15 @@ public final class MemberMetrics
         {
             counters[metric.ordinal()] = manager.newCounter(metric.label(), TYPE_ID);
         }
+    }
+
+    /** Creates metrics that no other process reads. */
+    public static MemberMetrics unshared()
+    {
+        final int count = Metric.values().length;
+        return new MemberMetrics(
+            new UnsafeBuffer(ByteBuffer.allocateDirect(count * CountersManager.METADATA_LENGTH)),
+            new UnsafeBuffer(ByteBuffer.allocateDirect(count * CountersManager.COUNTER_LENGTH)));
     }
 
     /**

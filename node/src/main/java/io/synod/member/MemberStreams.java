@@ -10,13 +10,17 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.client.ClusterMembers;
 
-/** Talks to the members of the present membership at their addresses, and looks for those that do not hear this one. */
+/**
+ * Talks to the members of the present membership at their addresses, and looks for those that do not hear this one. A
+ * named log uses the streams of log 0, and neither opens nor closes any.
+ */
 final class MemberStreams
 {
     /** For how many intervals an unreachable member is tried at one address before its other one is tried. */
     private static final int INTERVALS_PER_ADDRESS = 8;
 
     private final int memberId;
+    private final boolean ownsStreams;
     private final MemberAddresses configured;
     private final ReplicaView view;
     private final Group group;
@@ -30,6 +34,7 @@ final class MemberStreams
     MemberStreams(final MemberConfig config, final ReplicaView view, final PeerChannels peers)
     {
         memberId = config.memberId();
+        ownsStreams = !config.isNamed();
         configured = config.members();
         this.view = view;
         group = view.group();
@@ -53,6 +58,12 @@ final class MemberStreams
     {
         followedEpoch = group.epoch();
         table = MemberTable.of(group.description());
+        members = group.epoch() == 1 ? null :
+            new ClusterMembers(group.epoch(), table.voters(), table.learners(), table.addresses());
+        if (!ownsStreams)
+        {
+            return;
+        }
         final long all = table.members();
         for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
         {
@@ -65,8 +76,6 @@ final class MemberStreams
                 peers.close(id);
             }
         }
-        members = group.epoch() == 1 ? null :
-            new ClusterMembers(group.epoch(), table.voters(), table.learners(), table.addresses());
     }
 
     private void openAsInLog(final int id)
@@ -82,7 +91,7 @@ final class MemberStreams
     {
         tried++;
         final boolean isSoughtElsewhere = group.epoch() != 1 && tried % INTERVALS_PER_ADDRESS == 0;
-        final long others = group.peersOf(memberId);
+        final long others = ownsStreams ? group.peersOf(memberId) : MemberSet.EMPTY;
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
             if (!isReached(id))
@@ -116,8 +125,11 @@ final class MemberStreams
     /** Sends to one that is no member, but asks this one something. */
     void openToStranger(final int id, final String address)
     {
-        strangers = MemberSet.with(strangers, id);
-        peers.open(MemberAddresses.parse(id + "=" + address).address(id));
+        if (ownsStreams)
+        {
+            strangers = MemberSet.with(strangers, id);
+            peers.open(MemberAddresses.parse(id + "=" + address).address(id));
+        }
     }
 
     /** Those that are members by now keep their streams. */

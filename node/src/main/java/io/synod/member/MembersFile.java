@@ -2,15 +2,10 @@
 package io.synod.member;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 import io.synod.journal.StorageFault;
 import io.synod.transport.PeerIdentity;
@@ -35,7 +30,6 @@ record MembersFile(Path directory)
 
     private static final String NAME = "members";
     private static final String HEAD = "synod-members 1";
-    private static final String CRC = "crc ";
 
     /** The digests by member id, 0 where there is no member; null if the members have not met yet. */
     long[] read()
@@ -58,7 +52,7 @@ record MembersFile(Path directory)
     private static long[] parse(final Path path, final List<String> lines)
     {
         final int last = lines.size() - 1;
-        if (last < 1 || !HEAD.equals(lines.get(0)) || !isSealed(lines))
+        if (last < 1 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
         {
             throw new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
         }
@@ -85,7 +79,7 @@ record MembersFile(Path directory)
         }
         try
         {
-            store(directory, NAME, text);
+            SealedText.store(directory, NAME, text);
         }
         catch (final IOException ex)
         {
@@ -97,46 +91,5 @@ record MembersFile(Path directory)
     {
         return new StorageFault(
             directory.resolve(name).toString(), StorageFault.NO_POSITION, "cannot be written: " + reason, reason);
-    }
-
-    /**
-     * Writes a text with its checksum, atomically: after a crash the old file or the new one is there, complete. So it
-     * is after a failure too, and the same call may be made again.
-     */
-    static void store(final Path directory, final String name, final StringBuilder text) throws IOException
-    {
-        final String crc = crcOf(text.toString());
-        text.append(CRC).append(crc).append('\n');
-        final Path path = directory.resolve(name);
-        final Path temporary = directory.resolve(name + ".tmp");
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING))
-        {
-            final ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
-            while (bytes.hasRemaining())
-            {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
-        {
-            channel.force(true);
-        }
-    }
-
-    /** Whether the last line has the checksum of those before it. */
-    static boolean isSealed(final List<String> lines)
-    {
-        final int last = lines.size() - 1;
-        return lines.get(last).equals(CRC + crcOf(String.join("\n", lines.subList(0, last)) + "\n"));
-    }
-
-    private static String crcOf(final String text)
-    {
-        final CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.US_ASCII));
-        return String.format("%08x", crc.getValue());
     }
 }

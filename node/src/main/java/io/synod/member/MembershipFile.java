@@ -57,7 +57,7 @@ record MembershipFile(Path directory)
     private static KnownMembers parse(final Path path, final List<String> lines)
     {
         final int last = lines.size() - 1;
-        if (last < 4 || !HEAD.equals(lines.get(0)) || !MembersFile.isSealed(lines))
+        if (last < 4 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
         {
             throw new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
         }
@@ -104,7 +104,7 @@ record MembershipFile(Path directory)
     {
         try
         {
-            MembersFile.store(directory, NAME, textOf(members));
+            SealedText.store(directory, NAME, textOf(members));
             return null;
         }
         catch (final IOException refused)

@@ -28,11 +28,11 @@ import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
 import io.synod.session.Claimant;
+import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
-import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineReplies;
@@ -83,7 +83,7 @@ final class ReplicaState
         final Member member, final KnownMembers begun, final StrangerMessages strangers, final ApplierMailbox mailbox)
     {
         final MemberSnapshots snapshots = member.snapshots;
-        final PeerChannels peers = member.peers;
+        final FrameSink peers = member.wiring.peers();
         config = member.config;
         journal = member.journal;
         metrics = member.metrics;
@@ -102,10 +102,11 @@ final class ReplicaState
         times = new RoundTimes(metrics, SystemNanoClock.INSTANCE, config.replica().limits().windowSlots());
         peerAdapter = new PeerAdapter(identity, replica.inbox());
         final Services services = new Services();
-        membership = new MembershipManager(config, replica, peers, strangers, begun, services::hasOlderMember,
-            peerAdapter::speakersOfFirstVersion, snapshots.reports);
+        membership = new MembershipManager(config, replica, member.wiring.streams().peers(), strangers, begun,
+            services::hasOlderMember, peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
-        service = new ClientService(replica, OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);
+        service = new ClientService(replica, config.isNamed() ? config.desk() :
+            OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);
         service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
             service, this::ownerOf, limit::authorize));

@@ -188,6 +188,12 @@ public final class NodeBuilder
         return set(NodeOptions.START_BY_MAJORITY, true);
     }
 
+    /** Lets the node host named logs. All members need this option. */
+    public NodeBuilder namedLogs()
+    {
+        return set(NodeOptions.NAMED_LOGS, true);
+    }
+
     /**
      * Validates the options without starting a node.
      *

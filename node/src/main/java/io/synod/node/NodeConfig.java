@@ -279,7 +279,7 @@ public record NodeConfig(
                 setup.readLease().toNanos()),
             clusterName,
             idleMode::newStrategy,
-            DivergenceFault::new);
+            DivergenceFault::new, setup.get(NodeOptions.NAMED_LOGS));
     }
 
     private static ReplicaConfig toReplicaConfig(

@@ -98,6 +98,9 @@ final class NodeOptions
     static final Option<Boolean> START_BY_MAJORITY = member(Option.of("startByMajority", BOOLEAN,
         "The member with the lowest id forms a new cluster with a majority, instead of waiting for all members.")
         .byDefault(false));
+    static final Option<Boolean> NAMED_LOGS = member(Option.of("namedLogs", BOOLEAN,
+        "Hosts named logs and topics. Set it on all members.")
+        .byDefault(false));
     static final Option<Long> READ_LEASE = member(Option.of("readLease", DURATION,
         "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +
         "before it acknowledges commands. Set it on all members. Unsafe where machines can be suspended.")

@@ -488,7 +488,7 @@ public final class SynodNode extends FutureLog
         handles.refuseIfClosed();
         final List<Change> changes = setup.values().changesTo(changed.values(), NodeOptions.ofMember());
         setup = setup.reloadedFrom(changed);
-        process.member().use(setup.live());
+        process.use(setup.live());
         changes.forEach(change -> log(change.option().isReloadable() ? Level.INFO : Level.WARNING, change.message()));
         if (changes.isEmpty())
         {

@@ -11,17 +11,16 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-import io.synod.member.MemberDuty;
 import io.synod.transport.aeron.TransportDriver;
 
-/** The thread that runs the media driver and the member's replica. */
+/** The thread that runs the media driver and the node's replicas. */
 final class DutyCycle implements Agent
 {
     /** The media driver counts bytes, and a few other things. Behind so many it may have more to send. */
     private static final int MANY_BYTES = 4096;
 
     private final TransportDriver driver;
-    private final MemberDuty member;
+    private final ReplicaDuty replicas;
     private final NanoClock nanoClock;
     private final EpochNanoClock epochClock;
     private final String name;
@@ -30,13 +29,13 @@ final class DutyCycle implements Agent
 
     DutyCycle(
         final TransportDriver driver,
-        final MemberDuty member,
+        final ReplicaDuty replicas,
         final NanoClock nanoClock,
         final EpochNanoClock epochClock,
         final String name)
     {
         this.driver = driver;
-        this.member = member;
+        this.replicas = replicas;
         this.nanoClock = nanoClock;
         this.epochClock = epochClock;
         this.name = name;
@@ -73,19 +72,19 @@ final class DutyCycle implements Agent
     {
         steps.setRelease(steps.getPlain() + 1);
         final long nowNs = nanoClock.nanoTime();
-        driver.busy(member.isBusy());
+        driver.busy(replicas.isBusy());
         final int moved = driver.doWork();
-        final int workCount = member.doWork(nowNs, epochClock.nanoTime());
+        final int workCount = replicas.doWork(nowNs, epochClock.nanoTime());
         // With one command under way nothing is left to do but to force it: that need not wait for the syncer's thread.
-        final boolean isIdle = workCount == 0 && (moved == 0 || moved < MANY_BYTES && !member.isBusy());
-        final int forced = member.force(isIdle);
+        final boolean isIdle = workCount == 0 && (moved == 0 || moved < MANY_BYTES && !replicas.isBusy());
+        final int forced = replicas.force(isIdle);
         if (forced > 0)
         {
             // The leader waits to hear what is durable now: tell it before the driver's next step.
-            member.doWork(nanoClock.nanoTime(), epochClock.nanoTime());
+            replicas.doWork(nanoClock.nanoTime(), epochClock.nanoTime());
         }
         final int allWork = moved + workCount + forced;
-        if (allWork > 0 || !member.isGathering())
+        if (allWork > 0 || !replicas.isGathering())
         {
             return allWork;
         }
@@ -97,7 +96,7 @@ final class DutyCycle implements Agent
     @Override
     public void onClose()
     {
-        member.onClose();
+        replicas.onClose();
     }
 
     @Override

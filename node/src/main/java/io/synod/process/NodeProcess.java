@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
@@ -34,11 +35,16 @@ import io.synod.handle.Closing;
 import io.synod.hosting.ApplierMailbox;
 import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
+import io.synod.logs.HostContext;
+import io.synod.logs.LogHost;
+import io.synod.member.LiveOptions;
 import io.synod.member.Member;
 import io.synod.member.MemberConfig;
 import io.synod.member.MemberDuty;
 import io.synod.member.MemberMetrics;
+import io.synod.member.MemberWiring;
 import io.synod.member.Metric;
+import io.synod.member.NodeStreams;
 import io.synod.member.StartRules;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.ListenAddress;
@@ -50,7 +56,7 @@ import io.synod.transport.keys.KeyFile;
 
 /**
  * The parts that a node has once in its process: the media driver, the threads, the register of faults and the file of
- * metrics. Runs a {@link Member} on them.
+ * metrics. Runs the {@link Member} of log 0 on them, and the named logs of a {@link LogHost}.
  */
 public final class NodeProcess implements AutoCloseable
 {
@@ -69,7 +75,10 @@ public final class NodeProcess implements AutoCloseable
     private final ProcessConfig config;
     private final MappedJournal journal;
     private final TransportDriver driver;
+    private final NodeStreams streams;
     private final Member member;
+    /** Null without the option {@code namedLogs}. */
+    private final LogHost host;
     private final MemberDuty duty;
     /** The replica's thread. */
     private final Sleeper replica;
@@ -101,6 +110,7 @@ public final class NodeProcess implements AutoCloseable
         this.journal = journal;
         this.driver = driver;
         this.member = member;
+        streams = member.streams();
         this.metricsFile = metricsFile;
         this.errorLog = errorLog;
         replica = driver.sleeper() == null ? new Sleeper() : driver.sleeper();
@@ -117,7 +127,10 @@ public final class NodeProcess implements AutoCloseable
         duty = member.newDuty(mailbox);
         final EpochNanoClock wallClock =
             new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS);
-        final DutyCycle cycle = new DutyCycle(driver, duty, clock, wallClock, "synod-replica-" + memberId);
+        host = config.hasNamedLogs() ? newHost() : null;
+        final DutyCycle cycle = new DutyCycle(driver,
+            new ReplicaDuty(streams, duty, host == null ? null : host.router()), clock, wallClock,
+            "synod-replica-" + memberId);
         observer = newObserver(new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime()));
         if (driver.keyFile() != null)
         {
@@ -127,6 +140,18 @@ public final class NodeProcess implements AutoCloseable
         }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));
+        addRunners(machine, cycle, clock);
+    }
+
+    private LogHost newHost()
+    {
+        return new LogHost(new HostContext(config.member(), streams,
+            HeapCheck.heapBeside(config.member().replica().limits()), config.divergences(), errorLog::record,
+            faults::onError), member.metrics(), replica);
+    }
+
+    private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle, final NanoClock clock)
+    {
         if (machine != null)
         {
             final IdleStrategy idle = config.idleStrategies().get();
@@ -134,6 +159,11 @@ public final class NodeProcess implements AutoCloseable
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));
         }
         addRunner(cycle, replicasIdleStrategy());
+        if (host != null)
+        {
+            host.threads().agents().forEach(shared ->
+                addRunner(shared.agent(), WokenIdleStrategy.of(config.idleStrategies().get(), shared.sleeper())));
+        }
         addRunner(member.newFeeder(machine != null, clock, replica::wake),
             WokenIdleStrategy.of(config.idleStrategies().get(), member.feeder()));
         if (config.member().journal().durability() == Durability.FLUSHED)
@@ -222,6 +252,7 @@ public final class NodeProcess implements AutoCloseable
         StartChecks.makeDirectory(memberConfig.directory());
         MappedJournal journal = null;
         TransportDriver driver = null;
+        NodeStreams streams = null;
         Member member = null;
         MetricsFile file = null;
         NodeProcess process = null;
@@ -234,9 +265,10 @@ public final class NodeProcess implements AutoCloseable
             file = MetricsFile.create(memberConfig.directory(), memberConfig.memberId());
             final DistinctErrorLog errorLog = new DistinctErrorLog(file.errors(), SystemEpochClock.INSTANCE);
             driver = TransportDriver.launch(memberConfig.transport(), new ForeignErrors(errorLog::record));
-            member = Member.open(
-                memberConfig, journal, new MemberMetrics(file.countersMetadata(), file.countersValues()), driver,
-                errorLog::record);
+            streams = NodeStreams.open(memberConfig, driver);
+            member = new Member(memberConfig, journal,
+                new MemberMetrics(file.countersMetadata(), file.countersValues()),
+                new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(), errorLog::record));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine);
             process.startThreads();
             isStarted = true;
@@ -246,7 +278,7 @@ public final class NodeProcess implements AutoCloseable
         {
             if (process == null)
             {
-                CloseHelper.quietCloseAll(member, driver, journal, file);
+                CloseHelper.quietCloseAll(member, streams, driver, journal, file);
             }
             else if (!isStarted)
             {
@@ -271,6 +303,22 @@ public final class NodeProcess implements AutoCloseable
         return member;
     }
 
+    /** The named logs, which the caller must start; null without the option {@code namedLogs}. */
+    public LogHost logHost()
+    {
+        return host;
+    }
+
+    /** Applies reloaded options to all logs. May wait for the disk. */
+    public void use(final LiveOptions options)
+    {
+        member.use(options);
+        if (host != null)
+        {
+            host.use(options);
+        }
+    }
+
     /** The media driver. */
     public TransportDriver driver()
     {
@@ -283,7 +331,7 @@ public final class NodeProcess implements AutoCloseable
      */
     public boolean isInside()
     {
-        return threads.contains(Thread.currentThread()) || member.isHandling();
+        return threads.contains(Thread.currentThread()) || member.isHandling() || host != null && host.isHandling();
     }
 
     /** The fault that has stopped the node; null while it runs, and after {@link #close}. */
@@ -409,7 +457,7 @@ public final class NodeProcess implements AutoCloseable
         }
         try
         {
-            Closing.closeAll(member, driver, journal);
+            Closing.closeAll(host == null ? null : host::close, member, streams, driver, journal);
         }
         catch (final Throwable ex)
         {
@@ -446,8 +494,17 @@ public final class NodeProcess implements AutoCloseable
     {
         try
         {
-            return duty.startLeaving().await(
-                2 * config.member().replica().timing().handOverTimeoutNs(), TimeUnit.NANOSECONDS);
+            final long deadlineNs = System.nanoTime() + 2 * config.member().replica().timing().handOverTimeoutNs();
+            final List<CountDownLatch> leaving = new ArrayList<>(List.of(duty.startLeaving()));
+            leaving.addAll(host == null ? List.of() : host.startLeaving());
+            for (final CountDownLatch left : leaving)
+            {
+                if (!left.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))
+                {
+                    return false;
+                }
+            }
+            return true;
         }
         catch (final InterruptedException ex)
         {

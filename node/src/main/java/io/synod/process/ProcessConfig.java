@@ -15,6 +15,7 @@ import io.synod.member.MemberConfig;
  * @param divergences    makes the exception for members whose states differ.
  */
 public record ProcessConfig(
-    MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences)
+    MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences,
+    boolean hasNamedLogs)
 {
 }

@@ -45,7 +45,7 @@ public class Sleeper
     // Called by any thread.
 
     /** There is work for the thread. Call this after it was made visible. */
-    public final void wake()
+    public void wake()
     {
         // The work must be seen by a thread that announces its sleep just now.
         VarHandle.fullFence();

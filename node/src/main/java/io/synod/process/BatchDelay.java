@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.member;
-
-import io.synod.protocol.Role;
+package io.synod.process;
 
 /**
  * Decides when a leader polls its clients. While entries are under way it waits a moment, so that the next entry holds
@@ -28,11 +26,11 @@ final class BatchDelay
 
     private long foundNs;
 
-    /** Whether a leader waits for more commands; other roles never wait. */
-    boolean isWaiting(final long nowNs, final Role role, final long undecidedSlots)
+    /** Whether to wait for more commands. Only a leader has undecided slots. */
+    boolean isWaiting(final long nowNs, final long undecidedSlots)
     {
         final long gatherNs = GATHER_NS * Math.min(MAX_GATHERS, Math.max(1, undecidedSlots / SLOTS_PER_GATHER));
-        return role == Role.LEADER && undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - foundNs < gatherNs;
+        return undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - foundNs < gatherNs;
     }
 
     /** A poll that found frames begins the next wait. An empty one does not, because a waiting thread cannot sleep. */

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import org.agrona.concurrent.Agent;
+
+/** Runs the syncer, feeder or applier of one log. The agent's first exception is a fault of that log. */
+final class AgentTask extends Task
+{
+    /** Longer than the agents' own intervals for digests and for heartbeats to subscribers. */
+    private static final long LINGER_NS = 500_000_000L;
+
+    private final Consumer<Throwable> faults;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    /** Null until the log is open. */
+    private volatile Agent agent;
+    private volatile boolean isStopping;
+    private boolean isStarted;
+    private boolean hasFailed;
+    private long workedNs;
+
+    AgentTask(final Scheduler scheduler, final Consumer<Throwable> faults)
+    {
+        super(scheduler);
+        this.faults = faults;
+    }
+
+    void start(final Agent newAgent)
+    {
+        agent = newAgent;
+        wake();
+    }
+
+    /** Returns a future that completes when the agent is closed. */
+    CompletableFuture<Void> stop()
+    {
+        isStopping = true;
+        if (agent == null)
+        {
+            stopped.complete(null);
+        }
+        wake();
+        return stopped;
+    }
+
+    @Override
+    int work(final long nowNs)
+    {
+        if (isStopping)
+        {
+            isEnded = true;
+            onThreadEnd();
+            return 0;
+        }
+        final Agent present = agent;
+        if (present == null || hasFailed)
+        {
+            return 0;
+        }
+        try
+        {
+            return step(present, nowNs);
+        }
+        catch (final Throwable ex)
+        {
+            hasFailed = true;
+            faults.accept(ex);
+            return 0;
+        }
+    }
+
+    private int step(final Agent present, final long nowNs) throws Exception
+    {
+        if (!isStarted)
+        {
+            isStarted = true;
+            workedNs = nowNs;
+            present.onStart();
+        }
+        final int workCount = present.doWork();
+        if (workCount > 0)
+        {
+            workedNs = nowNs;
+        }
+        return workCount;
+    }
+
+    @Override
+    boolean needsTicks(final long nowNs)
+    {
+        return isStarted && nowNs - workedNs < LINGER_NS;
+    }
+
+    @Override
+    void onThreadEnd()
+    {
+        try
+        {
+            if (agent != null)
+            {
+                agent.onClose();
+            }
+        }
+        catch (final Throwable ex)
+        {
+            faults.accept(ex);
+        }
+        finally
+        {
+            stopped.complete(null);
+        }
+    }
+}

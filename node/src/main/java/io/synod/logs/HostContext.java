@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.function.Consumer;
+
+import io.synod.hosting.DivergenceReports;
+import io.synod.member.MemberConfig;
+import io.synod.member.NodeStreams;
+
+/**
+ * What the named logs get from their node.
+ *
+ * @param node        the configuration of log 0.
+ * @param heapBytes   the heap that is left for state machines.
+ * @param divergences makes the exception for members whose states differ.
+ * @param reports     takes errors that do not stop the node.
+ * @param nodeFaults  takes errors that stop the node.
+ */
+public record HostContext(
+    MemberConfig node,
+    NodeStreams streams,
+    long heapBytes,
+    DivergenceReports divergences,
+    Consumer<Throwable> reports,
+    Consumer<Throwable> nodeFaults)
+{
+}

@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.CommandHandler;
+import io.synod.ReplicatedStateMachine;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.handle.Closing;
+import io.synod.hosting.ApplierMailbox;
+import io.synod.journal.MappedJournal;
+import io.synod.journal.StorageFault;
+import io.synod.member.Member;
+import io.synod.member.MemberConfig;
+import io.synod.member.MemberDuty;
+import io.synod.member.MemberMetrics;
+import io.synod.member.MemberWiring;
+import io.synod.member.Metric;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.ConfigException.Prospect;
+import io.synod.protocol.Role;
+
+/**
+ * This node's replica of a named log. A fault closes the replica and leaves its directory, so that the node's next
+ * start tries again; other logs go on. Any thread may call the public methods.
+ */
+public final class HostedLog
+{
+    private final LogPlan plan;
+    private final HostContext context;
+    private final LogThreads threads;
+    private final MemberMetrics metrics = MemberMetrics.unshared();
+    private final ReplicaTask replica;
+    private final AgentTask syncer;
+    private final AgentTask feeder;
+    private final AgentTask applier;
+    private final AtomicReference<Throwable> fault = new AtomicReference<>();
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile MappedJournal journal;
+    private volatile Member member;
+    private volatile MemberDuty duty;
+
+    HostedLog(final LogPlan plan, final HostContext context, final LogThreads threads, final ReplicaRouter router)
+    {
+        this.plan = plan;
+        this.context = context;
+        this.threads = threads;
+        replica = new ReplicaTask(threads, router, plan.id(), this::onRunningFault);
+        syncer = new AgentTask(threads.syncers, this::onRunningFault);
+        feeder = new AgentTask(threads.feeders, this::onRunningFault);
+        applier = new AgentTask(threads.appliers, this::onRunningFault);
+        // From now on the first frames of other founders are kept.
+        replica.wake();
+    }
+
+    /** Opens the files and starts the tasks. For a disk thread. The machine is null if the log has none. */
+    void open(final MemberConfig config, final ReplicatedStateMachine machine)
+    {
+        final NanoClock clock = SystemNanoClock.INSTANCE;
+        journal = Member.openJournal(config);
+        member = new Member(config, journal, metrics,
+            new MemberWiring(context.streams(), replica, syncer, feeder, this::report));
+        final ApplierMailbox mailbox =
+            machine == null ? null : new ApplierMailbox(this::report, replica, applier, ApplierMailbox.USUAL);
+        if (machine != null && machine.limit() != null)
+        {
+            machine.limit().onStart(config.memberId(), context.heapBytes());
+            mailbox.limit().use(machine.limit());
+        }
+        duty = member.newDuty(mailbox);
+        syncer.start(member.newSyncer(clock, replica::wake));
+        feeder.start(member.newFeeder(machine != null, clock, replica::wake));
+        if (machine != null)
+        {
+            applier.start(member.newApplier(machine, mailbox, context.divergences(), clock));
+        }
+        replica.start(member, duty);
+    }
+
+    /** Ends the attempt to open the replica; {@code failure} is null if it has succeeded. */
+    void onOpened(final Throwable failure)
+    {
+        if (failure == null)
+        {
+            opened.complete(null);
+        }
+        else
+        {
+            onFault(failure);
+            opened.completeExceptionally(failure);
+        }
+    }
+
+    CompletableFuture<Void> opened()
+    {
+        return opened;
+    }
+
+    private void report(final Throwable error)
+    {
+        context.reports().accept(new IllegalStateException("log " + plan.name() + ": " + error.getMessage(), error));
+    }
+
+    /** A disk that fails, or a JVM without memory, is not one log's problem. */
+    private void onRunningFault(final Throwable thrown)
+    {
+        final Throwable error =
+            thrown instanceof AgentTerminationException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        final boolean isDiskFault = error instanceof StorageFault && takesPart();
+        if (isDiskFault || error instanceof OutOfMemoryError || error instanceof InternalError)
+        {
+            context.nodeFaults().accept(error);
+        }
+        else
+        {
+            onFault(error);
+        }
+    }
+
+    private void onFault(final Throwable error)
+    {
+        if (fault.compareAndSet(null, error))
+        {
+            if (!isRemoved())
+            {
+                context.reports().accept(new IllegalStateException("this member's replica of log " + plan.name() +
+                    " has stopped until the member restarts: " + error.getMessage(), error));
+            }
+            close();
+        }
+    }
+
+    /** Begins to stop the tasks and to close the files, once the attempt to open them has ended. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The last step reports its errors, and completes closed().
+    void close()
+    {
+        if (ended.complete(null))
+        {
+            opened.handle((done, ex) -> CompletableFuture.allOf(applier.stop(), feeder.stop(), syncer.stop()))
+                .thenCompose(replica::stop)
+                .whenCompleteAsync((done, ex) -> closeFiles(), threads.disk);
+        }
+    }
+
+    CompletableFuture<Void> closed()
+    {
+        return closed;
+    }
+
+    /** Call this only when no thread uses the replica any more. Later calls do nothing. */
+    void closeFiles()
+    {
+        ended.complete(null);
+        opened.completeExceptionally(closedException());
+        if (closed.isDone())
+        {
+            return;
+        }
+        final Member closing = member;
+        try
+        {
+            if (closing != null && fault() != null)
+            {
+                closing.onFault(fault());
+            }
+            Closing.closeAll(closing, journal);
+        }
+        catch (final Throwable ex)
+        {
+            report(ex);
+        }
+        finally
+        {
+            metrics.set(Metric.ROLE, Role.FOLLOWER.ordinal());
+            metrics.set(Metric.LEADER_BALLOT, Ballot.NONE);
+            closed.complete(null);
+        }
+    }
+
+    /** Null until the files are open. */
+    Member member()
+    {
+        return member;
+    }
+
+    /** Hands over leadership. Returns a latch that opens when that is done; null if this replica does not lead. */
+    CountDownLatch startLeaving()
+    {
+        final CountDownLatch left = isLeader() ? duty.startLeaving() : null;
+        replica.wake();
+        return left;
+    }
+
+    public LogPlan plan()
+    {
+        return plan;
+    }
+
+    /** The replica's metrics; zeros until it takes part. */
+    public MemberMetrics metrics()
+    {
+        return metrics;
+    }
+
+    /** Whether the replica knows its peers and has read its journal. Stays true after it is closed. */
+    public boolean takesPart()
+    {
+        return duty != null && duty.takesPart();
+    }
+
+    public boolean isLeader()
+    {
+        return !ended.isDone() && metrics.get(Metric.ROLE) == Role.LEADER.ordinal();
+    }
+
+    /** The fault that has stopped the replica; null if there is none. */
+    public Throwable fault()
+    {
+        return fault.get();
+    }
+
+    /** Whether the replica has stopped because the log's membership no longer includes it. */
+    public boolean isRemoved()
+    {
+        return fault() instanceof ConfigException refusal && refusal.prospect() == Prospect.REMOVED;
+    }
+
+    /** Runs an action once when the replica stops, or at once if it has. It must not block; its errors are logged. */
+    public void onClose(final Runnable action)
+    {
+        ended.thenRun(action).exceptionally(ex ->
+        {
+            report(ex);
+            return null;
+        });
+    }
+
+    /** Reads this replica's journal from a sequence on. The subscription is closed with the replica. */
+    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    {
+        if (duty == null || ended.isDone())
+        {
+            throw closedException();
+        }
+        return member.subscribe(fromSequence, handler);
+    }
+
+    private SynodException closedException()
+    {
+        return new SynodException(Reason.CLOSED, "this member's replica of log " + plan.name() + " is not open");
+    }
+}

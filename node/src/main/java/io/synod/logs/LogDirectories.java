@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.agrona.IoUtil;
+
+import io.synod.LogOptions;
+import io.synod.journal.DiskStorage;
+import io.synod.journal.StorageFault;
+import io.synod.member.SealedText;
+
+/**
+ * The directories {@code logs/<id>} of a node. Each holds what a member's directory holds, and the file {@code plan}:
+ * <pre>
+ *   synod-log 1
+ *   id 7
+ *   name orders
+ *   founders 7
+ *   joining false
+ *   options replicas=3
+ *   crc 5e1f09aa
+ * </pre>
+ */
+public final class LogDirectories
+{
+    private static final String PLAN = "plan";
+    private static final String HEAD = "synod-log 1";
+    private static final String DELETED = ".deleted";
+    private static final int LINES = 7;
+
+    private final Path root;
+
+    /** Creates nothing on the disk. */
+    public LogDirectories(final Path dataDirectory)
+    {
+        root = dataDirectory.resolve("logs");
+    }
+
+    /** The directory of a log, which need not exist. */
+    public Path of(final int id)
+    {
+        return root.resolve(Integer.toString(id));
+    }
+
+    /** The ids of the logs that have a plan, in ascending order. A directory without one was never opened. */
+    public List<Integer> ids() throws IOException
+    {
+        return names("[1-9][0-9]{0,8}").stream().map(Integer::valueOf)
+            .filter(id -> Files.exists(of(id).resolve(PLAN))).sorted().toList();
+    }
+
+    private List<String> names(final String pattern) throws IOException
+    {
+        if (!Files.exists(root))
+        {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(root))
+        {
+            return entries.map(entry -> entry.getFileName().toString()).filter(name -> name.matches(pattern)).toList();
+        }
+    }
+
+    /**
+     * Reads the plan of a log.
+     *
+     * @throws StorageFault if the file is damaged.
+     */
+    public LogPlan read(final int id) throws IOException
+    {
+        final Path path = of(id).resolve(PLAN);
+        final List<String> lines = Files.readAllLines(path, StandardCharsets.ISO_8859_1);
+        if (lines.size() != LINES || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines) ||
+            !lines.get(1).equals("id " + id))
+        {
+            throw new StorageFault(path.toString(), "is damaged, belongs to another log, or is from a newer release.");
+        }
+        final List<String> values = lines.stream().map(line -> line.substring(line.indexOf(' ') + 1)).toList();
+        return new LogPlan(id, values.get(2), Long.parseUnsignedLong(values.get(3), 16),
+            Boolean.parseBoolean(values.get(4)), LogOptions.parse(values.get(5)));
+    }
+
+    /** Creates the directory of a log if needed, and writes its plan durably. */
+    public void write(final LogPlan plan) throws IOException
+    {
+        DiskStorage.makeDirectory(of(plan.id()));
+        SealedText.store(of(plan.id()), PLAN, new StringBuilder(HEAD)
+            .append("\nid ").append(plan.id())
+            .append("\nname ").append(plan.name())
+            .append("\nfounders ").append(Long.toHexString(plan.founders()))
+            .append("\njoining ").append(plan.isJoining())
+            .append("\noptions ").append(plan.options()).append('\n'));
+    }
+
+    /** Deletes the directory of a closed log. It is renamed first, so that a crash cannot leave a part of a replica. */
+    void delete(final int id) throws IOException
+    {
+        if (Files.exists(of(id)))
+        {
+            final Path deleted = root.resolve(id + DELETED);
+            IoUtil.delete(deleted.toFile(), false);
+            Files.move(of(id), deleted, StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel parent = FileChannel.open(root, StandardOpenOption.READ))
+            {
+                parent.force(true);
+            }
+            IoUtil.delete(deleted.toFile(), false);
+        }
+    }
+
+    /** Completes the deletions that a crash has interrupted. */
+    void finishDeletions() throws IOException
+    {
+        names("[0-9]+\\" + DELETED).forEach(name -> IoUtil.delete(root.resolve(name).toFile(), false));
+    }
+}

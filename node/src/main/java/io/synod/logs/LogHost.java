@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.journal.DiskStorage;
+import io.synod.journal.StorageFault;
+import io.synod.member.LiveOptions;
+import io.synod.member.Member;
+import io.synod.member.MemberMetrics;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * The replicas of named logs on this node. It starts those that have a directory, and opens and deletes others when it
+ * is told to. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
+ */
+public final class LogHost
+{
+    private static final long CLOSE_TIMEOUT_S = 60;
+
+    private final HostContext context;
+    private final MemberMetrics nodeMetrics;
+    private final LogDirectories directories;
+    private final LogThreads threads;
+    private final ReplicaRouter router;
+    private final Map<Integer, HostedLog> logs = new ConcurrentSkipListMap<>();
+    /** Guarded by this, as are the fields after it. */
+    private final Map<Integer, CompletableFuture<Void>> deletions = new HashMap<>();
+    private Function<HostedLog, ReplicatedStateMachine> machines;
+    private boolean isClosing;
+    private volatile LiveOptions options;
+
+    /** Opens nothing yet. The metrics are those of log 0. */
+    public LogHost(final HostContext context, final MemberMetrics nodeMetrics, final Sleeper replicaThread)
+    {
+        this.context = context;
+        this.nodeMetrics = nodeMetrics;
+        options = context.node().live();
+        directories = new LogDirectories(context.node().directory());
+        threads = new LogThreads(context.node(), replicaThread);
+        router = new ReplicaRouter(context.streams().peers(), threads.replicas);
+    }
+
+    public LogThreads threads()
+    {
+        return threads;
+    }
+
+    public ReplicaRouter router()
+    {
+        return router;
+    }
+
+    /**
+     * Begins to open the logs that have a directory, and returns when {@link #logs} lists them. A log whose plan is
+     * damaged is reported and left out, until {@link #open} brings the plan.
+     *
+     * @param newMachines creates the state machine of a replica, on a disk thread; returns null for a log without one.
+     */
+    public synchronized void start(final Function<HostedLog, ReplicatedStateMachine> newMachines)
+    {
+        machines = newMachines;
+        try
+        {
+            DiskStorage.makeDirectory(directories.of(LogPlan.CATALOG).getParent());
+            directories.finishDeletions();
+            for (final int id : directories.ids())
+            {
+                startStored(id);
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new StorageFault(directories.of(LogPlan.CATALOG).getParent().toString(), StorageFault.NO_POSITION,
+                "cannot be opened: " + ex, ex);
+        }
+    }
+
+    private void startStored(final int id)
+    {
+        try
+        {
+            host(directories.read(id), false);
+        }
+        catch (final IOException | StorageFault | IllegalArgumentException ex)
+        {
+            context.reports().accept(ex);
+        }
+    }
+
+    /**
+     * Hosts a replica, and creates its directory if needed. If the log is hosted already, it keeps its plan, also after
+     * a fault. The future completes when the files are open, which is before the replica takes part.
+     */
+    public synchronized CompletableFuture<Void> open(final LogPlan plan)
+    {
+        if (isClosing)
+        {
+            return CompletableFuture.failedFuture(closedException());
+        }
+        final CompletableFuture<Void> deletion = deletions.get(plan.id());
+        if (deletion != null)
+        {
+            return deletion.thenCompose(done -> open(plan));
+        }
+        final HostedLog known = logs.get(plan.id());
+        return (known == null ? host(plan, true) : known).opened().copy();
+    }
+
+    private HostedLog host(final LogPlan plan, final boolean isNew)
+    {
+        final Function<HostedLog, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
+        final HostedLog log = new HostedLog(plan, context, threads, router);
+        logs.put(plan.id(), log);
+        threads.disk.execute(() ->
+        {
+            Throwable failure = null;
+            try
+            {
+                if (isNew)
+                {
+                    directories.write(plan);
+                }
+                log.open(NamedConfig.of(context.node(), plan, directories.of(plan.id())), factory.apply(log));
+                log.member().use(NamedConfig.live(options, plan.options()));
+            }
+            catch (final Throwable ex)
+            {
+                failure = ex;
+            }
+            log.onOpened(failure);
+        });
+        return log;
+    }
+
+    /** Closes a replica, if there is one, and deletes its directory, if there is one. */
+    public synchronized CompletableFuture<Void> delete(final int id)
+    {
+        if (isClosing)
+        {
+            return CompletableFuture.failedFuture(closedException());
+        }
+        if (!deletions.containsKey(id))
+        {
+            deletions.put(id, new CompletableFuture<>());
+            // On a disk thread, so that the log's close actions do not run under this lock.
+            threads.disk.execute(() -> closeAndDelete(id));
+        }
+        return deletions.get(id).copy();
+    }
+
+    private void closeAndDelete(final int id)
+    {
+        final HostedLog log = logs.get(id);
+        if (log == null)
+        {
+            deleteFiles(id);
+            return;
+        }
+        log.close();
+        log.closed().thenRunAsync(() -> deleteFiles(id), threads.disk).exceptionally(ex -> null);
+    }
+
+    private void deleteFiles(final int id)
+    {
+        try
+        {
+            directories.delete(id);
+            endDeletion(id).complete(null);
+        }
+        catch (final Throwable ex)
+        {
+            context.reports().accept(ex);
+            endDeletion(id).completeExceptionally(ex);
+        }
+    }
+
+    private synchronized CompletableFuture<Void> endDeletion(final int id)
+    {
+        logs.remove(id);
+        return deletions.remove(id);
+    }
+
+    /** The replicas in the order of their ids, including those that are opening or have a fault. */
+    public List<HostedLog> logs()
+    {
+        return List.copyOf(logs.values());
+    }
+
+    /** Returns null if this node does not host the log. */
+    public HostedLog log(final int id)
+    {
+        return logs.get(id);
+    }
+
+    /** The metrics of log 0, whose members are the nodes. */
+    public MemberMetrics nodes()
+    {
+        return nodeMetrics;
+    }
+
+    /** Applies reloaded options of the node. May wait for the disk. */
+    public void use(final LiveOptions newOptions)
+    {
+        options = newOptions;
+        for (final HostedLog log : logs.values())
+        {
+            if (log.takesPart())
+            {
+                log.member().use(NamedConfig.live(newOptions, log.plan().options()));
+            }
+        }
+    }
+
+    /** Whether the caller is a handler of a subscription to one of the journals. */
+    public boolean isHandling()
+    {
+        return logs.values().stream().map(HostedLog::member).anyMatch(member -> member != null && member.isHandling());
+    }
+
+    /** Rejects further changes, and hands over the leadership of all logs. Each latch opens when one is done. */
+    public List<CountDownLatch> startLeaving()
+    {
+        synchronized (this)
+        {
+            isClosing = true;
+        }
+        return logs.values().stream().map(HostedLog::startLeaving).filter(Objects::nonNull).toList();
+    }
+
+    /** Closes the files of all logs. Call this after {@link #startLeaving}, when the node's threads have ended. */
+    public void close() throws InterruptedException
+    {
+        threads.disk.getQueue().clear();
+        awaitEnd(threads.disk);
+        logs.values().stream().map(HostedLog::member).filter(Objects::nonNull).forEach(Member::closeStreams);
+        final ExecutorService closers = Executors.newFixedThreadPool(
+            threads.disk.getCorePoolSize(), threads.disk.getThreadFactory());
+        logs.values().forEach(log -> closers.execute(log::closeFiles));
+        awaitEnd(closers);
+        final List<CompletableFuture<Void>> unfinished;
+        synchronized (this)
+        {
+            unfinished = List.copyOf(deletions.values());
+        }
+        unfinished.forEach(deletion -> deletion.completeExceptionally(closedException()));
+    }
+
+    private static void awaitEnd(final ExecutorService executor) throws InterruptedException
+    {
+        executor.shutdown();
+        if (!executor.awaitTermination(CLOSE_TIMEOUT_S, TimeUnit.SECONDS))
+        {
+            throw new SynodException(Reason.TIMED_OUT, "the named logs did not close within " + CLOSE_TIMEOUT_S +
+                " s, and their files stay open: check the disk");
+        }
+    }
+
+    private SynodException closedException()
+    {
+        return new SynodException(Reason.CLOSED, "the node of member " + context.node().memberId() + " was closed");
+    }
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.Objects;
+
+import io.synod.LogOptions;
+import io.synod.protocol.MemberSet;
+
+/**
+ * What a node needs to host a replica of a named log. It is stored with the replica, which therefore starts without
+ * the catalog.
+ *
+ * @param id        the {@code groupId} of the log's frames.
+ * @param founders  the {@link MemberSet} of the first replicas.
+ * @param isJoining whether an empty replica waits to be admitted. Otherwise it forms the log with the other founders.
+ */
+public record LogPlan(int id, String name, long founders, boolean isJoining, LogOptions options)
+{
+    /** The id of the catalog, which only all of its founders together can form. */
+    public static final int CATALOG = 1;
+
+    public LogPlan
+    {
+        if (id < CATALOG || name.isEmpty() || !name.chars().allMatch(c -> c > ' ' && c <= '~'))
+        {
+            throw new IllegalArgumentException("a named log needs a positive id and a name in printable ASCII");
+        }
+        Objects.requireNonNull(options, "options must not be null");
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.member.MemberConfig;
+import io.synod.transport.aeron.Daemon;
+import io.synod.transport.aeron.Sleeper;
+
+/** The threads that all named logs of a node share. The process runs the agents, and lends its replica thread. */
+public final class LogThreads
+{
+    private static final long AGENT_TICK_NS = 4_000_000L;
+    private static final long SWEEP_NS = 1_000_000_000L;
+    private static final int TICKS_PER_HEARTBEAT = 6;
+
+    /** Opening a log mostly waits for fsync, and the file system can commit several at once. */
+    private static final int DISK_THREADS = 4;
+    private static final long DISK_THREAD_IDLE_S = 2;
+
+    /** An agent that runs the tasks of one kind, and the sleeper of its thread. */
+    public record SharedAgent(Agent agent, Sleeper sleeper)
+    {
+    }
+
+    final Scheduler replicas;
+    final Scheduler syncers;
+    final Scheduler feeders;
+    final Scheduler appliers;
+    /** Opens, forms, closes and deletes replicas. Has no threads while it is idle. */
+    final ThreadPoolExecutor disk;
+    private final List<SharedAgent> agents = new ArrayList<>();
+    private final NanoClock clock = SystemNanoClock.INSTANCE;
+    private final int memberId;
+
+    LogThreads(final MemberConfig node, final Sleeper replicaThread)
+    {
+        memberId = node.memberId();
+        replicas =
+            new Scheduler(replicaThread, node.replica().timing().heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, SWEEP_NS);
+        appliers = addThread("applier");
+        feeders = addThread("feeder");
+        syncers = addThread("syncer");
+        disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(), new Daemon("synod-logs-disk-" + memberId),
+            // When the node closes, it closes all logs itself.
+            new ThreadPoolExecutor.DiscardPolicy());
+        disk.allowCoreThreadTimeOut(true);
+    }
+
+    private Scheduler addThread(final String role)
+    {
+        final Sleeper sleeper = new Sleeper();
+        final Scheduler scheduler = new Scheduler(sleeper, AGENT_TICK_NS, SWEEP_NS);
+        agents.add(new SharedAgent(new Agent()
+        {
+            @Override
+            public int doWork()
+            {
+                return scheduler.work(clock.nanoTime());
+            }
+
+            @Override
+            public void onClose()
+            {
+                scheduler.onThreadEnd();
+            }
+
+            @Override
+            public String roleName()
+            {
+                return "synod-logs-" + role + "-" + memberId;
+            }
+        }, sleeper));
+        return scheduler;
+    }
+
+    /** The agents, each for a thread of its own, in the order in which they must be closed. */
+    public List<SharedAgent> agents()
+    {
+        return List.copyOf(agents);
+    }
+}

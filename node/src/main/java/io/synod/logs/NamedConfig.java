@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.synod.LogOptions;
+import io.synod.journal.JournalConfig;
+import io.synod.member.LiveOptions;
+import io.synod.member.MemberConfig;
+import io.synod.member.StartRules;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
+import io.synod.quorum.Quorum;
+import io.synod.replica.ReplicaConfig;
+import io.synod.retention.RetentionConfig;
+import io.synod.transport.aeron.MemberAddress;
+import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.client.ClientIdentity;
+
+/** Derives the configuration of a named log's replica from that of log 0. */
+final class NamedConfig
+{
+    private static final long ALL_MEMBERS = -1;
+
+    private NamedConfig()
+    {
+    }
+
+    static MemberConfig of(final MemberConfig node, final LogPlan plan, final Path directory)
+    {
+        final int memberId = node.memberId();
+        final JournalConfig journal = node.journal();
+        final Membership alone = new Membership(1, MemberSet.of(memberId), MemberSet.EMPTY, Quorum.majority(1));
+        return new MemberConfig(
+            memberId,
+            placeholders(plan.isJoining() ? ALL_MEMBERS : plan.founders()),
+            node.listen(),
+            directory,
+            new ClientIdentity(node.identity().clusterId(), plan.id()),
+            // The replica takes its members from the directory.
+            new ReplicaConfig(memberId, alone, node.replica().timing(), node.replica().limits(), 0,
+                (long)plan.id() * Long.SIZE + memberId),
+            new JournalConfig(journal.clusterId(), memberId, plan.id(), journal.segmentLength(), journal.durability(),
+                0, journal.indexPageSlots()),
+            node.desk(),
+            node.transport(),
+            live(node.live(), plan.options()),
+            new StartRules(plan.isJoining(), true, plan.id() != LogPlan.CATALOG, 0),
+            node.readLeaseNs());
+    }
+
+    /** The node's options with the log's own retention. */
+    static LiveOptions live(final LiveOptions node, final LogOptions options)
+    {
+        return node.withRetention(new RetentionConfig(
+            options.retentionBytes().orElse(RetentionConfig.ALL),
+            options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),
+            options.snapshotInterval().orElse(RetentionConfig.all().snapshotInterval())));
+    }
+
+    /**
+     * Named logs reach their peers through the streams of log 0. Their memberships hold fixed addresses that are never
+     * resolved, so that a node can move without a membership change in every log.
+     */
+    private static MemberAddresses placeholders(final long members)
+    {
+        final List<MemberAddress> addresses = new ArrayList<>();
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            addresses.add(new MemberAddress(id, "member-" + id + ".invalid", 1));
+        }
+        return MemberAddresses.of(addresses);
+    }
+}

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.member.Member;
+import io.synod.member.MemberDuty;
+import io.synod.transport.FrameSink;
+
+/** The work of a named log's replica on the replica thread. Its first exception is a fault of that log. */
+final class ReplicaTask extends Task implements FrameSink
+{
+    private final ReplicaRouter router;
+    private final int id;
+    private final Consumer<Throwable> faults;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    /** Null once the replica takes part. */
+    private StartingReplica starting;
+    private Member member;
+    /** Null until the log is open. Written after {@link #member}. */
+    private volatile MemberDuty duty;
+    /** Null until the log stops; then the other tasks, which must stop before the streams are closed. */
+    private volatile CompletableFuture<Void> others;
+    private volatile boolean hasFailed;
+    private long tailPosition;
+
+    ReplicaTask(final LogThreads threads, final ReplicaRouter router, final int id, final Consumer<Throwable> faults)
+    {
+        super(threads.replicas);
+        this.router = router;
+        this.id = id;
+        this.faults = faults;
+        starting = new StartingReplica(threads.disk, this, this::onFault);
+    }
+
+    void start(final Member opened, final MemberDuty openedDuty)
+    {
+        member = opened;
+        duty = openedDuty;
+        wake();
+    }
+
+    /** Returns a future that completes when no thread uses the replica, and its streams are closed. */
+    CompletableFuture<Void> stop(final CompletableFuture<Void> otherTasks)
+    {
+        others = otherTasks;
+        wake();
+        return otherTasks.thenCompose(done ->
+        {
+            wake();
+            return stopped;
+        });
+    }
+
+    private void onFault(final Throwable fault)
+    {
+        hasFailed = true;
+        faults.accept(fault);
+    }
+
+    private boolean isRunning()
+    {
+        return !hasFailed && others == null;
+    }
+
+    void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        schedule();
+        try
+        {
+            if (starting != null)
+            {
+                starting.onPeerFrame(buffer, offset, length);
+            }
+            else if (isRunning())
+            {
+                duty.onPeerFrame(buffer, offset, length);
+            }
+        }
+        catch (final Throwable ex)
+        {
+            onFault(ex);
+        }
+    }
+
+    /** Returns false if the frame must be passed again later. A replica that does not take part drops it. */
+    boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (starting != null || !isRunning())
+        {
+            return true;
+        }
+        schedule();
+        try
+        {
+            return duty.onClientFrame(buffer, offset, length);
+        }
+        catch (final Throwable ex)
+        {
+            onFault(ex);
+            return true;
+        }
+    }
+
+    @Override
+    public boolean offer(
+        final int to,
+        final DirectBuffer head,
+        final int headLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
+    {
+        if (starting == null)
+        {
+            return router.peers.offer(to, head, headLength, body, bodyOffset, bodyLength);
+        }
+        starting.offer(to, head, headLength, body, bodyOffset, bodyLength);
+        return true;
+    }
+
+    @Override
+    int work(final long nowNs)
+    {
+        try
+        {
+            if (others != null)
+            {
+                endIfUnused();
+                return 0;
+            }
+            router.add(id, this);
+            if (duty == null || hasFailed)
+            {
+                return 0;
+            }
+            return starting == null ? step(nowNs) : begin(nowNs);
+        }
+        catch (final Throwable ex)
+        {
+            onFault(ex);
+            return 0;
+        }
+    }
+
+    private int begin(final long nowNs)
+    {
+        final StartingReplica start = starting;
+        if (start.isStepping() || hasFailed)
+        {
+            return 0;
+        }
+        start.send(router.peers);
+        if (!duty.takesPart())
+        {
+            start.stepIfDue(duty, nowNs);
+            return 0;
+        }
+        starting = null;
+        // The replica needs the time before its first message.
+        step(nowNs);
+        start.passRest(duty);
+        return 1;
+    }
+
+    private int step(final long nowNs)
+    {
+        final MemberDuty present = duty;
+        final int workCount = present.prepare(nowNs) + present.doWork(nowNs, router.timeNs());
+        if (present.tailPosition() != tailPosition)
+        {
+            tailPosition = present.tailPosition();
+            member.syncer().wake();
+        }
+        router.onUndecided(present.undecidedSlots());
+        return workCount;
+    }
+
+    private void endIfUnused()
+    {
+        if (!others.isDone() || starting != null && starting.isStepping())
+        {
+            return;
+        }
+        isEnded = true;
+        router.remove(id, this);
+        try
+        {
+            if (duty != null)
+            {
+                member.closeStreams();
+            }
+        }
+        finally
+        {
+            onThreadEnd();
+            stopped.complete(null);
+        }
+    }
+
+    @Override
+    boolean needsTicks(final long nowNs)
+    {
+        return isRunning();
+    }
+
+    @Override
+    void onThreadEnd()
+    {
+        if (duty != null)
+        {
+            duty.onClose();
+        }
+    }
+}

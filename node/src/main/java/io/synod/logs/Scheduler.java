@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.agrona.collections.ArrayListUtil;
+
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * Runs the tasks of many logs on one thread, in turn, and visits only those that may have work: the tasks that were
+ * woken, those that had work at their last visit, and at each tick those that need ticks. A task joins when it is first
+ * woken. Takes no lock, and allocates only when the number of tasks grows.
+ */
+final class Scheduler
+{
+    /** Bounds a call, because the replica thread also serves log 0 and the media driver. */
+    private static final int VISITS = 64;
+
+    private final Sleeper thread;
+    private final long tickNs;
+    private final long sweepNs;
+    private final AtomicReference<Task> lastWoken = new AtomicReference<>();
+    private final ArrayDeque<Task> ready = new ArrayDeque<>();
+    private final ArrayList<Task> ticking = new ArrayList<>();
+    /** All tasks, in the order of the sweep. */
+    private final ArrayDeque<Task> all = new ArrayDeque<>();
+    private long tickedNs;
+    private long sweptNs;
+    private boolean isStarted;
+
+    /** {@code sweepNs} is the time in which even the tasks that need no ticks are all visited once. */
+    Scheduler(final Sleeper thread, final long tickNs, final long sweepNs)
+    {
+        this.thread = thread;
+        this.tickNs = tickNs;
+        this.sweepNs = sweepNs;
+    }
+
+    /** For any thread. */
+    void wake(final Task task)
+    {
+        if (!task.isWoken.getAndSet(true))
+        {
+            Task last;
+            do
+            {
+                last = lastWoken.get();
+                task.nextWoken = last;
+            }
+            while (!lastWoken.compareAndSet(last, task));
+            thread.wake();
+        }
+    }
+
+    void makeReady(final Task task)
+    {
+        if (!task.isAdded)
+        {
+            task.isAdded = true;
+            all.add(task);
+        }
+        if (!task.isReady)
+        {
+            task.isReady = true;
+            ready.add(task);
+        }
+    }
+
+    /** Visits ready tasks. Returns 0 only if no task is left ready, so that the thread may sleep. */
+    int work(final long nowNs)
+    {
+        takeWoken();
+        if (!isStarted)
+        {
+            isStarted = true;
+            tickedNs = nowNs;
+            sweptNs = nowNs;
+        }
+        if (nowNs - tickedNs >= tickNs)
+        {
+            tickedNs = nowNs;
+            tick(nowNs);
+            sweep(nowNs);
+        }
+        for (int left = Math.min(VISITS, ready.size()); left > 0; left--)
+        {
+            visit(ready.remove(), nowNs);
+        }
+        return ready.size();
+    }
+
+    private void takeWoken()
+    {
+        Task task = lastWoken.get() == null ? null : lastWoken.getAndSet(null);
+        while (task != null)
+        {
+            final Task next = task.nextWoken;
+            task.nextWoken = null;
+            // Cleared before the visit, so that later work wakes the task again.
+            task.isWoken.set(false);
+            makeReady(task);
+            task = next;
+        }
+    }
+
+    private void tick(final long nowNs)
+    {
+        for (int i = ticking.size() - 1; i >= 0; i--)
+        {
+            final Task task = ticking.get(i);
+            task.isTicking = !task.isEnded && task.needsTicks(nowNs);
+            if (task.isTicking)
+            {
+                makeReady(task);
+            }
+            else
+            {
+                ArrayListUtil.fastUnorderedRemove(ticking, i);
+            }
+        }
+    }
+
+    /** Spreads the visits evenly over the sweep's time, and forgets the tasks that have ended. */
+    private void sweep(final long nowNs)
+    {
+        final int size = all.size();
+        final long due = Math.min(nowNs - sweptNs, sweepNs) * size / sweepNs;
+        if (due > 0)
+        {
+            sweptNs = nowNs;
+        }
+        for (long i = 0; i < due; i++)
+        {
+            final Task task = all.remove();
+            if (!task.isEnded)
+            {
+                all.add(task);
+                makeReady(task);
+            }
+        }
+    }
+
+    private void visit(final Task task, final long nowNs)
+    {
+        task.isReady = false;
+        if (task.isEnded)
+        {
+            return;
+        }
+        if (task.work(nowNs) > 0)
+        {
+            makeReady(task);
+        }
+        if (!task.isTicking && task.needsTicks(nowNs))
+        {
+            task.isTicking = true;
+            ticking.add(task);
+        }
+    }
+
+    /** Call this on the thread when it stops. */
+    void onThreadEnd()
+    {
+        takeWoken();
+        for (final Task task : all)
+        {
+            if (!task.isEnded)
+            {
+                task.isEnded = true;
+                task.onThreadEnd();
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.member.MemberDuty;
+import io.synod.transport.FrameSink;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * Runs a replica until it takes part. Forming a log syncs files, and replaying its journal can take long, so these
+ * steps run on a disk thread. The replica thread owns the streams, and passes copies of the frames in both directions.
+ */
+final class StartingReplica
+{
+    /** Further frames are lost, as on a network. */
+    private static final int MAX_FRAMES = 32;
+
+    /** Members that miss a founder answer each other's hellos without end, so later steps are paced. */
+    private static final int QUICK_STEPS = 64;
+    private static final long PACE_NS = 25_000_000L;
+
+    private record Outgoing(int to, DirectBuffer frame)
+    {
+    }
+
+    private final Queue<DirectBuffer> incoming = new ArrayBlockingQueue<>(MAX_FRAMES);
+    private final Queue<Outgoing> outgoing = new ConcurrentLinkedQueue<>();
+    private final Executor disk;
+    private final Sleeper replica;
+    private final Consumer<Throwable> faults;
+    private volatile boolean isStepping;
+    private int steps;
+    private long steppedNs;
+
+    StartingReplica(final Executor disk, final Sleeper replica, final Consumer<Throwable> faults)
+    {
+        this.disk = disk;
+        this.replica = replica;
+        this.faults = faults;
+    }
+
+    /** Keeps a frame of a peer for the next step. */
+    void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (incoming.size() < MAX_FRAMES)
+        {
+            final byte[] copy = new byte[length];
+            buffer.getBytes(offset, copy);
+            incoming.add(new UnsafeBuffer(copy));
+        }
+    }
+
+    /** Keeps a frame for a peer, for {@link #send}. */
+    void offer(
+        final int to,
+        final DirectBuffer head,
+        final int headLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
+    {
+        final byte[] copy = new byte[headLength + bodyLength];
+        head.getBytes(0, copy, 0, headLength);
+        if (bodyLength > 0)
+        {
+            body.getBytes(bodyOffset, copy, headLength, bodyLength);
+        }
+        outgoing.add(new Outgoing(to, new UnsafeBuffer(copy)));
+    }
+
+    /** Sends the frames that were kept. One that finds no room is lost, and its sender repeats it. */
+    void send(final FrameSink peers)
+    {
+        for (Outgoing next = outgoing.poll(); next != null; next = outgoing.poll())
+        {
+            peers.offer(next.to, next.frame, next.frame.capacity(), next.frame, 0, 0);
+        }
+    }
+
+    /** Whether a disk thread has the replica now. */
+    boolean isStepping()
+    {
+        return isStepping;
+    }
+
+    /** Starts a step if one is due. Call this only between steps. */
+    void stepIfDue(final MemberDuty duty, final long nowNs)
+    {
+        if (steps == 0 || steps < QUICK_STEPS && !incoming.isEmpty() || nowNs - steppedNs >= PACE_NS)
+        {
+            steps = Math.min(QUICK_STEPS, steps + 1);
+            steppedNs = nowNs;
+            isStepping = true;
+            disk.execute(() -> step(duty, nowNs));
+        }
+    }
+
+    private void step(final MemberDuty duty, final long nowNs)
+    {
+        try
+        {
+            duty.begin(nowNs);
+            while (!duty.takesPart() && !incoming.isEmpty())
+            {
+                final DirectBuffer frame = incoming.remove();
+                duty.onPeerFrame(frame, 0, frame.capacity());
+                duty.begin(nowNs);
+            }
+        }
+        catch (final Throwable ex)
+        {
+            faults.accept(ex);
+        }
+        finally
+        {
+            isStepping = false;
+            replica.wake();
+        }
+    }
+
+    /** Passes on the frames that arrived during the last step, such as the first leader's. */
+    void passRest(final MemberDuty duty)
+    {
+        for (DirectBuffer frame = incoming.poll(); frame != null; frame = incoming.poll())
+        {
+            duty.onPeerFrame(frame, 0, frame.capacity());
+        }
+    }
+}

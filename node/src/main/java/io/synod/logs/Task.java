@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.synod.transport.aeron.Sleeper;
+
+/** One log's work on a thread that many logs share. To the rest of the log it looks like a thread that can be woken. */
+abstract class Task extends Sleeper
+{
+    private final Scheduler scheduler;
+    final AtomicBoolean isWoken = new AtomicBoolean();
+    /** The task that was woken before this one. Published by the scheduler's atomic list. */
+    Task nextWoken;
+
+    // These belong to the scheduler's thread.
+    boolean isAdded;
+    boolean isReady;
+    boolean isTicking;
+    boolean isEnded;
+
+    Task(final Scheduler scheduler)
+    {
+        this.scheduler = scheduler;
+    }
+
+    /** Has the task visited soon. Any thread may call this, after the work was made visible. */
+    @Override
+    public final void wake()
+    {
+        scheduler.wake(this);
+    }
+
+    /** Like {@link #wake}, but cheaper. Only for the scheduler's thread. */
+    final void schedule()
+    {
+        scheduler.makeReady(this);
+    }
+
+    /** Does one step. A task that returns more than 0 is visited again after the other ready tasks. */
+    abstract int work(long nowNs);
+
+    /** Whether the task needs the scheduler's ticks, for timers or for work that nothing announces. */
+    abstract boolean needsTicks(long nowNs);
+
+    /** Called when the thread stops, unless the task has ended. */
+    abstract void onThreadEnd();
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Hosts the replicas of named logs in a node, on threads that they share.
+ *
+ * <pre>
+ *   LogHost ---&gt; HostedLog ---&gt; ReplicaTask     a Member's duty; on the replica thread once it takes part
+ *      |                    ---&gt; AgentTask       its syncer, feeder and applier
+ *      +-------&gt; LogThreads ---&gt; Scheduler      for each thread: visits the tasks that have work
+ *      +-------&gt; LogDirectories                  logs/&lt;id&gt;, each with its LogPlan
+ * </pre>
+ *
+ * May import: member, hosting, handle, retention, the API, and the modules below this one.
+ */
+@Internal
+package io.synod.logs;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member;
+
+import java.util.function.Consumer;
+
+import io.synod.transport.FrameSink;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * Connects a member to the node that hosts it.
+ *
+ * @param peers   takes the frames for other members.
+ * @param syncer  woken when there are records to sync.
+ * @param feeder  woken when there is something to send to subscribers or peers.
+ * @param reports takes errors that do not stop the member.
+ */
+public record MemberWiring(
+    NodeStreams streams, FrameSink peers, Sleeper syncer, Sleeper feeder, Consumer<Throwable> reports)
+{
+}

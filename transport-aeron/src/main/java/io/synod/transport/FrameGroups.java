@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.codecs.peer.FrameHeaderDecoder;
+
+/** Tells which log a frame is for. Member frames and client frames have the {@code groupId} at the same offset. */
+public final class FrameGroups
+{
+    private static final int OFFSET = FrameHeaderDecoder.groupIdEncodingOffset();
+
+    private FrameGroups()
+    {
+    }
+
+    /** Reads the id of the log without validating the frame. A frame that is too short is left to log 0 to reject. */
+    public static int of(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length < OFFSET + Integer.BYTES ? 0 : buffer.getInt(offset + OFFSET, FrameHeaderDecoder.BYTE_ORDER);
+    }
+}
