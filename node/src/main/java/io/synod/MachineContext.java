@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import java.util.concurrent.ScheduledExecutorService;
+
 /**
  * The surroundings of the state machine of one replica of a named log. All methods are thread-safe. Only the name, id
  * and options are the same on every member, so the replicated state must not depend on anything else.
@@ -27,6 +29,15 @@ public interface MachineContext
 
     /** Returns whether this replica currently leads its log. The answer may be out of date when the call returns. */
     boolean isLeader();
+
+    /**
+     * Returns an executor for background work of this replica, which runs its tasks one at a time. Other replicas share
+     * it, so tasks must not block, and it must not be shut down. In a simulation it runs in virtual time.
+     */
+    default ScheduledExecutorService executor()
+    {
+        return MachineExecutor.SHARED;
+    }
 
     /**
      * Registers an action for when this replica closes: the log was dropped or moved, the replica failed, or the node
