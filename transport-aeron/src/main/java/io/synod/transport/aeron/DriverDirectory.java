@@ -337,12 +337,21 @@ final class DriverDirectory
         }
     }
 
-    /** Whether an earlier version of Synod, without locks, uses the directory. */
-    private static boolean isOfEarlierVersion(final Path candidate, final long pid)
+    /**
+     * Whether an earlier version of Synod, without locks, uses the directory. Such a process may have created it just
+     * now, and have put nothing in it yet.
+     */
+    private static boolean isOfEarlierVersion(final Path candidate, final long pid) throws IOException
     {
+        if (Files.exists(candidate.resolve(LOCK)))
+        {
+            return false;
+        }
         final Path driver = candidate.resolve(DRIVER);
-        return !Files.exists(candidate.resolve(LOCK)) && Files.exists(driver) &&
-            (ProcessHandle.of(pid).isPresent() || DriverFile.read(driver).isFresh(DEAD_AFTER_MS));
+        final boolean isNew =
+            System.currentTimeMillis() - Files.getLastModifiedTime(candidate).toMillis() < DEAD_AFTER_MS;
+        return ProcessHandle.of(pid).isPresent() ? isNew || Files.exists(driver) :
+            Files.exists(driver) && DriverFile.read(driver).isFresh(DEAD_AFTER_MS);
     }
 
     /**

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -79,7 +80,8 @@ class LeftOversTest
                 leaveUnfinished(left.resolve("driver"), length);
                 Files.createFile(left.resolve("lock"));
             }
-            Files.createDirectory(own.resolveSibling(prefix + pid + "-b"));
+            Files.setLastModifiedTime(
+                Files.createDirectory(own.resolveSibling(prefix + pid + "-b")), FileTime.fromMillis(0));
             Files.createFile(Files.createDirectory(own.resolveSibling(prefix + pid + "-c")).resolve("lock"));
         }
         atOnce(() -> launch(CONFIG)).close();
@@ -93,6 +95,22 @@ class LeftOversTest
             assertFalse(Files.exists(own.resolveSibling(prefix + pid + "-b")));
             assertFalse(Files.exists(own.resolveSibling(prefix + pid + "-c")));
         }
+    }
+
+    /** Release 0.0.1 has no lock, and does not notice if its directory is renamed while it starts. */
+    @Test
+    void theEmptyDirectoryOfAStartingProcessIsLeftAlone() throws IOException
+    {
+        final Path starting;
+        try (TransportDriver driver = launch(CONFIG))
+        {
+            starting = Path.of(Path.of(driver.directory()).getParent().toString().replaceFirst("[0-9a-f]+$", "d"));
+        }
+        Files.createDirectory(starting);
+
+        launch(CONFIG).close();
+
+        assertTrue(Files.deleteIfExists(starting));
     }
 
     @Test
