@@ -4,6 +4,7 @@
  * the partition, so records with the same key keep their order. The consumers of a group share the partitions, and
  * the cluster stores how far the group has got.
  *
- * <p>May import {@code io.synod}, {@code io.synod.failure}, {@code io.synod.store} and {@code io.synod.recipes}.
+ * <p>May import {@code io.synod.topics.format}, {@code io.synod}, {@code io.synod.failure}, {@code io.synod.handle},
+ * {@code io.synod.store} and {@code io.synod.recipes}.
  */
 package io.synod.topics;

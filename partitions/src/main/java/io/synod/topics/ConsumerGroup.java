@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.synod.Start;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.store.Condition;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+import io.synod.store.TxnResult;
+import io.synod.topics.format.GroupKeys;
+
+/**
+ * Inspects, resets and deletes a consumer group; see {@link Topic#group}. It is thread-safe and holds no resources.
+ * Its methods block, and throw {@link SynodException} if the cluster does not respond to a request within 30 seconds.
+ */
+public final class ConsumerGroup
+{
+    private final Topic topic;
+    private final GroupKeys keys;
+
+    ConsumerGroup(final Topic topic, final GroupKeys keys)
+    {
+        this.topic = topic;
+        this.keys = keys;
+    }
+
+    /**
+     * Returns the group's consumers, offsets and lag.
+     *
+     * @return empty if there is no such group.
+     * @throws InterruptedException if this thread is interrupted.
+     */
+    public Optional<GroupStatus> status() throws InterruptedException
+    {
+        return GroupStatuses.read(topic, keys.group() + "/").stream().findFirst();
+    }
+
+    /**
+     * Sets the offsets of all partitions, and creates the group if it is new.
+     *
+     * @param start the next record to deliver in each partition. A time in the future means {@link Start#now}.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException with {@link Reason#REJECTED} if the group has consumers.
+     * @throws IllegalArgumentException if a sequence lies beyond the end of a partition.
+     */
+    public void reset(final Start start) throws InterruptedException
+    {
+        reset(IntStream.range(0, topic.partitions()), start);
+    }
+
+    /**
+     * Like {@link #reset(Start)}, for one partition.
+     *
+     * @throws InterruptedException if this thread is interrupted.
+     */
+    public void reset(final int partition, final Start start) throws InterruptedException
+    {
+        reset(IntStream.of(topic.checked(partition)), start);
+    }
+
+    private void reset(final IntStream partitions, final Start start) throws InterruptedException
+    {
+        Objects.requireNonNull(start, "start must not be null");
+        runIfIdle("reset", partitions.mapToObj(partition -> resetStep(partition, start)).toArray(Op[]::new));
+    }
+
+    private Op resetStep(final int partition, final Start start)
+    {
+        final long offset = firstOffset(partition, start);
+        final long end = start.kind() == Start.Kind.SEQUENCE ? topic.offsetOf(partition, Start.now()) : offset;
+        if (offset > end)
+        {
+            throw new IllegalArgumentException("the next record of partition " + partition + " will be " + end +
+                ", so a reset to " + offset + " would skip records that do not exist yet");
+        }
+        return keys.putOffset(partition, offset);
+    }
+
+    /**
+     * Deletes the group's offsets.
+     *
+     * @return false if there is no such group.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException with {@link Reason#REJECTED} if the group has consumers.
+     */
+    public boolean delete() throws InterruptedException
+    {
+        return runIfIdle("delete", Op.delete(keys.offsets())).results().get(0).count() > 0;
+    }
+
+    private TxnResult runIfIdle(final String verb, final Op... steps) throws InterruptedException
+    {
+        final String action = verb + " " + this;
+        try (Store store = Store.on(topic.groupsLog()))
+        {
+            final TxnResult result = Futures.await(store.commit(Txn.when(isEmpty(keys.live()), isEmpty(keys.holds()))
+                .then(steps).otherwise(Op.list(keys.holds()))), action);
+            if (!result.succeeded())
+            {
+                throw new SynodException(Reason.REJECTED, "cannot " + action + (result.results().get(0).count() > 0 ?
+                    " while a prepared transaction holds one of its offsets: finish that transaction first" :
+                    " while it has consumers: close them, or wait until the leases of dead ones have expired"));
+            }
+            return result;
+        }
+    }
+
+    private static Condition isEmpty(final KeyRange range)
+    {
+        return Condition.of(range, Condition.Property.VERSION, Condition.Relation.EQUAL, 0);
+    }
+
+    /** Stores the start for all partitions at once, so that it does not depend on when a consumer claims them. */
+    void createIfAbsent(final Start start) throws InterruptedException
+    {
+        final String action = "join " + this;
+        try (Store store = Store.on(topic.groupsLog()))
+        {
+            final Set<String> stored = Futures.await(store.list(keys.offsets()), action).stream()
+                .map(KeyValue::key).collect(Collectors.toSet());
+            final Op[] steps = IntStream.range(0, topic.partitions())
+                .filter(partition -> !stored.contains(keys.offset(partition)))
+                .mapToObj(partition -> Txn.when(Condition.isMissing(keys.offset(partition)))
+                    .then(keys.putOffset(partition, firstOffset(partition, start))))
+                .toArray(Op[]::new);
+            if (steps.length > 0)
+            {
+                Futures.await(store.commit(Txn.of(steps)), action);
+            }
+        }
+    }
+
+    /** An empty partition gets an exact offset, so that the group notices if retention deletes its first records. */
+    private long firstOffset(final int partition, final Start start)
+    {
+        final long offset = topic.offsetOf(partition, start);
+        return offset == GroupKeys.BEGINNING && topic.offsetOf(partition, Start.now()) == 1 ? 1 : offset;
+    }
+
+    @Override
+    public String toString()
+    {
+        return "the group '" + keys.group() + "' of " + topic;
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/** Waiting for the cluster, and the failures that result. */
+final class Futures
+{
+    /** The limit of a blocking request, as for {@link OrderedLog#subscribe(Start, CommandHandler)}. */
+    private static final long TIMEOUT_S = 30;
+
+    private Futures()
+    {
+    }
+
+    static <T> T await(final CompletableFuture<T> future, final String action) throws InterruptedException
+    {
+        try
+        {
+            return future.get(TIMEOUT_S, TimeUnit.SECONDS);
+        }
+        catch (final ExecutionException ex)
+        {
+            throw failure(action, ex);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw new SynodException(Reason.TIMED_OUT, "cannot " + action + ": no result within " + TIMEOUT_S +
+                " s. Check the cluster with 'synod doctor'", ex);
+        }
+    }
+
+    static SynodException failure(final String action, final Throwable thrown)
+    {
+        final Throwable cause = causeOf(thrown);
+        return new SynodException(reasonOf(cause), "cannot " + action + ": " + cause.getMessage(), cause);
+    }
+
+    static Reason reasonOf(final Throwable thrown)
+    {
+        return SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(Reason.FAULTED);
+    }
+
+    static Throwable causeOf(final Throwable thrown)
+    {
+        final boolean isWrapper = thrown instanceof ExecutionException || thrown instanceof CompletionException;
+        return isWrapper && thrown.getCause() != null ? causeOf(thrown.getCause()) : thrown;
+    }
+
+    /** The results in order. Fails if any fails, but only after all have completed. */
+    static <T> CompletableFuture<List<T>> all(final List<CompletableFuture<T>> futures)
+    {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+            .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    }
+}

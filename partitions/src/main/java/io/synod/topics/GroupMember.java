@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.recipes.LiveKeys;
+import io.synod.store.Condition;
+import io.synod.store.HeldLease;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+import io.synod.store.OpResult;
+import io.synod.store.Refusal;
+import io.synod.store.Store;
+import io.synod.store.StoreException;
+import io.synod.store.Txn;
+import io.synod.store.TxnResult;
+import io.synod.topics.format.GroupKeys;
+
+/**
+ * A consumer's part in its group: it holds a lease, and claims and releases partitions. The polling thread calls
+ * {@link #work}, which never blocks and has at most one request in flight. The store's thread renews the lease,
+ * commits offsets and watches for a stalled application.
+ * <p>
+ * If the outcome of a request is unknown, the member ends its lease and joins again. That deletes all its keys, so it
+ * never has to find out which of them exist.
+ */
+final class GroupMember
+{
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long WATCHDOG_MS = 250;
+    private static final long LAST_COMMIT_S = 5;
+
+    private final Topic topic;
+    private final Store store;
+    private final GroupKeys keys;
+    private final Offsets offsets;
+    private final ConsumerOptions options;
+    private final Readers<?> readers;
+    private final LiveKeys live;
+    private final List<Future<?>> timers = new ArrayList<>();
+    private volatile HeldLease lease;
+    private volatile boolean isRebalanceDue;
+
+    /** Completes with what the polling thread does next; null if no request is in flight. */
+    private CompletableFuture<Runnable> request;
+    private long notBeforeNs;
+
+    // These belong to the store's thread.
+    private CompletableFuture<Void> periodicCommit = CompletableFuture.completedFuture(null);
+    private long seenProgress;
+    private long seenProgressNs;
+
+    /** Takes ownership of the store. */
+    GroupMember(final Topic topic, final Store store, final ConsumerOptions options, final Readers<?> readers)
+    {
+        this.topic = topic;
+        this.store = store;
+        this.options = options;
+        this.readers = readers;
+        keys = new GroupKeys(options.group().orElseThrow());
+        offsets = new Offsets(store, keys);
+        notBeforeNs = nowNs();
+        seenProgressNs = notBeforeNs;
+        live = LiveKeys.of(store, keys.live(), changes ->
+        {
+            isRebalanceDue = true;
+            readers.wake();
+        });
+        repeat(this::checkProgress, WATCHDOG_MS);
+        options.commitInterval().ifPresent(interval -> repeat(this::commitPeriodically, interval.toMillis()));
+    }
+
+    private void repeat(final Runnable task, final long intervalMs)
+    {
+        timers.add(store.executor().scheduleWithFixedDelay(task, intervalMs, intervalMs, TimeUnit.MILLISECONDS));
+    }
+
+    private long nowNs()
+    {
+        return store.clock().nanoTime();
+    }
+
+    CompletableFuture<Void> commit()
+    {
+        return offsets.commitPositions(readers.assignments());
+    }
+
+    void work()
+    {
+        if (lease != null && !lease.isHeld())
+        {
+            abandonLease();
+        }
+        if (request != null && request.isDone())
+        {
+            final Runnable next = request.join();
+            request = null;
+            next.run();
+        }
+        if (request != null || (lease != null && !isRebalanceDue) || nowNs() - notBeforeNs < 0)
+        {
+            return;
+        }
+        if (lease == null)
+        {
+            send(store.newLease(options.lease()), this::register);
+        }
+        else
+        {
+            isRebalanceDue = false;
+            rebalance();
+        }
+    }
+
+    private <R> void send(final CompletableFuture<R> sent, final Consumer<R> onResult)
+    {
+        request = sent.handle((result, ex) -> ex == null ? () -> onResult.accept(result) : () -> onFailure(ex));
+        final Future<?> unused = request.thenRun(readers::wake);
+    }
+
+    private void onFailure(final Throwable thrown)
+    {
+        notBeforeNs = nowNs() + RETRY_NS;
+        abandonLease();
+        final boolean isLeaseOver =
+            Futures.causeOf(thrown) instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE;
+        if (!isLeaseOver && !Futures.reasonOf(thrown).isTransient())
+        {
+            throw Futures.failure("consume " + topic + " in the group '" + keys.group() + "'", thrown);
+        }
+    }
+
+    private void abandonLease()
+    {
+        final HeldLease ended = lease;
+        lease = null;
+        request = null;
+        if (ended != null)
+        {
+            ended.close();
+        }
+        readers.revoke(readers.assignments());
+    }
+
+    private void register(final HeldLease granted)
+    {
+        lease = granted;
+        granted.addListener(readers::wake);
+        send(store.put(keys.consumerPrefix() + granted.id(), name(), granted), revision -> isRebalanceDue = true);
+    }
+
+    private byte[] name()
+    {
+        return options.name().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void rebalance()
+    {
+        final SortedMap<String, KeyValue> view = live.all();
+        final List<Long> consumers = view.values().stream().filter(each -> each.key().startsWith(keys.consumerPrefix()))
+            .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::lease).distinct().toList();
+        final long self = lease.id();
+        if (!consumers.contains(self))
+        {
+            return;
+        }
+
+        final long[] owners = new long[topic.partitions()];
+        Arrays.setAll(owners, partition -> Optional.ofNullable(view.get(keys.owner(partition))).map(KeyValue::lease)
+            .filter(owner -> owner != self).orElse(Shares.NOBODY));
+        // The view may lag behind this member's own requests.
+        final List<Assignment> held = readers.assignments();
+        held.forEach(each -> owners[each.partition()] = self);
+
+        final long[] targets = Shares.targets(consumers, owners);
+        final List<Assignment> excess = held.stream().filter(each -> targets[each.partition()] != self).toList();
+        final List<Integer> free = IntStream.range(0, owners.length)
+            .filter(partition -> targets[partition] == self && owners[partition] == Shares.NOBODY).boxed().toList();
+        if (!excess.isEmpty())
+        {
+            release(excess);
+        }
+        else if (!free.isEmpty())
+        {
+            send(store.commit(Txn.of(free.stream().map(this::claim).toArray(Op[]::new))),
+                result -> onClaimed(free, result));
+        }
+    }
+
+    private Op claim(final int partition)
+    {
+        return Txn.when(Condition.isMissing(keys.owner(partition)), Condition.isMissing(keys.hold(partition)))
+            .then(Op.put(keys.owner(partition), name()).withLease(lease), Op.get(keys.offset(partition)));
+    }
+
+    private void onClaimed(final List<Integer> partitions, final TxnResult result)
+    {
+        final List<Assignment> gained = new ArrayList<>();
+        try
+        {
+            for (int index = 0; index < partitions.size(); index++)
+            {
+                final OpResult claim = result.results().get(index);
+                if (claim.succeeded())
+                {
+                    final long offset = claim.results().get(1).key().map(GroupKeys::offsetOf).orElseThrow(() ->
+                        new SynodException(Reason.REJECTED, "the group was deleted: open a new consumer"));
+                    gained.add(new Assignment(partitions.get(index), offset, offsets, lease, result.revision()));
+                }
+            }
+        }
+        catch (final SynodException ex)
+        {
+            onFailure(ex);
+            return;
+        }
+        readers.assign(gained);
+        isRebalanceDue = true;
+        if (gained.size() < partitions.size())
+        {
+            notBeforeNs = nowNs() + RETRY_NS;
+        }
+    }
+
+    private void release(final List<Assignment> assignments)
+    {
+        boolean isCommitDue = false;
+        try
+        {
+            readers.revoke(assignments);
+            isCommitDue = options.commitInterval().isPresent();
+        }
+        finally
+        {
+            final List<Op> steps = new ArrayList<>();
+            for (final Assignment each : assignments)
+            {
+                final Op delete = Op.delete(keys.owner(each.partition()));
+                steps.add(isCommitDue ? Txn.when(each.fence()).then(each.offsetStep(each.nextSequence()), delete) :
+                    Txn.when(each.fence()).then(delete));
+            }
+            send(store.commit(Txn.of(steps.toArray(Op[]::new))), result -> isRebalanceDue = true);
+        }
+    }
+
+    /** A commit that fails is repeated at the next interval. */
+    private void commitPeriodically()
+    {
+        if (periodicCommit.isDone())
+        {
+            periodicCommit = offsets.commitPositions(
+                readers.assignments().stream().filter(each -> !each.isCommitted() && each.isHeld()).toList());
+        }
+    }
+
+    private void checkProgress()
+    {
+        final long nowNs = nowNs();
+        final long progress = readers.progress();
+        final HeldLease current = lease;
+        if (progress != seenProgress)
+        {
+            seenProgress = progress;
+            seenProgressNs = nowNs;
+        }
+        else if (nowNs - seenProgressNs > options.maxPollInterval().toNanos() && current != null && current.isHeld())
+        {
+            current.close();
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " has left " +
+                "the group '" + keys.group() + "', because it was not polled or its handler did not return for " +
+                options.maxPollInterval().toSeconds() + " s. If that is normal, raise maxPollInterval");
+        }
+    }
+
+    /** Commits for the last time, and leaves the group. */
+    void close()
+    {
+        try (store; live)
+        {
+            timers.forEach(timer -> timer.cancel(false));
+            final List<Assignment> held = readers.assignments();
+            readers.revoke(held);
+            if (options.commitInterval().isPresent())
+            {
+                awaitLastCommit(held.stream().filter(each -> !each.isCommitted()).toList());
+            }
+        }
+    }
+
+    private void awaitLastCommit(final List<Assignment> assignments)
+    {
+        final Throwable failure = offsets.commitPositions(assignments).orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS)
+            .handle((done, ex) -> ex).join();
+        if (failure != null && Futures.reasonOf(failure) != Reason.NO_SUCH_LOG)
+        {
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " has closed " +
+                "without its last commit, so the group '" + keys.group() + "' may receive some records again: " +
+                Futures.causeOf(failure));
+        }
+    }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.synod.Codec;
+import io.synod.OrderedLog;
+import io.synod.topics.format.RecordFormat;
+
+/**
+ * Sends records to a topic. Any thread may call it. Records are pipelined: for throughput, send many before you wait
+ * for their futures.
+ * <p>
+ * <b>Order.</b> Records with the same key go to the same partition, in the order of the calls. Records without a key
+ * go to the partitions in turn. A record is stored once, even if a failover makes the client resend it.
+ * <p>
+ * <b>Failures, timeouts and callbacks</b> are as for {@link OrderedLog#append(byte[])}. A failed record does not
+ * cancel later ones. If the codec fails, nothing is sent, and the future fails with {@link IllegalArgumentException}.
+ *
+ * @param <T> the type of the values.
+ */
+public final class Producer<T>
+{
+    private final Topic topic;
+    private final Codec<T> codec;
+    private final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
+
+    Producer(final Topic topic, final Codec<T> codec)
+    {
+        this.topic = topic;
+        this.codec = codec;
+    }
+
+    /**
+     * Sends a record without headers.
+     *
+     * @param key   selects the partition; null for none.
+     * @param value not null.
+     * @return a future that completes when the record is committed.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    public CompletableFuture<RecordId> send(final String key, final T value) throws InterruptedException
+    {
+        return send(key, value, Map.of());
+    }
+
+    /**
+     * Like {@link #send(String, Object)}, with headers.
+     *
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    public CompletableFuture<RecordId> send(final String key, final T value, final Map<String, String> headers)
+        throws InterruptedException
+    {
+        return sendBinary(key == null ? null : RecordFormat.utf8(key), value, headers);
+    }
+
+    /**
+     * Like {@link #send(String, Object, Map)}, with a key that is not text.
+     *
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    public CompletableFuture<RecordId> sendBinary(final byte[] key, final T value, final Map<String, String> headers)
+        throws InterruptedException
+    {
+        final EncodedRecord record;
+        try
+        {
+            record = encodeBinary(key, value, headers);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            if (ex.getCause() instanceof InterruptedException interrupt && Thread.interrupted())
+            {
+                throw interrupt;
+            }
+            return CompletableFuture.failedFuture(ex);
+        }
+        final int partition = record.partition();
+        return topic.partitionLog(partition).append(record.command())
+            .thenApply(sequence -> new RecordId(partition, sequence));
+    }
+
+    /**
+     * Encodes a record and selects its partition, but does not send it. Use this to append records in a transaction.
+     *
+     * @param key selects the partition; null for none.
+     * @throws IllegalArgumentException if the codec fails, or the key or a header is not valid Unicode.
+     */
+    public EncodedRecord encode(final String key, final T value, final Map<String, String> headers)
+    {
+        return encodeBinary(key == null ? null : RecordFormat.utf8(key), value, headers);
+    }
+
+    /** Like {@link #encode}, with a key that is not text. */
+    public EncodedRecord encodeBinary(final byte[] key, final T value, final Map<String, String> headers)
+    {
+        Objects.requireNonNull(value, "value must not be null");
+        Objects.requireNonNull(headers, "headers must not be null");
+        final byte[] command = RecordFormat.encode(key, headers, bytesOf(value));
+        final int partition =
+            key == null ? Math.floorMod(turn.getAndIncrement(), topic.partitions()) : topic.partitionOf(key);
+        return new EncodedRecord(topic.name(), partition, command);
+    }
+
+    private byte[] bytesOf(final T value)
+    {
+        try
+        {
+            return Objects.requireNonNull(codec.encode(value), "the codec returned null");
+        }
+        catch (final Exception ex)
+        {
+            if (ex instanceof InterruptedException)
+            {
+                Thread.currentThread().interrupt();
+            }
+            throw new IllegalArgumentException(
+                "a " + value.getClass().getName() + " cannot be encoded, so it was not sent: " + ex, ex);
+        }
+    }
+}

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * Delivers the records of a topic to a handler when it is polled. Open one with {@link Topic#consumer}. For a thread
+ * that polls for you, see {@link TopicListener}.
+ * <pre>{@code
+ * try (TopicConsumer consumer = topic.consumer(ConsumerOptions.group("billing"), Codec.utf8(), this::bill))
+ * {
+ *     while (isRunning)
+ *     {
+ *         consumer.poll(100, Duration.ofSeconds(1));
+ *     }
+ * }
+ * }</pre>
+ * <b>Guarantees.</b> A group receives each record at least once, and the records of a partition in order. A record
+ * counts as processed when its handler has returned. If a consumer dies, the next owner of its partitions repeats the
+ * records since the last commit. If a consumer joins or closes, no record is repeated. A consumer that was paused for
+ * longer than its lease finishes the record that it was handling, and the cluster rejects its commits.
+ * <p>
+ * <b>Threads.</b> One thread at a time polls, and runs the handler. Any thread may call the other methods.
+ */
+public final class TopicConsumer implements AutoCloseable
+{
+    /** Nothing wakes the polling thread when a rejected claim is due again. */
+    private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Topic topic;
+    private final Readers<?> readers;
+    /** Null without a group. */
+    private final GroupMember member;
+    /** Held while the consumer works, but not while it sleeps. */
+    private final ReentrantLock lock = new ReentrantLock();
+    private boolean isReleased;
+
+    TopicConsumer(final Topic topic, final Readers<?> readers, final GroupMember member)
+    {
+        this.topic = topic;
+        this.readers = readers;
+        this.member = member;
+    }
+
+    /**
+     * Delivers the next records, and sleeps until there is one. Partitions move only at the start of a poll, so choose
+     * a limit that the handler finishes in a few seconds. If the handler throws, the exception reaches the caller, and
+     * a later poll delivers the same record again. A failover or an unreachable cluster is no failure.
+     *
+     * @param limit   the maximum number of records to deliver, at least 1.
+     * @param timeout how long to wait for the first record; zero does not wait.
+     * @return the number of records delivered; 0 if the timeout expired.
+     * @throws InterruptedException if this thread is interrupted. The consumer stays usable.
+     * @throws PartitionException if the next record of a partition was deleted or cannot be decoded. Nothing is
+     *         skipped, and later polls still deliver the other partitions.
+     * @throws SynodException if the consumer or its client is closed, the topic was dropped, or the credentials lack a
+     *         right. A consumer in a group needs {@code read} and {@code append}.
+     */
+    public int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        if (limit < 1)
+        {
+            throw new IllegalArgumentException("limit=" + limit + " must be >= 1");
+        }
+        if (lock.isHeldByCurrentThread())
+        {
+            throw new SynodException(Reason.MISUSE, "a handler must not poll its own consumer");
+        }
+        final long timeoutNs = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        final long startNs = System.nanoTime();
+        while (true)
+        {
+            final long leftNs;
+            final List<Subscription> subscriptions;
+            lock.lockInterruptibly();
+            try
+            {
+                final int delivered = step(limit);
+                leftNs = timeoutNs - (System.nanoTime() - startNs);
+                if (delivered > 0 || leftNs <= 0)
+                {
+                    return delivered;
+                }
+                subscriptions = readers.subscriptions();
+            }
+            finally
+            {
+                unlock();
+            }
+            readers.await(subscriptions, Math.min(leftNs, MAX_SLEEP_NS));
+        }
+    }
+
+    private int step(final int limit)
+    {
+        readers.onPoll();
+        if (readers.isStopped())
+        {
+            throw new SynodException(Reason.CLOSED, "the consumer was closed");
+        }
+        if (member != null)
+        {
+            member.work();
+        }
+        return readers.poll(limit);
+    }
+
+    /** Finishes a close that a callback or another thread has begun. */
+    private void unlock()
+    {
+        try
+        {
+            if (readers.isStopped() && !isReleased)
+            {
+                isReleased = true;
+                if (member == null)
+                {
+                    readers.revoke(readers.assignments());
+                }
+                else
+                {
+                    member.close();
+                }
+            }
+        }
+        finally
+        {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Commits the offsets after all records whose handler has returned.
+     *
+     * @return a future that fails with {@link Reason#LOCK_LOST} if the consumer no longer owns one of its partitions.
+     *         The offsets of the others are stored.
+     * @throws SynodException if the consumer has no group.
+     */
+    public CompletableFuture<Void> commit()
+    {
+        if (member == null)
+        {
+            throw Offsets.noGroup();
+        }
+        final CompletableFuture<Void> committed = member.commit();
+        return readers.isStopped() && readers.assignments().isEmpty() ?
+            CompletableFuture.failedFuture(new SynodException(Reason.CLOSED, "the consumer was closed")) : committed;
+    }
+
+    /** Returns the partitions that the consumer had at its last poll, in ascending order. */
+    public List<Assignment> assignments()
+    {
+        return readers.assignments();
+    }
+
+    /** Returns the assignment of a partition; empty if the consumer did not have it at its last poll. */
+    public Optional<Assignment> assignment(final int partition)
+    {
+        return assignments().stream().filter(each -> each.partition() == partition).findFirst();
+    }
+
+    /** Returns the topic. */
+    public Topic topic()
+    {
+        return topic;
+    }
+
+    boolean hasCallbackFailed()
+    {
+        return readers.hasCallbackFailed();
+    }
+
+    /** Leaves the rest of a close to the polling thread. */
+    void stop()
+    {
+        readers.stop();
+    }
+
+    /** Returns whether {@link #close} was called. */
+    public boolean isClosed()
+    {
+        return readers.isStopped();
+    }
+
+    /**
+     * Stops after the current record, commits unless commits are manual, and hands the partitions to the other
+     * consumers. It waits for a running handler, and for at most 6 seconds for the cluster. If a callback calls it, the
+     * consumer closes at the end of that poll. Close the consumer before its client.
+     */
+    @Override
+    public void close()
+    {
+        readers.stop();
+        if (!lock.isHeldByCurrentThread())
+        {
+            lock.lock();
+            unlock();
+        }
+    }
+}

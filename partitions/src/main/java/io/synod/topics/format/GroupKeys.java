@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics.format;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+
+/**
+ * The keys of one consumer group, in the store of its topic.
+ * <pre>
+ * offsets/GROUP/PARTITION       the next sequence to process, in decimal; 0 for the oldest retained record
+ * live/GROUP/consumers/LEASE    a consumer's name; has its lease
+ * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
+ * holds/GROUP/PARTITION         any value. While it exists, no consumer can claim the partition
+ * </pre>
+ * A hold lets a prepared transaction commit an offset after its consumer has died.
+ */
+public record GroupKeys(String group)
+{
+    public static final String OFFSETS = "offsets/";
+    public static final String LIVE = "live/";
+    public static final String HOLDS = "holds/";
+    /** The offset that stands for the oldest retained record. */
+    public static final long BEGINNING = 0;
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    /** Throws {@link IllegalArgumentException} for an invalid name. */
+    public GroupKeys
+    {
+        if (!isName(Objects.requireNonNull(group, "group must not be null")))
+        {
+            throw new IllegalArgumentException("the name of a consumer group must be 1 to 64 ASCII letters, " +
+                "digits, '.', '_' or '-', and start with a letter or digit");
+        }
+    }
+
+    public static boolean isName(final String name)
+    {
+        return NAME.matcher(name).matches();
+    }
+
+    public KeyRange offsets()
+    {
+        return KeyRange.prefix(OFFSETS + group + "/");
+    }
+
+    public String offset(final int partition)
+    {
+        return OFFSETS + group + "/" + partition;
+    }
+
+    /** The consumers and the owners. */
+    public KeyRange live()
+    {
+        return KeyRange.prefix(LIVE + group + "/");
+    }
+
+    public String consumerPrefix()
+    {
+        return LIVE + group + "/consumers/";
+    }
+
+    public String owner(final int partition)
+    {
+        return LIVE + group + "/owners/" + partition;
+    }
+
+    public KeyRange holds()
+    {
+        return KeyRange.prefix(HOLDS + group + "/");
+    }
+
+    public String hold(final int partition)
+    {
+        return HOLDS + group + "/" + partition;
+    }
+
+    /** The step that stores an offset. It is not fenced. */
+    public Op putOffset(final int partition, final long nextSequence)
+    {
+        return Op.put(offset(partition), Long.toString(nextSequence).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * Reads an offset.
+     *
+     * @throws SynodException if something else was written to the key.
+     */
+    public static long offsetOf(final KeyValue offset)
+    {
+        try
+        {
+            final long sequence = Long.parseLong(offset.text());
+            if (sequence >= BEGINNING)
+            {
+                return sequence;
+            }
+            throw new NumberFormatException("negative");
+        }
+        catch (final NumberFormatException ex)
+        {
+            throw new SynodException(
+                Reason.UNDECODABLE, "the key " + offset.key() + " does not contain an offset: reset the group", ex);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics.format;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+
+/**
+ * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}.
+ * <p>
+ * The topic exists exactly when {@code t/0} does, so that log is created first and dropped first. It has the number
+ * of partitions as a property, and its options are the template for the others. The others have its id as a property,
+ * which tells them from the remains of an earlier topic with the same name.
+ */
+public record TopicLogs(String topic)
+{
+    public static final int MAX_PARTITIONS = 1024;
+
+    private static final String PARTITIONS = "topic.partitions";
+    private static final String TOPIC_ID = "topic.id";
+    private static final String GROUPS = "/groups";
+    private static final String FIRST = "/0";
+    private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - GROUPS.length();
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*(/[A-Za-z0-9][\\w.-]*)*");
+    private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,3}");
+
+    /** Throws {@link IllegalArgumentException} for an invalid name. */
+    public TopicLogs
+    {
+        Objects.requireNonNull(topic, "the name of a topic must not be null");
+        if (topic.length() > MAX_NAME_LENGTH || !NAME.matcher(topic).matches())
+        {
+            throw new IllegalArgumentException("the name of a topic must be 1 to " + MAX_NAME_LENGTH + " ASCII " +
+                "letters, digits, '.', '_', '-' or '/', and each part between slashes must start with a letter " +
+                "or digit");
+        }
+    }
+
+    /** The logs of the topic whose first partition this is; empty for any other log. */
+    public static Optional<TopicLogs> startingWith(final LogInfo log)
+    {
+        final int length = log.name().length() - FIRST.length();
+        return log.name().endsWith(FIRST) && length <= MAX_NAME_LENGTH && partitionsOf(log) > 0 ?
+            Optional.of(new TopicLogs(log.name().substring(0, length))) : Optional.empty();
+    }
+
+    /** The logs of the topic whose consumer groups are in this log; empty for any other log. */
+    public static Optional<TopicLogs> withGroupsIn(final String log, final LogOptions options)
+    {
+        return log.endsWith(GROUPS) && options.property(TOPIC_ID).isPresent() ?
+            Optional.of(new TopicLogs(log.substring(0, log.length() - GROUPS.length()))) : Optional.empty();
+    }
+
+    /** The number of partitions of the log's topic; 0 if the log is not a partition. */
+    public static int partitionsOf(final LogInfo log)
+    {
+        return log.options().property(PARTITIONS).filter(COUNT.asMatchPredicate()).map(Integer::parseInt)
+            .filter(count -> count <= MAX_PARTITIONS).orElse(0);
+    }
+
+    public String prefix()
+    {
+        return topic + "/";
+    }
+
+    public String partition(final int partition)
+    {
+        return prefix() + partition;
+    }
+
+    public String groups()
+    {
+        return topic + GROUPS;
+    }
+
+    public static LogOptions firstOptions(final LogOptions options, final int partitions)
+    {
+        return options.withProperty(PARTITIONS, Integer.toString(partitions));
+    }
+
+    /** The names and options of all logs but the first. */
+    public Map<String, LogOptions> others(final LogInfo first)
+    {
+        final String id = Integer.toString(first.id());
+        final LogOptions options = first.options().withProperty(TOPIC_ID, id);
+        final Map<String, LogOptions> others = new LinkedHashMap<>();
+        IntStream.range(1, partitionsOf(first)).forEach(partition -> others.put(partition(partition), options));
+        others.put(groups(), LogOptions.defaults().withReplicas(options.replicas()).withMachine("store")
+            .withRetentionBytes(0).withProperty(TOPIC_ID, id));
+        return others;
+    }
+
+    /** Whether the log is one of the {@link #others} of this topic, or of an earlier one with its name. */
+    public boolean isOther(final LogInfo log)
+    {
+        return log.name().startsWith(prefix()) && log.name().indexOf('/', prefix().length()) < 0 &&
+            log.options().property(TOPIC_ID).isPresent();
+    }
+
+    public static boolean belongsTo(final LogInfo other, final LogInfo first)
+    {
+        return other.options().property(TOPIC_ID).equals(Optional.of(Integer.toString(first.id())));
+    }
+}

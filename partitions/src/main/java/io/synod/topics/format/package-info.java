@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What topics store in the cluster: the names and properties of their logs, the bytes of a record, and the keys of a
+ * consumer group. Stored data must stay readable.
+ *
+ * <p>May import {@code io.synod} and {@code io.synod.store}.
+ */
+@Internal
+package io.synod.topics.format;
+
+import io.synod.annotation.Internal;
