@@ -10,14 +10,14 @@
     </parent>
     <artifactId>synod-simulator</artifactId>
     <name>Synod: simulator</name>
-    <description>Tests of programs and state machines on Synod: a cluster in virtual time with faults, a cluster of processes, and a checker of linearizability</description>
+    <description>Tests of programs and state machines on Synod: a cluster in virtual time with faults, a cluster of processes, and checkers of linearizability and serializability</description>
 
     <properties>
         <synod.moduleName>io.synod.simulator</synod.moduleName>
         <synod.nothingAlone>false</synod.nothingAlone>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
-        <synod.publicSources>io/synod/simulation/*.java,io/synod/processes/*.java,io/synod/testing/*.java,io/synod/linearizability/*.java,io/synod/simulator/ProgramLog.java,io/synod/simulator/Fault.java</synod.publicSources>
+        <synod.publicSources>io/synod/simulation/*.java,io/synod/processes/*.java,io/synod/testing/*.java,io/synod/linearizability/*.java,io/synod/serializability/*.java,io/synod/simulator/ProgramLog.java,io/synod/simulator/Fault.java</synod.publicSources>
         <synod.links>${synod.linkCore},${synod.linkNode}</synod.links>
     </properties>
 
@@ -37,6 +37,11 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-node</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.postgresql</groupId>
+            <artifactId>postgresql</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>de.hhu.stups</groupId>

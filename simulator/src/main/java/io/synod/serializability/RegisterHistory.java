@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.serializability;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.synod.serializability.Anomaly.Kind;
+import io.synod.serializability.RecordedTransaction.Outcome;
+
+/**
+ * A key that is overwritten. Only part of the order of its versions is known: the initial state is first, a write
+ * follows what its transaction read, and in real time it follows all versions that were known before it started.
+ */
+final class RegisterHistory extends KeyHistory
+{
+    RegisterHistory(final long key, final Findings findings, final BitSet committed)
+    {
+        super(key, findings, committed);
+    }
+
+    @Override
+    void onRead(final int reader, final List<Long> result, final Version own)
+    {
+        if (result.size() > 1)
+        {
+            findings.add(Kind.GARBAGE, reading(reader, result) + ", which is a register", reader);
+        }
+        else if (own == null)
+        {
+            final Version found = result.isEmpty() ? initial : observe(reader, result.get(0));
+            if (found != null)
+            {
+                onFound(reader, found);
+            }
+        }
+        else if (!result.equals(List.of(own.value)))
+        {
+            onOwnWriteMissed(reader, result);
+        }
+    }
+
+    @Override
+    void addOrder(final DependencyGraph graph)
+    {
+        final List<Version> installed = installed();
+        final Set<Version> ordered = new HashSet<>();
+        for (final Version version : installed)
+        {
+            for (final int reader : version.readers)
+            {
+                final Version next = lastWriteOf(reader);
+                if (next != null)
+                {
+                    addSuccession(graph, version, next);
+                    ordered.add(next);
+                }
+            }
+        }
+        installed.stream().filter(version -> !ordered.contains(version))
+            .forEach(version -> addSuccession(graph, initial, version));
+    }
+
+    /** A version took effect at some time from {@code start} to {@code end}. */
+    private record Span(Version version, long start, long end)
+    {
+    }
+
+    @Override
+    void addRealTimeOrder(final DependencyGraph graph)
+    {
+        final List<Span> byStart = installed().stream().map(this::spanOf).toList();
+        final List<Span> byEnd = byStart.stream().sorted(Comparator.comparingLong(Span::end)).toList();
+        int endedCount = 0;
+        long latestStart = Long.MIN_VALUE;
+        for (final Span later : byStart)
+        {
+            while (byEnd.get(endedCount).end() < later.start())
+            {
+                latestStart = Math.max(latestStart, byEnd.get(endedCount++).start());
+            }
+            // A version that ended before latestStart precedes this one through another.
+            for (int i = endedCount - 1; i >= 0 && byEnd.get(i).end() >= latestStart; i--)
+            {
+                for (final int reader : byEnd.get(i).version().readers)
+                {
+                    graph.add(
+                        reader, later.version().writer, DependencyGraph.READ_WRITE | DependencyGraph.REAL_TIME, key);
+                }
+            }
+        }
+    }
+
+    private Span spanOf(final Version version)
+    {
+        final RecordedTransaction writer = findings.history().get(version.writer);
+        long end = writer.outcome() == Outcome.COMMITTED ? writer.endedAt() : Long.MAX_VALUE;
+        for (final int reader : version.readers)
+        {
+            end = Math.min(end, findings.history().get(reader).endedAt());
+        }
+        return new Span(version, writer.startedAt(), Math.max(end, writer.startedAt()));
+    }
+
+    /** The last write of each committed transaction, in the order in which the transactions started. */
+    private List<Version> installed()
+    {
+        return versions.values().stream().filter(each -> !each.isIntermediate && committed.get(each.writer)).toList();
+    }
+}
