@@ -320,6 +320,19 @@
         <field name="unknownSecretPeers" id="3" type="int64" description="Bits of the peers that seem to use a secret that it lacks"/>
     </sbe:message>
 
+    <sbe:message name="NamedLogsStatus" id="50" description="Before a Status of log 0, if the member hosts named logs">
+        <field name="nonce" id="1" type="int64" description="Of the query"/>
+        <field name="commands" id="2" type="int64" description="Received from clients, by all open replicas"/>
+        <field name="bytes" id="3" type="int64" description="Of their journals and snapshots"/>
+        <field name="logs" id="4" type="int32" description="In this member's catalog"/>
+        <field name="moving" id="5" type="int32" description="Logs that are being created or moved"/>
+        <field name="replicas" id="6" type="int32" description="On this member"/>
+        <field name="leaders" id="7" type="int32" description="Of these replicas"/>
+        <field name="troubled" id="8" type="int32" description="Logs that need attention, listed or not"/>
+        <field name="subscriptions" id="9" type="int32" description="Served to remote clients"/>
+        <data name="notes" id="10" type="body" description="ASCII lines: kind, value, log and text, with spaces between"/>
+    </sbe:message>
+
     <sbe:message name="LinkStatus" id="40" description="Before a Status: the member's link to one peer">
         <field name="nonce" id="1" type="int64" description="Of the query"/>
         <field name="roundTripNs" id="2" type="int64" description="Recent average"/>

@@ -40,6 +40,17 @@ public interface MachineContext
     }
 
     /**
+     * Shows a reader's lag in {@code synod status}, on the status page and in the metrics, while this replica leads.
+     *
+     * @param reader   a short description, such as {@code group billing}.
+     * @param commands how many commands the reader has yet to process; negative to remove the reader.
+     */
+    default void reportLag(final String reader, final long commands)
+    {
+        // Only a node shows lags.
+    }
+
+    /**
      * Registers an action for when this replica closes: the log was dropped or moved, the replica failed, or the node
      * is closing.
      *

@@ -16,6 +16,7 @@ import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 
@@ -67,6 +68,7 @@ public final class AdminRequests
         private String addresses = "";
         private LogStatus log;
         private KeyStatus keys;
+        private NamedLogsStatus namedLogs;
         private final Map<Integer, LinkStatus> links = new TreeMap<>();
         private final List<Alarm> alarms = new ArrayList<>();
     }
@@ -211,6 +213,11 @@ public final class AdminRequests
         partsOf(memberId, repliedNonce).keys = keys;
     }
 
+    void onNamedLogsStatus(final int memberId, final long repliedNonce, final NamedLogsStatus namedLogs)
+    {
+        partsOf(memberId, repliedNonce).namedLogs = namedLogs;
+    }
+
     void onLinkStatus(final int memberId, final long repliedNonce, final LinkStatus link)
     {
         partsOf(memberId, repliedNonce).links.put(link.peerId(), link);
@@ -230,6 +237,7 @@ public final class AdminRequests
         status.members = before.addresses;
         status.log = before.log;
         status.keys = before.keys;
+        status.namedLogs = before.namedLogs;
         status.links.addAll(before.links.values());
         status.alarms = new ArrayList<>(before.alarms);
         final ClusterMembers cluster = members.clusterOf(memberId);

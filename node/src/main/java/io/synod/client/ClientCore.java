@@ -17,6 +17,7 @@ import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SessionEnd;
 import io.synod.transport.client.SnapshotAnswer;
@@ -474,6 +475,12 @@ public final class ClientCore extends MemberCore
     public void onKeyStatus(final int memberId, final long nonce, final KeyStatus keys)
     {
         admin.onKeyStatus(memberId, nonce, keys);
+    }
+
+    @Override
+    public void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus namedLogs)
+    {
+        admin.onNamedLogsStatus(memberId, nonce, namedLogs);
     }
 
     @Override

@@ -63,6 +63,7 @@ public final class Diagnosis
             }
         }
         lookAtDurability();
+        new NamedLogsView(now).look(symptoms);
         return symptoms;
     }
 

@@ -5,6 +5,11 @@ import io.synod.annotation.Internal;
 
 /** Something that is wrong with a cluster. */
 @Internal
-public record Symptom(String found, String means, String remedy)
+public record Symptom(String found, String means, String remedy, String withoutNames)
 {
+    /** For a finding that has no names of logs, which not everybody may see. */
+    public Symptom(final String found, final String means, final String remedy)
+    {
+        this(found, means, remedy, found);
+    }
 }

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.synod.StateTable;
 import io.synod.diagnosis.ClusterLook;
 import io.synod.diagnosis.MemberAnswer;
+import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.StatusWords;
 import io.synod.process.LeaderChange;
 import io.synod.transport.client.LogStatus;
@@ -38,9 +40,14 @@ final class ClusterState
     {
         state.put("changes", changes.stream().map(change ->
             Map.of("timeMs", change.timeMs(), "text", change.text())).toList());
-        state.put("tables", names != PageAccess.Names.SHOWN ? List.of() : tables.get().stream().map(table -> Map.of(
-            "title", table.title(), "columns", table.columns(), "rows", table.rows(), "note", table.note())).toList());
+        state.put("tables", names != PageAccess.Names.SHOWN ? List.of() : toJson(tables.get()));
         return this;
+    }
+
+    private static List<Map<String, Object>> toJson(final List<StateTable> tables)
+    {
+        return tables.stream().map(table -> Map.of(
+            "title", table.title(), "columns", table.columns(), "rows", table.rows(), "note", table.note())).toList();
     }
 
     ClusterState add(final ClusterView view)
@@ -52,8 +59,13 @@ final class ClusterState
             state.put("ageMs", System.currentTimeMillis() - look.timeMs());
             state.put("leader", leader == null ? null : leader.address().memberId());
             state.put("backup", StatusWords.lastBackup(look.now()));
+            final NamedLogsView named = new NamedLogsView(look.now());
+            final boolean isShown = names == PageAccess.Names.SHOWN;
+            state.put("namedLogs", !named.isEnabled() ? List.of() : toJson(
+                Stream.concat(Stream.of(named.members()), named.details().stream().filter(table -> isShown)).toList()));
             state.put("findings", look.symptoms().stream().map(symptom -> Map.of(
-                "found", symptom.found(), "means", symptom.means(), "remedy", symptom.remedy())).toList());
+                "found", isShown ? symptom.found() : symptom.withoutNames(),
+                "means", symptom.means(), "remedy", symptom.remedy())).toList());
             final List<Object> members = new ArrayList<>();
             for (int i = 0; i < look.now().size(); i++)
             {

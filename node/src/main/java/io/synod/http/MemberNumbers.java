@@ -67,6 +67,10 @@ public final class MemberNumbers
             out.add(peer(id), metrics.roundTimes(id));
         }
         addLinks(metrics.links(), out);
+        if (metrics.namedLogs() != null)
+        {
+            NamedLogNumbers.visitTotals(metrics.namedLogs(), out);
+        }
     }
 
     private static Map<String, String> peer(final int id)

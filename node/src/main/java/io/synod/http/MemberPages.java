@@ -22,6 +22,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.NamedLogsStatus;
 
 /**
  * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. It listens
@@ -117,10 +118,11 @@ public final class MemberPages implements AutoCloseable
             case "/" -> sendToKnownHost(exchange, page::send);
             case "/cluster.json" -> sendToKnownHost(exchange, this::sendCluster);
             case "/metrics" -> sendMetrics(exchange);
+            case "/metrics/logs" -> sendToKnownHost(exchange, this::sendLogMetrics);
             case "/livez" -> sendHealth(exchange, problemOfLife());
             case "/readyz" -> sendHealth(exchange, problemOfService());
             default -> PageServer.send(exchange, PageServer.NOT_FOUND, PageServer.TEXT,
-                "not found; the paths are /, /metrics, /livez and /readyz\n");
+                "not found; the paths are /, /metrics, /metrics/logs, /livez and /readyz\n");
         }
     }
 
@@ -151,6 +153,33 @@ public final class MemberPages implements AutoCloseable
         }
     }
 
+    private void sendLogMetrics(final HttpExchange exchange) throws IOException
+    {
+        final NodeProcess shown = process;
+        final NamedLogsStatus status = shown == null ? null : shown.member().metrics().namedLogs();
+        if (status == null)
+        {
+            sendHealth(exchange, "the member is starting, or does not have the option namedLogs=true");
+        }
+        else if (namesFor(exchange, shown) != PageAccess.Names.SHOWN)
+        {
+            PageServer.send(exchange, FORBIDDEN, PageServer.TEXT, "The names of logs need a bearer token from 'synod " +
+                "keys page-token'. Without a key file, they are served only to this machine.\n");
+        }
+        else
+        {
+            final MetricsPage metrics = new MetricsPage();
+            NamedLogNumbers.visitEach(shown.logHost(), status, metrics);
+            PageServer.send(exchange, PageServer.OK, MetricsPage.TYPE, metrics.toString());
+        }
+    }
+
+    private static PageAccess.Names namesFor(final HttpExchange exchange, final NodeProcess shown)
+    {
+        return PageAccess.names(
+            exchange.getRequestHeaders(), exchange.getRemoteAddress().getAddress(), shown.driver().keys());
+    }
+
     private void sendCluster(final HttpExchange exchange) throws IOException
     {
         final NodeProcess shown = process;
@@ -162,9 +191,7 @@ public final class MemberPages implements AutoCloseable
         }
         else
         {
-            final PageAccess.Names names = PageAccess.names(
-                exchange.getRequestHeaders(), exchange.getRemoteAddress().getAddress(), shown.driver().keys());
-            state = new ClusterState(memberId, clusterName, names)
+            state = new ClusterState(memberId, clusterName, namesFor(exchange, shown))
                 .add(shown.leaderChanges(), shown::stateTables).add(cluster.get());
         }
         PageServer.send(exchange, PageServer.OK, "application/json", state.toString());
@@ -207,6 +234,10 @@ public final class MemberPages implements AutoCloseable
         if (metrics.get(Metric.CAUGHT_UP) == 0)
         {
             return "the member has not caught up yet" + RISK;
+        }
+        if (shown.logHost() != null && !shown.logHost().hasCaughtUp())
+        {
+            return "the member's named logs have not caught up yet" + RISK;
         }
         final long awaited = metrics.get(Metric.AWAITED_LINKS);
         return awaited == MemberSet.EMPTY ? null :

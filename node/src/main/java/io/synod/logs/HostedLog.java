@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -47,6 +49,7 @@ public final class HostedLog
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final Map<String, Long> lags = new ConcurrentHashMap<>();
     private volatile MappedJournal journal;
     private volatile Member member;
     private volatile MemberDuty duty;
@@ -222,6 +225,12 @@ public final class HostedLog
     public boolean isLeader()
     {
         return !ended.isDone() && metrics.get(Metric.ROLE) == Role.LEADER.ordinal();
+    }
+
+    /** The lags that the state machine has reported, by reader. It may change the map at any time. */
+    public Map<String, Long> lags()
+    {
+        return lags;
     }
 
     /** The fault that has stopped the replica; null if there is none. */

@@ -22,6 +22,8 @@ import io.synod.journal.StorageFault;
 import io.synod.member.LiveOptions;
 import io.synod.member.Member;
 import io.synod.member.MemberMetrics;
+import io.synod.member.Metric;
+import io.synod.protocol.Ballot;
 import io.synod.transport.aeron.Sleeper;
 
 /**
@@ -31,6 +33,7 @@ import io.synod.transport.aeron.Sleeper;
 public final class LogHost
 {
     private static final long CLOSE_TIMEOUT_S = 60;
+    private static final long START_NS = 30_000_000_000L;
 
     private final HostContext context;
     private final MemberMetrics nodeMetrics;
@@ -43,6 +46,9 @@ public final class LogHost
     private Function<HostedLog, ReplicatedStateMachine> machines;
     private boolean isClosing;
     private volatile LiveOptions options;
+    private final long startNs = System.nanoTime();
+    private volatile boolean isStarted;
+    private volatile boolean hasCaughtUp;
 
     /** Opens nothing yet. The metrics are those of log 0. */
     public LogHost(final HostContext context, final MemberMetrics nodeMetrics, final Sleeper replicaThread)
@@ -82,6 +88,7 @@ public final class LogHost
             {
                 startStored(id);
             }
+            isStarted = true;
         }
         catch (final IOException ex)
         {
@@ -205,6 +212,22 @@ public final class LogHost
     public HostedLog log(final int id)
     {
         return logs.get(id);
+    }
+
+    /**
+     * Whether the replicas have caught up since the node started. Failed replicas do not count, and after half a minute
+     * neither do those without a leader: one log without a majority must not keep the node from being ready.
+     */
+    public boolean hasCaughtUp()
+    {
+        if (!hasCaughtUp)
+        {
+            final boolean isEarly = System.nanoTime() - startNs < START_NS;
+            hasCaughtUp = isStarted && logs.values().stream().allMatch(log -> log.fault() != null ||
+                log.metrics().get(Metric.CAUGHT_UP) == 1 ||
+                !isEarly && log.opened().isDone() && log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE);
+        }
+        return hasCaughtUp;
     }
 
     /** The metrics of log 0, whose members are the nodes. */

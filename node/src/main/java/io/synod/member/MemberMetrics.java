@@ -4,6 +4,7 @@ package io.synod.member;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -14,8 +15,10 @@ import org.agrona.concurrent.status.CountersManager;
 
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
+import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
@@ -31,6 +34,7 @@ public final class MemberMetrics
     private final Alarms alarms = new Alarms();
     private final ElectionCauses elections = new ElectionCauses(this);
     private volatile String members = "";
+    private volatile NamedLogsStatus namedLogs;
     private volatile Supplier<List<LinkStatus>> links = List::of;
     private final Histogram forceTimes = new Histogram();
     private final Histogram commandTimes = new Histogram();
@@ -141,6 +145,27 @@ public final class MemberMetrics
     public String members()
     {
         return members;
+    }
+
+    /** Publishes the node's summary of the named logs, with all notes, the most serious first. For log 0. */
+    public void namedLogs(final NamedLogsStatus status)
+    {
+        namedLogs = status;
+    }
+
+    /** Null without named logs. For any thread; not in shared memory. */
+    public NamedLogsStatus namedLogs()
+    {
+        return namedLogs;
+    }
+
+    /** The summary with the first problems and the greatest lags among the logs that a client may know of. */
+    NamedLogsStatus namedLogs(final Predicate<String> isVisible)
+    {
+        final NamedLogsStatus all = namedLogs;
+        return all == null ? null : all.withNotes(Stream.of(false, true).flatMap(isLag -> all.notes().stream()
+            .filter(note -> isLag == (note.kind() == LogNote.Kind.LAG) && isVisible.test(note.log()))
+            .limit(NamedLogsStatus.MAX_NOTES / 2)).toList());
     }
 
     /** What is wrong with the member. For any thread; not in shared memory. */

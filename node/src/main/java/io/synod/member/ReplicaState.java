@@ -326,6 +326,7 @@ final class ReplicaState
         {
             publish();
             metrics.copyTo(status);
+            status.namedLogs = metrics.namedLogs(name -> links.mayReadLog());
             status.release = Release.NAME;
             status.voters = group.voters();
             status.epoch = group.epoch();

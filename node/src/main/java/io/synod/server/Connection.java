@@ -81,6 +81,10 @@ final class Connection
         {
             answers.sendKeyStatus(nonce, status.keys);
         }
+        if (status.namedLogs != null)
+        {
+            answers.sendNamedLogsStatus(nonce, status.namedLogs);
+        }
         status.links.forEach(link -> answers.sendLinkStatus(nonce, link));
         status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));
         answers.sendStatus(nonce, status);

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.LinkWords;
+import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.StatusWords;
 import io.synod.diagnosis.Symptom;
@@ -109,6 +110,11 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
                 leader.address().memberId() + " leads with ballot " +
                 StatusWords.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
                 StatusWords.number(StatusWords.decidedSequence(before)));
+            final NamedLogsView named = new NamedLogsView(now);
+            if (named.isEnabled())
+            {
+                out.println("named logs: " + named.totals());
+            }
             tellErrors(now, out);
             return Exit.OK;
         }

@@ -13,8 +13,10 @@ import io.synod.node.ClusterAdmin.NamedPosition;
 import io.synod.node.NodeReport;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.LinkStatus;
+import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.keys.Keys;
 
 /** Prints the status as JSON for programs, one object in each line. */
@@ -103,10 +105,39 @@ final class StatusJson
             json.writeEndObject();
         }
         json.writeEndArray();
+        if (status.namedLogs != null)
+        {
+            write(json, status.namedLogs);
+        }
         if (status.log != null)
         {
             write(json, status.log);
         }
+    }
+
+    private static void write(final JsonGenerator json, final NamedLogsStatus named) throws IOException
+    {
+        json.writeObjectFieldStart("namedLogs");
+        json.writeNumberField("logs", named.logs());
+        json.writeNumberField("moving", named.moving());
+        json.writeNumberField("replicas", named.replicas());
+        json.writeNumberField("leaders", named.leaders());
+        json.writeNumberField("troubled", named.troubled());
+        json.writeNumberField("subscriptions", named.subscriptions());
+        json.writeNumberField("commands", named.commands());
+        json.writeNumberField("bytes", named.bytes());
+        json.writeArrayFieldStart("notes");
+        for (final LogNote note : named.notes())
+        {
+            json.writeStartObject();
+            json.writeStringField("kind", note.kind().name());
+            json.writeStringField("log", note.log());
+            json.writeStringField("text", note.text());
+            json.writeNumberField("value", note.value());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
     }
 
     private static void write(final JsonGenerator json, final LinkStatus link) throws IOException

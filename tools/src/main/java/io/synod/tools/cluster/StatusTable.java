@@ -50,6 +50,7 @@ final class StatusTable
         }
         LogTable.print(out, answers);
         LinkWords.print(out, answers);
+        NamedLogsTables.lines(answers).forEach(out::println);
     }
 
     /** The table without possible causes, for when no member responds and the cause is known. */

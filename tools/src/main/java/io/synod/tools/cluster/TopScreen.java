@@ -38,6 +38,7 @@ final class TopScreen
         screen.wrap("last backup: ", StatusWords.lastBackup(look.now()));
         screen.addMembers(look);
         screen.addRates(look);
+        NamedLogsTables.lines(look.now()).forEach(screen::addCut);
         for (int i = 0; i < look.symptoms().size(); i++)
         {
             final Symptom symptom = look.symptoms().get(i);
@@ -120,9 +121,13 @@ final class TopScreen
         lines.add("");
         for (final List<String> row : rows)
         {
-            final String line = String.format(format.toString(), row.toArray()).stripTrailing();
-            lines.add(line.length() <= WIDTH ? line : line.substring(0, WIDTH - 3) + "...");
+            addCut(String.format(format.toString(), row.toArray()).stripTrailing());
         }
+    }
+
+    private void addCut(final String line)
+    {
+        lines.add(line.length() <= WIDTH ? line : line.substring(0, WIDTH - 3) + "...");
     }
 
     /** Breaks a text at spaces where possible, and indents further lines as far as the label reaches. */

@@ -32,6 +32,7 @@ import io.synod.codecs.client.MachineAnswerDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
 import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
+import io.synod.codecs.client.NamedLogsStatusDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
@@ -90,6 +91,7 @@ final class ClientFormats
         .with(LogStatusDecoder.TEMPLATE_ID, LogStatusDecoder.BLOCK_LENGTH)
         .with(KeyStatusDecoder.TEMPLATE_ID, KeyStatusDecoder.BLOCK_LENGTH)
         .with(LinkStatusDecoder.TEMPLATE_ID, LinkStatusDecoder.BLOCK_LENGTH)
+        .withBody(NamedLogsStatusDecoder.TEMPLATE_ID, NamedLogsStatusDecoder.BLOCK_LENGTH)
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
         .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)

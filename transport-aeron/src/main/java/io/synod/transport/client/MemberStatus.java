@@ -68,6 +68,9 @@ public final class MemberStatus
     /** The state of the member's key file; null if it has none, or its release is older than 0.1.0. */
     public KeyStatus keys;
 
+    /** The member's summary of the named logs; null without the option {@code namedLogs}. */
+    public NamedLogsStatus namedLogs;
+
     /** The problems that the member has detected in itself. */
     public List<Alarm> alarms = new ArrayList<>();
 

@@ -252,6 +252,12 @@ public final class ReplyEncoder implements ReplyOutbox
     }
 
     @Override
+    public boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
+    {
+        return NamedLogsStatusCodec.send(head, buffer, nonce, status);
+    }
+
+    @Override
     public boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {
         linkStatus.wrap(buffer, ClientHead.BLOCK)

@@ -83,6 +83,11 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
+    default void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus status)
+    {
+        // Only clients that send such a request need this.
+    }
+
     default void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
     {
         // Only clients that send such a request need this.

@@ -58,6 +58,13 @@ public interface ReplyOutbox
         return true;
     }
 
+    /** Sends this member's summary of the named logs. Its status follows. */
+    default boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
+    {
+        // Only implementations that send over a network need this.
+        return true;
+    }
+
     /** Sends the measurements of one link of this member. Its status follows. */
     default boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {

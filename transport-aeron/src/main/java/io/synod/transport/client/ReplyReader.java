@@ -16,6 +16,7 @@ import io.synod.codecs.client.MachineAnswerDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
 import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
+import io.synod.codecs.client.NamedLogsStatusDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
@@ -79,6 +80,8 @@ final class ReplyReader
             case StatusDecoder.TEMPLATE_ID -> onStatus(buffer, block, layout, memberId);
             case MemberListDecoder.TEMPLATE_ID -> onMemberList(buffer, offset, layout, memberId);
             case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
+            case NamedLogsStatusDecoder.TEMPLATE_ID ->
+                NamedLogsStatusCodec.read(buffer, offset, layout, memberId, inbox);
             case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
             case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(buffer, block, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);

@@ -2,6 +2,7 @@
 package io.synod.transport.client;
 
 import java.util.Arrays;
+import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -53,6 +54,7 @@ enum ClientMessage
     MEMBER_LIST,
     LOG_STATUS,
     KEY_STATUS,
+    NAMED_LOGS_STATUS,
     LINK_STATUS,
     ALARM,
     SNAPSHOT_TAKEN,
@@ -119,6 +121,7 @@ enum ClientMessage
             case MEMBER_LIST -> to.answers().sendMemberList(NONCE, "0=a:20110,1=[::1]:20110");
             case LOG_STATUS -> to.answers().sendLogStatus(NONCE, logStatus());
             case KEY_STATUS -> to.answers().sendKeyStatus(NONCE, new KeyStatus(0x1234_5678_9ABCL, 0b100));
+            case NAMED_LOGS_STATUS -> to.answers().sendNamedLogsStatus(NONCE, namedLogsStatus());
             case LINK_STATUS -> to.answers().sendLinkStatus(NONCE, linkStatus());
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
@@ -131,14 +134,12 @@ enum ClientMessage
             case SAVED_POSITION_NOT -> sendNoPosition(to.answers());
             case START_FOUND -> to.answers().sendStartFound(NONCE, new StartFound(1009, 1003));
             case MEMBER_CHANGED -> to.answers().sendMemberChanged(NONCE, 1001);
-            case CLUSTER_MEMBERS -> to.answers()
-                .sendClusterMembers(new ClusterMembers(4, 0b011, 0b100, "0=a:20110,1=b:20110,2=c:20110"));
+            case CLUSTER_MEMBERS -> to.answers().sendClusterMembers(clusterMembers());
             case COMMANDS -> to.commands().sendCommands(3, batch(), 0, batch().length());
             case COMMANDS_REST -> to.commands().sendCommands(3, batch(), 24, 40);
             case FEED_STATE -> to.commands().sendFeedState(3, 1003, Refusals.TRUNCATED);
             case BACKUP_PART -> to.backups().sendBackupPart(5, 1 << 20, 0, new UnsafeBuffer(BYTES), 2, 5);
-            case BACKUP_PART_REFUSING ->
-                to.backups().sendBackupPart(5, 0, Refusals.UNREADABLE, new UnsafeBuffer(BYTES), 0, 0);
+            case BACKUP_PART_REFUSING -> refuseBackup(to);
         };
     }
 
@@ -258,5 +259,22 @@ enum ClientMessage
         body.putLong(8 + first + BatchDescriptor.HEADER_LENGTH, 0x0102_0304_0506_0708L);
         return new Entry().slot(18).ballot(BALLOT).originBallot(BALLOT).firstSequence(1001)
             .timeNs(1_700_000_000_123_456_789L).epoch(4).kind(EntryKind.BATCH).commandCount(2).body(body, 8, length);
+    }
+
+    private static ClusterMembers clusterMembers()
+    {
+        return new ClusterMembers(4, 0b011, 0b100, "0=a:20110,1=b:20110,2=c:20110");
+    }
+
+    private static boolean refuseBackup(final Outboxes to)
+    {
+        return to.backups().sendBackupPart(5, 0, Refusals.UNREADABLE, new UnsafeBuffer(BYTES), 0, 0);
+    }
+
+    private static NamedLogsStatus namedLogsStatus()
+    {
+        return new NamedLogsStatus(1000, 2, 600, 200, 1, 16, 1_000_001, 1L << 30, List.of(
+            new LogNote(LogNote.Kind.STOPPED, "orders", "it threw", 0),
+            new LogNote(LogNote.Kind.LAG, "clicks/groups", "group billing", 17)));
     }
 }

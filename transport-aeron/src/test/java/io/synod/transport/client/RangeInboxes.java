@@ -346,6 +346,14 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus status)
+    {
+        from(memberId);
+        that(status.logs() >= 0 && status.replicas() >= 0 && status.commands() >= 0 && status.bytes() >= 0);
+        that(status.notes().stream().allMatch(note -> note.value() >= 0));
+    }
+
+    @Override
     public void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
     {
         from(memberId);

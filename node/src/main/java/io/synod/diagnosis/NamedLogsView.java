@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.synod.StateTable;
+import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.LogNote;
+import io.synod.transport.client.NamedLogsStatus;
+
+/**
+ * Merges the members' summaries of the named logs: totals first, then the logs that need attention. Its size does not
+ * depend on the number of logs.
+ */
+@Internal
+public final class NamedLogsView
+{
+    /** So many logs, and so many lags, are listed. */
+    private static final int LISTED = 10;
+
+    /** A log's most serious problem, and the members that report that kind of problem. */
+    private record Trouble(LogNote note, long members)
+    {
+    }
+
+    private final SortedMap<Integer, NamedLogsStatus> byMember = new TreeMap<>();
+    /** The members that respond, but lack the option. */
+    private long without;
+
+    public NamedLogsView(final List<? extends MemberAnswer> answers)
+    {
+        for (final MemberAnswer answer : answers)
+        {
+            if (answer.status() != null && answer.status().namedLogs != null)
+            {
+                byMember.put(answer.address().memberId(), answer.status().namedLogs);
+            }
+            else if (answer.status() != null)
+            {
+                without = MemberSet.with(without, answer.address().memberId());
+            }
+        }
+    }
+
+    /** Whether any member hosts named logs. */
+    public boolean isEnabled()
+    {
+        return !byMember.isEmpty();
+    }
+
+    /** One line, such as {@code 1,000 logs, 2 being created or moved, 1 needs attention}. */
+    public String totals()
+    {
+        final int logs = greatest(NamedLogsStatus::logs);
+        final int moving = greatest(NamedLogsStatus::moving);
+        final int troubled = troubled();
+        return StatusWords.number(logs) + (logs == 1 ? " log" : " logs") +
+            (moving == 0 ? "" : ", " + StatusWords.number(moving) + " being created or moved") +
+            (troubled == 0 ? "" : ", " + StatusWords.number(troubled) + (troubled == 1 ? " needs" : " need") +
+            " attention");
+    }
+
+    private int greatest(final ToIntFunction<NamedLogsStatus> count)
+    {
+        return byMember.values().stream().mapToInt(count).max().orElse(0);
+    }
+
+    /** A lower bound if the members have left out different logs. */
+    private int troubled()
+    {
+        return Math.max(greatest(NamedLogsStatus::troubled), troubles().size());
+    }
+
+    /** The totals of each member. It has no names of logs. */
+    public StateTable members()
+    {
+        final List<List<String>> rows = new ArrayList<>();
+        byMember.forEach((id, status) -> rows.add(List.of(id.toString(), StatusWords.number(status.replicas()),
+            StatusWords.number(status.leaders()), StatusWords.number(status.commands()),
+            StatusWords.number(status.subscriptions()), StatusWords.bytes(status.bytes()))));
+        return new StateTable("Named logs",
+            List.of("member", "replicas", "leaders", "commands", "subscribers", "files"), rows, totals());
+    }
+
+    /** The logs that need attention, and the readers with the greatest lag. Empty tables are left out. */
+    public List<StateTable> details()
+    {
+        final List<List<String>> troubles = troubles().stream().limit(LISTED).map(trouble -> List.of(
+            trouble.note.log(), Wording.of(trouble.note.kind()).brief, MemberSet.toString(trouble.members),
+            trouble.note.text())).toList();
+        final List<List<String>> lags = byMember.values().stream().flatMap(status -> status.notes().stream())
+            .filter(note -> note.kind() == LogNote.Kind.LAG)
+            .sorted(Comparator.comparingLong(LogNote::value).reversed()).limit(LISTED)
+            .map(note -> List.of(note.log(), note.text(), StatusWords.number(note.value()))).toList();
+        final int more = troubled() - troubles.size();
+        return Stream.of(
+            new StateTable("Logs that need attention", List.of("log", "problem", "seen by", "cause"), troubles,
+                more > 0 ? "and " + StatusWords.number(more) + " more" : ""),
+            new StateTable("Greatest lags", List.of("log", "reader", "lag"), lags, ""))
+            .filter(table -> !table.rows().isEmpty()).toList();
+    }
+
+    private List<Trouble> troubles()
+    {
+        final Map<String, Trouble> byLog = new TreeMap<>();
+        byMember.forEach((id, status) -> status.notes().stream().filter(note -> note.kind() != LogNote.Kind.LAG)
+            .forEach(note -> byLog.merge(note.log(), new Trouble(note, MemberSet.of(id)), NamedLogsView::merge)));
+        return byLog.values().stream().sorted(Comparator.comparing(trouble -> trouble.note.kind())).toList();
+    }
+
+    private static Trouble merge(final Trouble one, final Trouble other)
+    {
+        final int order = one.note.kind().compareTo(other.note.kind());
+        return order == 0 ? new Trouble(one.note, one.members | other.members) : order < 0 ? one : other;
+    }
+
+    /** Adds at most one finding for each kind of problem. */
+    void look(final List<Symptom> symptoms)
+    {
+        if (isEnabled() && without != MemberSet.EMPTY)
+        {
+            symptoms.add(new Symptom("namedLogs is off on " + StatusWords.members(without) + ", but on elsewhere",
+                "named logs are first available when all members have the option; a member without it serves none",
+                "restart these members with namedLogs=true"));
+        }
+        final List<Trouble> troubles = troubles();
+        final Map<LogNote.Kind, List<Trouble>> byKind = troubles.stream()
+            .collect(Collectors.groupingBy(trouble -> trouble.note.kind(), TreeMap::new, Collectors.toList()));
+        byKind.forEach((kind, same) -> symptoms.add(symptom(Wording.of(kind), same)));
+        if (troubled() > troubles.size())
+        {
+            symptoms.add(new Symptom("in all, " + StatusWords.number(troubled()) + " named logs need attention",
+                "each member lists only its first " + LISTED + ", and only those that the credentials may use",
+                "fix the problems above and run this again; /metrics/logs on a member lists all of its logs"));
+        }
+    }
+
+    private static Symptom symptom(final Wording wording, final List<Trouble> same)
+    {
+        final Trouble first = same.get(0);
+        return new Symptom(
+            "log " + first.note.log() + ": " + wording.brief + ", seen by " + StatusWords.members(first.members) +
+                (first.note.text().isEmpty() ? "" : ": " + first.note.text()) + (same.size() == 1 ? "" : same.stream()
+                .skip(1).limit(LISTED).map(next -> next.note.log()).collect(Collectors.joining(", ", "; also ", ""))),
+            wording.means, wording.remedy, "a named log: " + wording.brief);
+    }
+
+    private record Wording(String brief, String means, String remedy)
+    {
+        static Wording of(final LogNote.Kind kind)
+        {
+            return switch (kind)
+            {
+                case NO_MAJORITY -> new Wording("no majority", "the log accepts no commands; other logs keep working",
+                    "start the unreachable members with their existing data directories");
+                case STOPPED -> new Wording("replica stopped",
+                    "the log works while a majority of its replicas runs; other logs keep working",
+                    "fix the cause and restart the member, or drop the log; 'synod status --dir DIR' has the details");
+                case NO_LEADER -> new Wording("no leader", "the log accepts no commands until it elects a leader",
+                    "run this again; if it persists, check the other findings and the logs of its members");
+                case ALARM, LAG -> new Wording("alarm", "the log rejects or delays some commands",
+                    "remove the cause; the log resumes automatically");
+            };
+        }
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.http;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import io.synod.logs.HostedLog;
+import io.synod.logs.LogHost;
+import io.synod.member.Metric;
+import io.synod.transport.client.LogNote;
+import io.synod.transport.client.NamedLogsStatus;
+
+import static io.synod.http.MetricVisitor.Kind.COUNTER;
+import static io.synod.http.MetricVisitor.Kind.GAUGE;
+
+/** The metrics of the named logs: a few totals in {@code /metrics}, and each replica in {@code /metrics/logs}. */
+final class NamedLogNumbers
+{
+    private static final List<Metric> OF_EACH = List.of(Metric.ROLE, Metric.LEADER_BALLOT, Metric.DECIDED_SEQUENCE,
+        Metric.APPLIED_SEQUENCE, Metric.FIRST_SEQUENCE, Metric.COMMANDS, Metric.SUBSCRIPTIONS, Metric.JOURNAL_BYTES,
+        Metric.SNAPSHOT_BYTES);
+
+    private NamedLogNumbers()
+    {
+    }
+
+    static void visitTotals(final NamedLogsStatus status, final MetricVisitor out)
+    {
+        gauge("synod_named_logs", "Named logs in the cluster.", status.logs(), out);
+        gauge("synod_named_logs_moving", "Named logs that are being created or moved.", status.moving(), out);
+        gauge("synod_named_logs_troubled", "Named logs that need attention. Run 'synod doctor' for details.",
+            status.troubled(), out);
+        gauge("synod_named_replicas", "Replicas of named logs on this member.", status.replicas(), out);
+        gauge("synod_named_leaders", "Named logs that this member leads.", status.leaders(), out);
+        gauge("synod_named_subscriptions", "Subscriptions to named logs.", status.subscriptions(), out);
+        gauge("synod_named_files_bytes", "Size of the journals and snapshots of named logs.", status.bytes(), out);
+        gauge("synod_named_max_lag", "Greatest lag of a consumer group whose offsets this member leads, in records.",
+            lags(status).mapToLong(LogNote::value).max().orElse(0), out);
+        out.begin(COUNTER, "synod_named_commands_total", "Commands for named logs received from clients.");
+        out.add(Map.of(), status.commands());
+    }
+
+    private static void gauge(final String name, final String help, final long value, final MetricVisitor out)
+    {
+        out.begin(GAUGE, name, help);
+        out.add(Map.of(), value);
+    }
+
+    private static Stream<LogNote> lags(final NamedLogsStatus status)
+    {
+        return status.notes().stream().filter(note -> note.kind() == LogNote.Kind.LAG);
+    }
+
+    /** The labels are names, which not everybody may see. */
+    static void visitEach(final LogHost host, final NamedLogsStatus status, final MetricVisitor out)
+    {
+        // A log that was created again may still have its former replica here. The newer id comes last.
+        final Map<String, HostedLog> byName = new TreeMap<>();
+        host.logs().forEach(log -> byName.put(log.plan().name(), log));
+        for (final Metric metric : OF_EACH)
+        {
+            out.begin(metric.unit() == Metric.Unit.TOTAL ? COUNTER : GAUGE,
+                metric.prometheusName().replace("synod_", "synod_named_log_"), metric.help());
+            byName.forEach((name, log) -> out.add(Map.of("log", name), log.metrics().get(metric)));
+        }
+        out.begin(GAUGE, "synod_named_log_troubled", "1 for each log that needs attention.");
+        status.notes().stream().filter(note -> note.kind() != LogNote.Kind.LAG).forEach(note -> out.add(
+            Map.of("log", note.log(), "kind", note.kind().name().toLowerCase(Locale.ROOT)), 1));
+        out.begin(GAUGE, "synod_named_log_lag", "Records that a reader, such as a consumer group, has yet to process.");
+        lags(status).forEach(note -> out.add(Map.of("log", note.log(), "reader", note.text()), note.value()));
+    }
+}

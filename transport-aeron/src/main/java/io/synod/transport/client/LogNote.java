@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.client;
+
+/**
+ * Something that a member reports about one named log.
+ *
+ * @param log   the log's name.
+ * @param text  what the member has observed; for {@link Kind#LAG}, who is reading.
+ * @param value for {@link Kind#LAG}, the number of commands that the reader has yet to process; otherwise 0.
+ */
+public record LogNote(Kind kind, String log, String text, long value)
+{
+    /** The maximum length of a name or a text. */
+    public static final int MAX_LENGTH = 256;
+
+    /** The kinds of note, the most serious first. Clients skip the kinds of later releases. */
+    public enum Kind
+    {
+        /** Fewer than a majority of the log's replicas are reachable. */
+        NO_MAJORITY,
+        /** The member's replica has stopped after a fault. */
+        STOPPED,
+        /** The member's replica knows no leader. */
+        NO_LEADER,
+        /** The member's replica, or its state machine, has raised an alarm. */
+        ALARM,
+        /** The lag of a reader, such as a consumer group. It does not need attention by itself. */
+        LAG
+    }
+
+    /** Shortens the texts, and replaces the characters that are unsafe on the wire or in a terminal. */
+    public LogNote
+    {
+        log = printable(log).replace(' ', '?');
+        text = printable(text);
+    }
+
+    private static String printable(final String text)
+    {
+        return Alarm.causeOf(text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text);
+    }
+}
