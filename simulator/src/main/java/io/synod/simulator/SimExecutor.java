@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -14,21 +15,74 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.annotation.Internal;
+
 /** Runs the tasks of a process in virtual time: on the thread of the simulation, one after the other. */
-final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService
+@Internal
+public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService
 {
-    private final SimProcess process;
+    /** What an executor needs of its process. */
+    public interface Owner
+    {
+        long nowNs();
+
+        void after(long delayNs, Runnable action);
+
+        /** A task has thrown, which only its future would show. */
+        void onTaskFailed(Throwable thrown);
+
+        /** Ends the run with a failure. */
+        void fail(Throwable thrown);
+    }
+
+    private final Owner process;
     private boolean isShutdown;
     private boolean isStopped;
 
-    SimExecutor(final SimProcess process)
+    public SimExecutor(final Owner process)
     {
         this.process = process;
     }
 
+    SimExecutor(final SimProcess process)
+    {
+        this(new Owner()
+        {
+            @Override
+            public long nowNs()
+            {
+                return process.clock().nanoTime();
+            }
+
+            @Override
+            public void after(final long delayNs, final Runnable action)
+            {
+                process.after(delayNs, action);
+            }
+
+            @Override
+            public void onTaskFailed(final Throwable thrown)
+            {
+                process.tell("has a task that throws " + thrown);
+            }
+
+            @Override
+            public void fail(final Throwable thrown)
+            {
+                process.fail(thrown);
+            }
+        });
+    }
+
+    /** Returns a future that throws instead of blocking, and whose timeouts are in virtual time. */
+    public <T> CompletableFuture<T> newFuture()
+    {
+        return new SimFuture<>(this);
+    }
+
     long nowNs()
     {
-        return process.clock().nanoTime();
+        return process.nowNs();
     }
 
     /** Does something later that is not a task of the program. */
@@ -40,7 +94,7 @@ final class SimExecutor extends AbstractExecutorService implements ScheduledExec
     /** A task has thrown, and only its future knows. */
     void onTaskFailed(final Throwable thrown)
     {
-        process.tell("has a task that throws " + thrown);
+        process.onTaskFailed(thrown);
         onOutcome(thrown);
     }
 

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * Finds a point in each of several logs such that the logs, restored to those points, neither lose nor repeat a
+ * message between them. Backups use it.
+ * <p>
+ * It pauses the outboxes of the logs, has the caller note the last sequence of each log, and resumes them. Messages
+ * that are on their way belong to the cut, and are delivered after a restore. If the caller dies, the pause ends after
+ * two seconds. The caller needs the right {@code administer}.
+ */
+public final class ConsistentCut
+{
+    private ConsistentCut()
+    {
+    }
+
+    /**
+     * Takes a cut.
+     *
+     * @param logs    all logs that exchange messages. The state machine of each must be hosted by {@link Messaging}.
+     * @param token   any number except 0 that no other cut uses, such as a random one.
+     * @param atPause is called once all logs are paused. It must find the last decided sequence of each log.
+     * @param <T>     the type of what the caller notes.
+     * @return the result of {@code atPause}. The future fails with {@link Reason#BACK_PRESSURED} if another cut is
+     *         being taken, or if this one took too long; try again then. It waits for logs that have no leader.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public static <T> CompletableFuture<T> take(
+        final Collection<? extends OrderedLog> logs,
+        final long token,
+        final Supplier<? extends CompletionStage<T>> atPause)
+    {
+        Objects.requireNonNull(atPause, "atPause must not be null");
+        if (token == 0)
+        {
+            throw new IllegalArgumentException("token must not be 0");
+        }
+        final List<OrderedLog> all = List.copyOf(logs);
+        return tell(all, Envelope.HOLD, token, "another consistent cut is being taken: try again")
+            .thenCompose(held -> atPause.get())
+            .handle((noted, failure) ->
+                tell(all, Envelope.RELEASE, token, "the pause for a consistent cut has expired: try again")
+                    .handle((released, late) -> failure == null && late == null ?
+                        CompletableFuture.completedFuture(noted) :
+                        CompletableFuture.<T>failedFuture(failure == null ? late : failure))
+                    .thenCompose(Function.identity()))
+            .thenCompose(Function.identity());
+    }
+
+    private static CompletableFuture<Void> tell(
+        final List<OrderedLog> logs, final int kind, final long token, final String ifRefused)
+    {
+        final byte[] command = Envelope.begin(kind).putLong(token).toBytes();
+        return CompletableFuture.allOf(logs.stream().map(log -> CompletableFuture.completedFuture(command)
+            .thenCompose(log::submitAsync).thenAccept(reply ->
+            {
+                if (Envelope.resultOf(reply) == 0)
+                {
+                    throw new SynodException(Reason.BACK_PRESSURED, ifRefused);
+                }
+            })).toArray(CompletableFuture<?>[]::new));
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.synod.MachineContext;
+
+/**
+ * Carries a replica's outbox to the targets while the replica leads, as an ordinary client. Safety does not depend on
+ * it: the outbox holds only decided messages and the targets drop duplicates, so two couriers may send at once.
+ * <p>
+ * It runs on the context's executor, and has no timer while the outbox is empty.
+ */
+final class Courier
+{
+    /** How often it checks for leadership, retries, and reports deliveries to its own log. */
+    static final long TICK_MS = 25;
+
+    private final MachineContext context;
+    private final OutboxState outbox;
+    private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final AtomicBoolean isTicking = new AtomicBoolean();
+    private final Map<OutboxQueue, CourierLink> links = new LinkedHashMap<>();
+    private List<OutboxQueue> linked = List.of();
+    private boolean isAcknowledging;
+    private volatile boolean isClosed;
+    private volatile String alarm;
+
+    Courier(final MachineContext context, final OutboxState outbox)
+    {
+        this.context = context;
+        this.outbox = outbox;
+    }
+
+    /** Called by the state machine's thread when the outbox has changed. */
+    void wake()
+    {
+        if (!isWoken.get() && context.isLeader() && isWoken.compareAndSet(false, true))
+        {
+            context.executor().execute(this::send);
+        }
+        keepTicking();
+    }
+
+    void close()
+    {
+        isClosed = true;
+    }
+
+    String alarm()
+    {
+        return alarm;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void keepTicking()
+    {
+        if (!isTicking.get() && isTicking.compareAndSet(false, true))
+        {
+            context.executor().schedule(this::tick, TICK_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void send()
+    {
+        isWoken.set(false);
+        updateLinks();
+        links.values().forEach(CourierLink::send);
+    }
+
+    /** A follower keeps no links, because their cursors would retain acknowledged messages. */
+    @SuppressWarnings("ReferenceEquality")
+    private void updateLinks()
+    {
+        final List<OutboxQueue> queues = isActive() ? outbox.queues() : List.of();
+        if (queues != linked)
+        {
+            linked = queues;
+            final Map<OutboxQueue, CourierLink> old = new LinkedHashMap<>(links);
+            links.clear();
+            for (final OutboxQueue queue : queues)
+            {
+                final CourierLink link = old.remove(queue);
+                links.put(queue, link == null ? new CourierLink(context, queue) : link);
+            }
+            old.values().forEach(CourierLink::close);
+        }
+    }
+
+    private boolean isActive()
+    {
+        return !isClosed && context.isLeader();
+    }
+
+    private void tick()
+    {
+        isTicking.set(false);
+        if (!isClosed && (outbox.isPaused() ||
+            outbox.queues().stream().anyMatch(queue -> queue.head().number < queue.releasedThrough())))
+        {
+            keepTicking();
+        }
+        updateLinks();
+        links.values().forEach(CourierLink::tick);
+        alarm = links.values().stream().map(CourierLink::alarm).filter(Objects::nonNull).findFirst().orElse(null);
+        acknowledge();
+    }
+
+    /** During a hold the command has no effect, except that it advances replicated time, so that the hold expires. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void acknowledge()
+    {
+        final List<CourierLink> due = links.values().stream().filter(CourierLink::isAheadOfOutbox).toList();
+        if (isAcknowledging || !isActive() || due.isEmpty() && !outbox.isPaused())
+        {
+            return;
+        }
+        final byte[] command = Envelope.begin(Envelope.ACKNOWLEDGE).putInt(context.logId())
+            .putAll(due, CourierLink::writeDelivered).toBytes();
+        isAcknowledging = true;
+        CompletableFuture.completedFuture(context.logName())
+            .thenCompose(context.logs()::logAsync)
+            .thenCompose(log -> log.submitAsync(command))
+            .whenCompleteAsync((reply, failure) -> isAcknowledging = false, context.executor());
+    }
+}

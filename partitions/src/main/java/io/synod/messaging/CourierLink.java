@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.synod.Consistency;
+import io.synod.MachineContext;
+import io.synod.OrderedLog;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * Sends one queue to its target, in batches. It first asks the target what it has received. That also keeps commands
+ * out of a log whose state machine does not understand them. After any failure it starts over at the next tick.
+ */
+final class CourierLink
+{
+    private static final int BATCH_LENGTH = 32 << 10;
+    /** Few, so that batches grow under load. */
+    private static final int MAX_IN_FLIGHT = 2;
+    private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
+    private static final int MAX_PAUSE_TICKS = 40;
+
+    private final MachineContext context;
+    private final OutboxQueue queue;
+    /** Null until the target has responded. */
+    private OrderedLog target;
+    /** The last message that was sent; null if there is no target. */
+    private OutboxQueue.Item sent;
+    private long delivered;
+    private int inFlight;
+    /** Increases with each failure, so that the responses to earlier requests are ignored. */
+    private int round;
+    private int failures;
+    private int pauseTicks;
+    private long stalledTicks;
+    private String lastFailure;
+
+    CourierLink(final MachineContext context, final OutboxQueue queue)
+    {
+        this.context = context;
+        this.queue = queue;
+    }
+
+    void tick()
+    {
+        stalledTicks = delivered() < queue.releasedThrough() ? stalledTicks + 1 : 0;
+        pauseTicks = Math.max(0, pauseTicks - 1);
+        send();
+    }
+
+    void send()
+    {
+        if (target == null)
+        {
+            if (inFlight == 0 && pauseTicks == 0 && delivered() < queue.releasedThrough())
+            {
+                connect();
+            }
+            return;
+        }
+        final long releasedThrough = queue.releasedThrough();
+        while (sent.number < Math.min(delivered(), releasedThrough))
+        {
+            sent = sent.next;
+        }
+        while (inFlight < MAX_IN_FLIGHT && sent.number < releasedThrough)
+        {
+            sendBatch(releasedThrough);
+        }
+    }
+
+    private void connect()
+    {
+        final byte[] query = Envelope.begin(Envelope.RECEIVED).putInt(context.logId()).toBytes();
+        request(() -> context.logs().logAsync(queue.target).thenCompose(log -> log
+            .queryAsync(query, Consistency.LINEARIZABLE).thenApply(reply -> Map.entry(log, Envelope.resultOf(reply)))),
+            found ->
+            {
+                target = found.getKey();
+                sent = queue.head();
+                onDelivered(found.getValue());
+            });
+    }
+
+    private void sendBatch(final long releasedThrough)
+    {
+        final FieldWriter out = Envelope.begin(Envelope.DELIVER).putInt(context.logId()).putText(context.logName())
+            .putLong(delivered()).putLong(sent.number + 1);
+        final List<byte[]> messages = new ArrayList<>();
+        int length = 0;
+        while (sent.number < releasedThrough && (length == 0 || length + sent.next.message.length <= BATCH_LENGTH))
+        {
+            sent = sent.next;
+            messages.add(sent.message);
+            length += Integer.BYTES + sent.message.length;
+        }
+        final byte[] command = out.putAll(messages, (message, to) -> to.putBytes(message)).toBytes();
+        final long last = sent.number;
+        request(() -> target.submitAsync(command).thenApply(Envelope::resultOf), received ->
+        {
+            if (received < last)
+            {
+                startOver("an earlier batch was lost");
+            }
+            else
+            {
+                failures = 0;
+                onDelivered(received);
+            }
+        });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private <T> void request(final Supplier<CompletableFuture<T>> request, final Consumer<T> onResult)
+    {
+        final int itsRound = round;
+        inFlight++;
+        CompletableFuture.completedFuture(request).thenCompose(Supplier::get).whenCompleteAsync((result, failure) ->
+        {
+            if (itsRound != round)
+            {
+                return;
+            }
+            inFlight--;
+            if (failure == null)
+            {
+                onResult.accept(result);
+            }
+            else
+            {
+                startOver((failure.getCause() == null ? failure : failure.getCause()).getMessage());
+            }
+        }, context.executor());
+    }
+
+    private void onDelivered(final long number)
+    {
+        if (number > delivered)
+        {
+            delivered = number;
+            stalledTicks = 0;
+            lastFailure = null;
+        }
+        send();
+    }
+
+    private void startOver(final String why)
+    {
+        close();
+        lastFailure = why;
+        failures = Math.min(failures + 1, MAX_PAUSE_TICKS);
+        pauseTicks = failures;
+    }
+
+    void close()
+    {
+        round++;
+        inFlight = 0;
+        target = null;
+        sent = null;
+    }
+
+    private long delivered()
+    {
+        return Math.max(delivered, queue.head().number);
+    }
+
+    boolean isAheadOfOutbox()
+    {
+        return Math.min(delivered, queue.releasedThrough()) > queue.head().number;
+    }
+
+    void writeDelivered(final FieldWriter out)
+    {
+        out.putText(queue.target).putLong(delivered);
+    }
+
+    /** Returns null unless messages have waited for some seconds. */
+    String alarm()
+    {
+        return stalledTicks < ALARM_TICKS ? null : queue.releasedThrough() - delivered() + " messages wait for log " +
+            queue.target + ": " + (lastFailure == null ? "it does not respond, and may have no quorum" : lastFailure);
+    }
+}

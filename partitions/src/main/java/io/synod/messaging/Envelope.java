@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.nio.ByteOrder;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * The commands and queries of messaging. Each starts with {@link #MAGIC} and its kind.
+ * <pre>
+ *   DELIVER      sender's id, sender's name, acknowledged number, first number, messages -&gt; last number received
+ *   ACKNOWLEDGE  sender's id, (target, last number received)*
+ *   HOLD         token                                                                   -&gt; 1 if it now holds
+ *   RELEASE      token                                                                   -&gt; 1 if it still held
+ *   RECEIVED     sender's id; a query                                                    -&gt; last number received
+ * </pre>
+ * A reply is the magic number, {@link #RESULT} and a number; or the magic number, {@link #REFUSED} and a text.
+ */
+final class Envelope
+{
+    static final long MAGIC = 0x734d646f6e7953f5L;
+    static final int DELIVER = 1;
+    static final int ACKNOWLEDGE = 2;
+    static final int HOLD = 3;
+    static final int RELEASE = 4;
+    static final int RECEIVED = 5;
+    static final int RESULT = 6;
+    /** As a request, it replaces one that the client may not make. */
+    static final int REFUSED = 7;
+
+    private Envelope()
+    {
+    }
+
+    static boolean isOne(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return length > Long.BYTES && buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN) == MAGIC;
+    }
+
+    static FieldWriter begin(final int kind)
+    {
+        return new FieldWriter().putLong(MAGIC).putByte(kind);
+    }
+
+    /** Returns a reader that is positioned at the kind. */
+    static FieldReader open(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return new FieldReader(buffer, offset + Long.BYTES, length - Long.BYTES);
+    }
+
+    static long resultOf(final byte[] reply)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(reply);
+        if (!isOne(buffer, 0, reply.length))
+        {
+            throw new SynodException(Reason.NO_STATE_MACHINE, "its state machine is not hosted by Messaging");
+        }
+        final FieldReader in = open(buffer, 0, reply.length);
+        if (in.getByte() != RESULT)
+        {
+            throw new SynodException(Reason.REJECTED, in.getText());
+        }
+        return in.getLong();
+    }
+}

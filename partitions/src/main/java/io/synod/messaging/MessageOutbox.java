@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+/**
+ * Holds the messages of a {@link MessagingMachine} until their targets have them. The outbox is replicated state, and
+ * Synod includes it in snapshots. Send only while the state machine applies a command, a message or a timer.
+ * <p>
+ * The outbox is bounded in this way: start new work with {@link #offer}, or after checking {@link #hasRoom}, and reject
+ * that work if the outbox is full. Use {@link #send} for messages that finish work, such as replies, which must not be
+ * lost.
+ * <p>
+ * A target must be a named log whose state machine is hosted by {@link Messaging}. Messages to a log that does not
+ * exist, has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm.
+ */
+public interface MessageOutbox
+{
+    /** The maximum length of a message in bytes: 512 KiB. */
+    int MAX_MESSAGE_LENGTH = 512 << 10;
+
+    /** The amount of undelivered messages to one target at which {@link #hasRoom} becomes false: 1 MiB. */
+    int CAPACITY = 1 << 20;
+
+    /**
+     * Returns whether the undelivered messages to a target take less than {@link #CAPACITY}.
+     *
+     * @param target the name of a log.
+     */
+    boolean hasRoom(String target);
+
+    /**
+     * Sends a message, even if the outbox is full.
+     *
+     * @param target  the name of a log, which may be the sender's own.
+     * @param message up to {@link #MAX_MESSAGE_LENGTH} bytes, which are copied.
+     * @throws IllegalArgumentException if the message is too long, or the target is not {@linkplain #isName a name}.
+     * @throws IllegalStateException    if no command, message or timer is being applied.
+     */
+    void send(String target, byte[] message);
+
+    /**
+     * Like {@link #send}, unless the outbox is full for the target.
+     *
+     * @param target  the name of a log.
+     * @param message up to {@link #MAX_MESSAGE_LENGTH} bytes, which are copied.
+     * @return false if nothing was sent.
+     */
+    default boolean offer(final String target, final byte[] message)
+    {
+        final boolean hasRoom = hasRoom(target);
+        if (hasRoom)
+        {
+            send(target, message);
+        }
+        return hasRoom;
+    }
+
+    /**
+     * Returns whether a {@link ConsistentCut} is being taken, which delays delivery for some milliseconds. A state
+     * machine that rejects new work meanwhile makes the cut consistent with the real-time order of its clients, too.
+     */
+    boolean isPaused();
+
+    /**
+     * Returns whether a text is a valid name for a log. Check a target that comes from a command, because an exception
+     * stops the state machine.
+     *
+     * @param target any text.
+     */
+    static boolean isName(final String target)
+    {
+        return OutboxState.isName(target);
+    }
+}

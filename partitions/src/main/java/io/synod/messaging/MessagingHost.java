@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+import io.synod.MachineContext;
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateLimit;
+import io.synod.StateTable;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.messaging.codec.MalformedException;
+import io.synod.messaging.codec.PrefixedSnapshot;
+
+/** Wraps a {@link MessagingMachine}: keeps its outbox, and passes each incoming message to it once and in order. */
+final class MessagingHost implements ReplicatedStateMachine
+{
+    private static final int FORMAT = 1;
+
+    private final int logId;
+    private final OutboxState outbox = new OutboxState();
+    /** The number of the last message applied, by the id of the sending log. Ids are never reused. */
+    private final Map<Integer, Long> received = new TreeMap<>();
+    private final MessagingMachine machine;
+    private final Courier courier;
+    private final StateLimit limit;
+
+    MessagingHost(final MachineContext context, final Function<MessageOutbox, ? extends MessagingMachine> factory)
+    {
+        logId = context.logId();
+        machine = Objects.requireNonNull(factory.apply(outbox), "the factory returned null");
+        courier = new Courier(context, outbox);
+        limit = new MessagingLimit(machine.limit(), courier::alarm);
+        context.onClose(courier::close);
+    }
+
+    @Override
+    public void onStart(final Timers timers)
+    {
+        machine.onStart(timers);
+    }
+
+    @Override
+    public void onCommand(final Command command, final Reply reply)
+    {
+        outbox.beginStep(command.timeNs());
+        if (Envelope.isOne(command.buffer(), command.offset(), command.length()))
+        {
+            final FieldWriter out = apply(
+                Envelope.open(command.buffer(), command.offset(), command.length()), command.timeNs());
+            reply.reply(out.buffer(), 0, out.length());
+        }
+        else
+        {
+            machine.onCommand(command, reply);
+        }
+        endStep();
+    }
+
+    private FieldWriter apply(final FieldReader in, final long timeNs)
+    {
+        final LongSupplier step;
+        try
+        {
+            step = decode(in, timeNs);
+            in.end();
+        }
+        catch (final MalformedException ex)
+        {
+            return Envelope.begin(Envelope.REFUSED).putText(ex.getMessage());
+        }
+        return Envelope.begin(Envelope.RESULT).putLong(step.getAsLong());
+    }
+
+    /** Decodes the whole command first, so that a malformed one changes nothing. */
+    private LongSupplier decode(final FieldReader in, final long timeNs)
+    {
+        final int kind = in.getByte();
+        if (kind == Envelope.DELIVER)
+        {
+            final Batch batch =
+                new Batch(in.getInt(), in.getText(), in.getLong(), in.getLong(), in.getAll(FieldReader::getBytes));
+            return () -> deliver(batch, timeNs);
+        }
+        if (kind == Envelope.ACKNOWLEDGE)
+        {
+            final int senderId = in.getInt();
+            final List<Map.Entry<String, Long>> numbers = in.getAll(from -> Map.entry(from.getText(), from.getLong()));
+            return () -> acknowledge(senderId, numbers);
+        }
+        if (kind == Envelope.HOLD || kind == Envelope.RELEASE)
+        {
+            final long token = in.getLong();
+            return () -> (kind == Envelope.HOLD ? outbox.hold(token, timeNs) : outbox.release(token)) ? 1 : 0;
+        }
+        throw unknown(kind);
+    }
+
+    private static MalformedException unknown(final int kind)
+    {
+        return new MalformedException(kind == Envelope.REFUSED ? MessagingLimit.REFUSAL :
+            "a messaging request of kind " + kind + " is not known to this release");
+    }
+
+    private record Batch(int senderId, String sender, long acknowledged, long firstNumber, List<byte[]> messages)
+    {
+    }
+
+    private long deliver(final Batch batch, final long timeNs)
+    {
+        // The sender is ahead only if an earlier log of this name received its first messages.
+        long last = Math.max(received.getOrDefault(batch.senderId, 0L), batch.acknowledged);
+        long number = batch.firstNumber;
+        for (final byte[] message : batch.messages)
+        {
+            if (number == last + 1)
+            {
+                last = number;
+                machine.onMessage(batch.sender, message, timeNs);
+            }
+            number++;
+        }
+        received.put(batch.senderId, last);
+        return last;
+    }
+
+    /** The courier of a dropped log may still reach a new log of the same name. */
+    private long acknowledge(final int senderId, final List<Map.Entry<String, Long>> numbers)
+    {
+        if (senderId == logId)
+        {
+            numbers.forEach(entry -> outbox.acknowledge(entry.getKey(), entry.getValue()));
+        }
+        return 0;
+    }
+
+    private void endStep()
+    {
+        if (outbox.endStep())
+        {
+            courier.wake();
+        }
+    }
+
+    @Override
+    public boolean isShort(final Command command)
+    {
+        return !Envelope.isOne(command.buffer(), command.offset(), command.length()) && machine.isShort(command);
+    }
+
+    @Override
+    public void onTimer(final long timerId, final long timeNs)
+    {
+        outbox.beginStep(timeNs);
+        machine.onTimer(timerId, timeNs);
+        endStep();
+    }
+
+    @Override
+    public void onRestored(final long timeNs)
+    {
+        outbox.beginStep(timeNs);
+        outbox.endHold();
+        machine.onRestored(timeNs);
+        endStep();
+    }
+
+    @Override
+    public void onQuery(final Query query, final Reply reply)
+    {
+        if (!Envelope.isOne(query.buffer(), query.offset(), query.length()))
+        {
+            machine.onQuery(query, reply);
+            return;
+        }
+        final FieldWriter out = answer(Envelope.open(query.buffer(), query.offset(), query.length()));
+        reply.reply(out.buffer(), 0, out.length());
+    }
+
+    private FieldWriter answer(final FieldReader in)
+    {
+        try
+        {
+            final int kind = in.getByte();
+            if (kind != Envelope.RECEIVED)
+            {
+                throw unknown(kind);
+            }
+            return Envelope.begin(Envelope.RESULT).putLong(received.getOrDefault(in.getInt(), 0L));
+        }
+        catch (final MalformedException ex)
+        {
+            return Envelope.begin(Envelope.REFUSED).putText(ex.getMessage());
+        }
+    }
+
+    @Override
+    public StateLimit limit()
+    {
+        return limit;
+    }
+
+    @Override
+    public List<StateTable> tables()
+    {
+        return machine.tables();
+    }
+
+    @Override
+    public long digest()
+    {
+        return machine.digest() ^ outbox.digest();
+    }
+
+    @Override
+    public Snapshot snapshot()
+    {
+        final FieldWriter own = new FieldWriter().putByte(FORMAT)
+            .putAll(received.entrySet(), (entry, to) -> to.putInt(entry.getKey()).putLong(entry.getValue()));
+        outbox.write(own);
+        final Snapshot inner = machine.snapshot();
+        return inner == null ? null : new PrefixedSnapshot(own, inner);
+    }
+
+    @Override
+    public void restore(final InputStream in) throws IOException
+    {
+        final FieldReader own = FieldReader.readFrom(in);
+        if (own.getByte() != FORMAT)
+        {
+            throw new IOException("the snapshot's outbox is from a newer release, or the log had no messaging");
+        }
+        received.clear();
+        own.getAll(from -> Map.entry(from.getInt(), from.getLong()))
+            .forEach(entry -> received.put(entry.getKey(), entry.getValue()));
+        outbox.read(own);
+        machine.restore(in);
+        courier.wake();
+    }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Caller;
+import io.synod.StateLimit;
+
+/**
+ * Lets only members deliver and acknowledge messages, and leaves all other requests to the state machine's own limit.
+ * A message is never rejected for lack of heap, because its sender cannot take it back.
+ */
+final class MessagingLimit implements StateLimit
+{
+    static final String REFUSAL = "only members may deliver messages between logs, and only clients with the " +
+        "right 'administer' may pause them";
+
+    /** Null if the state machine has no limit. */
+    private final StateLimit inner;
+    private final Supplier<String> courierAlarm;
+
+    MessagingLimit(final StateLimit inner, final Supplier<String> courierAlarm)
+    {
+        this.inner = inner;
+        this.courierAlarm = courierAlarm;
+    }
+
+    @Override
+    public void onStart(final int memberId, final long heapBytes)
+    {
+        if (inner != null)
+        {
+            inner.onStart(memberId, heapBytes);
+        }
+    }
+
+    @Override
+    public long heapBytes()
+    {
+        return inner == null ? -1 : inner.heapBytes();
+    }
+
+    @Override
+    public void onOthersHeap(final long bytes)
+    {
+        if (inner != null)
+        {
+            inner.onOthersHeap(bytes);
+        }
+    }
+
+    @Override
+    public void onClusterVersion(final int version)
+    {
+        if (inner != null)
+        {
+            inner.onClusterVersion(version);
+        }
+    }
+
+    @Override
+    public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return inner == null || Envelope.isOne(buffer, offset, length) ? null : inner.refusalOf(buffer, offset, length);
+    }
+
+    @Override
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        if (!Envelope.isOne(request, offset, length))
+        {
+            return inner == null ? StateLimit.super.authorize(caller, request, offset, length, refusals) :
+                inner.authorize(caller, request, offset, length, refusals);
+        }
+        final int kind = request.getByte(offset + Long.BYTES);
+        if (caller.mayAdminister() && (kind == Envelope.HOLD || kind == Envelope.RELEASE || kind == Envelope.RECEIVED))
+        {
+            return request;
+        }
+        refusals.accept(REFUSAL);
+        return new UnsafeBuffer(Envelope.begin(Envelope.REFUSED).toBytes());
+    }
+
+    @Override
+    public byte[] ownCommand()
+    {
+        return inner == null ? null : inner.ownCommand();
+    }
+
+    @Override
+    public String alarm()
+    {
+        final String own = courierAlarm.get();
+        final String other = inner == null ? null : inner.alarm();
+        return own == null ? other : other == null ? own : other + "; " + own;
+    }
+}

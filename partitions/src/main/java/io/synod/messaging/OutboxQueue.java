@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * The unacknowledged messages to one target, numbered from 1. The state machine's thread changes it, and the courier
+ * reads it without a lock.
+ */
+final class OutboxQueue
+{
+    /** Approximates the heap that a message takes besides its bytes. */
+    private static final int OVERHEAD = 48;
+
+    /** A message, and the link to the next. */
+    static final class Item
+    {
+        final long number;
+        final byte[] message;
+        volatile Item next;
+
+        private Item(final long number, final byte[] message)
+        {
+            this.number = number;
+            this.message = message;
+        }
+    }
+
+    final String target;
+    /** The last acknowledged message, which is no longer part of the queue. */
+    private volatile Item head;
+    /** The courier may send up to this number. It lags only while the outbox is held. */
+    private volatile long releasedThrough;
+    private Item tail;
+    private long bytes;
+
+    OutboxQueue(final String target, final long acknowledged)
+    {
+        this.target = target;
+        tail = new Item(acknowledged, null);
+        head = tail;
+        releasedThrough = acknowledged;
+    }
+
+    void add(final byte[] message)
+    {
+        final Item item = new Item(tail.number + 1, message);
+        tail.next = item;
+        tail = item;
+        bytes += OVERHEAD + message.length;
+    }
+
+    void release()
+    {
+        releasedThrough = tail.number;
+    }
+
+    void acknowledge(final long through)
+    {
+        Item last = head;
+        while (last.number < through && last.next != null)
+        {
+            last = last.next;
+            bytes -= OVERHEAD + last.message.length;
+        }
+        head = last;
+    }
+
+    Item head()
+    {
+        return head;
+    }
+
+    long releasedThrough()
+    {
+        return releasedThrough;
+    }
+
+    long bytes()
+    {
+        return bytes;
+    }
+
+    void write(final FieldWriter out)
+    {
+        final List<byte[]> messages = new ArrayList<>();
+        for (Item item = head.next; item != null; item = item.next)
+        {
+            messages.add(item.message);
+        }
+        out.putText(target).putLong(head.number).putLong(releasedThrough)
+            .putAll(messages, (message, to) -> to.putBytes(message));
+    }
+
+    static OutboxQueue read(final FieldReader in)
+    {
+        final OutboxQueue queue = new OutboxQueue(in.getText(), in.getLong());
+        queue.releasedThrough = in.getLong();
+        in.getAll(FieldReader::getBytes).forEach(queue::add);
+        return queue;
+    }
+}

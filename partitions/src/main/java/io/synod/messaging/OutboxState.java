@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/** The replicated state of a sender: a queue for each target, and the hold of a {@link ConsistentCut}. */
+final class OutboxState implements MessageOutbox
+{
+    /** A hold expires, because the client that takes the cut may die. */
+    private static final long HOLD_NS = 2_000_000_000L;
+    private static final long NOT_HELD = 0;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*");
+
+    /** An empty queue remains, because the numbers of its target's messages must continue. */
+    private final Map<String, OutboxQueue> byTarget = new LinkedHashMap<>();
+    private volatile List<OutboxQueue> queues = List.of();
+    private volatile long holder = NOT_HELD;
+    private long heldUntilNs;
+    private long digest;
+    private boolean isApplying;
+    private boolean hasNews;
+
+    static boolean isName(final String target)
+    {
+        return target.length() <= NamedLogs.MAX_NAME_LENGTH && NAME.matcher(target).matches();
+    }
+
+    @Override
+    public boolean hasRoom(final String target)
+    {
+        final OutboxQueue queue = byTarget.get(target);
+        return queue == null || queue.bytes() < CAPACITY;
+    }
+
+    @Override
+    public void send(final String target, final byte[] message)
+    {
+        if (!isApplying)
+        {
+            throw new SynodException(Reason.MISUSE, "send only while a command, a message or a timer is applied");
+        }
+        if (message.length > MAX_MESSAGE_LENGTH)
+        {
+            throw new IllegalArgumentException("a message has " + message.length + " bytes, and the limit is " +
+                MAX_MESSAGE_LENGTH + ": send it in parts");
+        }
+        final OutboxQueue queue = queueOf(target);
+        queue.add(message.clone());
+        digest = digest * 31 + target.hashCode() + message.length;
+        if (!isPaused())
+        {
+            queue.release();
+            hasNews = true;
+        }
+    }
+
+    private OutboxQueue queueOf(final String target)
+    {
+        OutboxQueue queue = byTarget.get(target);
+        if (queue == null)
+        {
+            if (!isName(target))
+            {
+                throw new IllegalArgumentException("the target of a message must be a valid name for a log");
+            }
+            queue = new OutboxQueue(target, 0);
+            byTarget.put(target, queue);
+            queues = List.copyOf(byTarget.values());
+        }
+        return queue;
+    }
+
+    @Override
+    public boolean isPaused()
+    {
+        return holder != NOT_HELD;
+    }
+
+    /** Any thread may call this. */
+    List<OutboxQueue> queues()
+    {
+        return queues;
+    }
+
+    void beginStep(final long timeNs)
+    {
+        isApplying = true;
+        if (isPaused() && timeNs >= heldUntilNs)
+        {
+            endHold();
+        }
+    }
+
+    /** Returns whether the courier has new work. */
+    boolean endStep()
+    {
+        final boolean hadNews = hasNews;
+        isApplying = false;
+        hasNews = false;
+        return hadNews;
+    }
+
+    /** A cut must keep each message that its target may have received only after its own point of the cut. */
+    void acknowledge(final String target, final long through)
+    {
+        final OutboxQueue queue = byTarget.get(target);
+        if (queue != null && !isPaused())
+        {
+            queue.acknowledge(through);
+        }
+    }
+
+    boolean hold(final long token, final long timeNs)
+    {
+        if (isPaused() || token == NOT_HELD)
+        {
+            return false;
+        }
+        holder = token;
+        heldUntilNs = timeNs + HOLD_NS;
+        hasNews = true;
+        return true;
+    }
+
+    boolean release(final long token)
+    {
+        final boolean isHeld = isPaused() && holder == token;
+        if (isHeld)
+        {
+            endHold();
+        }
+        return isHeld;
+    }
+
+    void endHold()
+    {
+        holder = NOT_HELD;
+        queues.forEach(OutboxQueue::release);
+        hasNews = true;
+    }
+
+    long digest()
+    {
+        return digest + holder;
+    }
+
+    void write(final FieldWriter out)
+    {
+        out.putLong(holder).putLong(heldUntilNs).putLong(digest).putAll(queues, OutboxQueue::write);
+    }
+
+    void read(final FieldReader in)
+    {
+        holder = in.getLong();
+        heldUntilNs = in.getLong();
+        digest = in.getLong();
+        byTarget.clear();
+        in.getAll(OutboxQueue::read).forEach(queue -> byTarget.put(queue.target, queue));
+        queues = List.copyOf(byTarget.values());
+    }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging.codec;
+
+import java.io.IOException;
+import java.io.OutputStream;
+
+import io.synod.ReplicatedStateMachine;
+
+/** The snapshot of a state machine that wraps another: its own state, and then the other's. */
+public record PrefixedSnapshot(FieldWriter prefix, ReplicatedStateMachine.Snapshot rest)
+    implements ReplicatedStateMachine.Snapshot
+{
+    @Override
+    public void writeTo(final OutputStream out) throws IOException
+    {
+        prefix.writeTo(out);
+        rest.writeTo(out);
+    }
+
+    @Override
+    public boolean isFrozen()
+    {
+        return rest.isFrozen();
+    }
+
+    @Override
+    public void close()
+    {
+        rest.close();
+    }
+}

@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Messages between the state machines of named logs, delivered exactly once and in order. Start with
+ * {@link io.synod.messaging.Messaging}.
+ * <p>
+ * May import: the API of the node, and {@code io.synod.messaging.codec}.
+ */
+package io.synod.messaging;

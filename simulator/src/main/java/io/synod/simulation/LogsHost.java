@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
+
+import org.agrona.concurrent.NanoClock;
+
+import io.synod.NamedLogs;
+
+/** The simulated process of a program in a {@link LogsSimulation}. Each restart gets a new host. */
+public interface LogsHost
+{
+    /** Returns the program's number, counting from 1, which survives restarts; 0 at the start and at the end. */
+    int number();
+
+    /**
+     * Returns this process's access to the logs. They support the methods that append, submit and query, and none of
+     * them blocks.
+     */
+    NamedLogs logs();
+
+    /** Returns an executor that runs tasks one at a time, in virtual time. */
+    ScheduledExecutorService executor();
+
+    /** Returns a monotonic clock in virtual time. All programs have the same one, so it can time a history. */
+    NanoClock clock();
+
+    /** Returns a random number generator that is derived from the seed. */
+    Random random();
+
+    /** Returns whether faults may still begin. That period lasts a few seconds; programs can work until it ends. */
+    boolean isFaultPeriod();
+
+    /**
+     * Returns a future that completes after some virtual time.
+     *
+     * @param duration how long to wait.
+     */
+    CompletableFuture<Void> after(Duration duration);
+
+    /**
+     * Writes a line to the trace.
+     *
+     * @param what the event to record.
+     */
+    void tell(String what);
+
+    /**
+     * Returns an object that all programs of a run share.
+     *
+     * @param type  the object's type. There is one object per type.
+     * @param first creates the object when it is first requested in a run.
+     * @param <T>   the object's type.
+     */
+    <T> T shared(Class<T> type, Supplier<? extends T> first);
+
+    /**
+     * Crashes the leader of a log, and leaves the log without one for some time.
+     *
+     * @param log      the log's name.
+     * @param duration short for a failover, long for a lost quorum.
+     */
+    void stopLeader(String log, Duration duration);
+
+    /**
+     * Returns the sequence of the last command that a log has decided, as a backup would note it.
+     *
+     * @param log the log's name.
+     */
+    long lastSequence(String log);
+
+    /**
+     * Restores the cluster from a backup: cuts each log, drops the logs that are not named, and restarts all replicas.
+     * Commands in flight end with an unknown outcome.
+     *
+     * @param sequences the last command to keep, by the name of the log.
+     */
+    void restore(Map<String, Long> sequences);
+}

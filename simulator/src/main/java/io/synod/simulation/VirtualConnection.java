@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+import io.synod.Appender;
+import io.synod.CommandHandler;
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.ReplicatedStateMachine;
+import io.synod.Subscription;
+import io.synod.UnknownOutcomeException;
+
+/** A process's client of one log. Requests and responses keep their order, unless a request's outcome is unknown. */
+final class VirtualConnection implements OrderedLog
+{
+    private static final int MAX_COMMAND_LENGTH = 1 << 20;
+    private static final int FAULT_ODDS = 200;
+
+    private final VirtualWorld world;
+    private final VirtualProcess process;
+    private final VirtualLog log;
+    private final long sessionId;
+    private long arrivalNs;
+    private long responseNs;
+
+    VirtualConnection(final VirtualWorld world, final VirtualProcess process, final VirtualLog log)
+    {
+        this.world = world;
+        this.process = process;
+        this.log = log;
+        sessionId = log.newSessionId();
+    }
+
+    void cut(final long durationNs)
+    {
+        arrivalNs = Math.max(arrivalNs, world.nowNs() + durationNs);
+        responseNs = Math.max(responseNs, world.nowNs() + durationNs);
+    }
+
+    private <T> CompletableFuture<T> send(
+        final byte[] bytes, final Consistency consistency, final BiFunction<Long, byte[], T> result)
+    {
+        final CompletableFuture<T> future = process.executor.newFuture();
+        if (bytes.length > (consistency == null ? MAX_COMMAND_LENGTH : ReplicatedStateMachine.Query.MAX_LENGTH))
+        {
+            future.completeExceptionally(new IllegalArgumentException(bytes.length + " bytes are too long"));
+            return future;
+        }
+        final VirtualRequest[] request = new VirtualRequest[1];
+        request[0] = new VirtualRequest(bytes.clone(), consistency, (reply, failure) ->
+        {
+            responseNs = Math.max(responseNs, world.nowNs() + world.delayNs());
+            process.after(responseNs - world.nowNs(), failure == null ?
+                () -> future.complete(result.apply(request[0].sequence, reply)) :
+                () -> future.completeExceptionally(failure));
+        });
+        if (consistency == null && world.isFaulty() && world.random.nextInt(FAULT_ODDS) == 0)
+        {
+            lose(request[0]);
+        }
+        else
+        {
+            arrivalNs = Math.max(arrivalNs, world.nowNs() + world.delayNs());
+            log.receiveAfter(arrivalNs - world.nowNs(), sessionId, request[0]);
+        }
+        return future;
+    }
+
+    private void lose(final VirtualRequest request)
+    {
+        world.onFault("UNKNOWN_OUTCOME", process);
+        request.respond(null, new UnknownOutcomeException("the session closed before the command was acknowledged"));
+        final int fate = world.random.nextInt(3);
+        if (fate > 0)
+        {
+            log.receiveAfter(fate == 1 ? 0 : world.between(0, 30 * VirtualWorld.MS), sessionId, request);
+        }
+    }
+
+    private <T> CompletableFuture<T> trySend(final Supplier<CompletableFuture<T>> send)
+    {
+        if (world.isFaulty() && world.random.nextInt(FAULT_ODDS) == 0)
+        {
+            world.onFault("BACK_PRESSURE", process);
+            return CompletableFuture.failedFuture(new RejectedExecutionException("too many requests are in flight"));
+        }
+        return send.get();
+    }
+
+    @Override
+    public CompletableFuture<Long> append(final byte[] command)
+    {
+        return send(command, null, (sequence, reply) -> sequence);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> submit(final byte[] command)
+    {
+        return send(command, null, (sequence, reply) -> reply);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
+    {
+        return send(query, Objects.requireNonNull(consistency, "consistency"), (sequence, reply) -> reply);
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAsync(final byte[] command)
+    {
+        return trySend(() -> append(command));
+    }
+
+    @Override
+    public CompletableFuture<byte[]> submitAsync(final byte[] command)
+    {
+        return trySend(() -> submit(command));
+    }
+
+    @Override
+    public CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
+    {
+        return trySend(() -> query(query, consistency));
+    }
+
+    @Override
+    public Appender newAppender()
+    {
+        throw new UnsupportedOperationException("a simulated log has no appenders: use append or submit");
+    }
+
+    @Override
+    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    {
+        throw new UnsupportedOperationException("a simulated log has no subscriptions: query its state machine");
+    }
+
+    @Override
+    public void close()
+    {
+        // Like a real named log, it is closed with its process.
+    }
+}

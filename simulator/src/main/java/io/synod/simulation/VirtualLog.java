@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+
+import io.synod.Appender;
+import io.synod.LogInfo;
+import io.synod.MachineKind;
+import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
+import io.synod.failure.Reason;
+
+/** A log without consensus: it decides commands in the order of their arrival, whenever it has a leader. */
+final class VirtualLog
+{
+    private static final long EPOCH_NS = 1_700_000_000_000L * VirtualWorld.MS;
+
+    /** The state after {@code index} entries. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Image(int index, byte[] state, Map<Long, Long> timers)
+    {
+    }
+
+    final LogInfo info;
+    final MachineKind kind;
+    final List<VirtualEntry> entries = new ArrayList<>();
+    final List<VirtualReplica> replicas = new ArrayList<>();
+    /** The snapshot that was written last; null if there is none. */
+    Image image;
+    private final VirtualWorld world;
+    private final VirtualCatalog catalog;
+    private final Queue<Runnable> withoutLeader = new ArrayDeque<>();
+    private VirtualReplica leader;
+    private long leaderlessUntilNs;
+    private long clockNs = EPOCH_NS;
+    private long lastSessionId;
+    private int restores;
+    private boolean isDropped;
+
+    VirtualLog(final VirtualWorld world, final VirtualCatalog catalog, final LogInfo info, final MachineKind kind)
+    {
+        this.world = world;
+        this.catalog = catalog;
+        this.info = info;
+        this.kind = kind;
+    }
+
+    void start()
+    {
+        replicas.clear();
+        if (kind != null)
+        {
+            info.replicas().forEach(id -> replicas.add(new VirtualReplica(world, catalog, this, id)));
+        }
+        depose(world.delayNs());
+    }
+
+    long newSessionId()
+    {
+        return ++lastSessionId;
+    }
+
+    long lastSequence()
+    {
+        return entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence;
+    }
+
+    long timeNs()
+    {
+        return clockNs + world.nowNs();
+    }
+
+    void advanceClock(final long byNs)
+    {
+        clockNs += byNs;
+    }
+
+    void receiveAfter(final long delayNs, final long sessionId, final VirtualRequest request)
+    {
+        final int restoresBefore = restores;
+        world.after(delayNs, () -> whenLed(() ->
+        {
+            if (isDropped || restores != restoresBefore && request.consistency == null)
+            {
+                abandon(request);
+            }
+            else if (request.consistency != null)
+            {
+                ask(request);
+            }
+            else
+            {
+                request.sequence = lastSequence() + 1;
+                decide(new VirtualEntry(request, sessionId, request.sequence, timeNs(), false));
+            }
+        }));
+    }
+
+    private void abandon(final VirtualRequest request)
+    {
+        request.respond(null, isDropped ?
+            SynodException.unsafeToRetry(Reason.NO_SUCH_LOG, "log " + info.name() + " was dropped", null) :
+            new UnknownOutcomeException("the cluster was restored from a backup"));
+    }
+
+    private void whenLed(final Runnable action)
+    {
+        withoutLeader.add(action);
+        while ((isDropped || world.nowNs() >= leaderlessUntilNs && (kind == null || leader != null)) &&
+            !withoutLeader.isEmpty())
+        {
+            withoutLeader.remove().run();
+        }
+    }
+
+    private void ask(final VirtualRequest query)
+    {
+        if (kind == null)
+        {
+            query.respond(null, SynodException.of(Appender.NO_STATE_MACHINE));
+        }
+        else if (query.consistency.leastSequence() < 0)
+        {
+            leader.ask(query, lastSequence());
+        }
+        else
+        {
+            anyReplica().ask(query, query.consistency.leastSequence());
+        }
+    }
+
+    private void decide(final VirtualEntry entry)
+    {
+        entries.add(entry);
+        replicas.forEach(replica -> replica.onDecided(entries.size()));
+        if (kind == null && entry.command != null)
+        {
+            entry.command.respond(new byte[0], null);
+        }
+    }
+
+    /** Appends an entry without a command, so that timers can fire. */
+    void tick(final VirtualReplica from)
+    {
+        if (from == leader)
+        {
+            decide(new VirtualEntry(null, 0, lastSequence(), timeNs(), false));
+        }
+    }
+
+    VirtualReplica anyReplica()
+    {
+        return replicas.get(world.random.nextInt(replicas.size()));
+    }
+
+    /** The old leader learns of it only later. */
+    void depose(final long durationNs)
+    {
+        final VirtualReplica old = leader;
+        leader = null;
+        if (old != null)
+        {
+            world.after(world.between(0, 500 * VirtualWorld.MS), () -> old.lead(old == leader));
+        }
+        leaderlessUntilNs = Math.max(leaderlessUntilNs, world.nowNs() + durationNs);
+        world.after(durationNs, () ->
+        {
+            if (leader == null && kind != null && !isDropped && world.nowNs() >= leaderlessUntilNs)
+            {
+                leader = anyReplica();
+                leader.lead(true);
+                tick(leader);
+            }
+            whenLed(() -> world.tell("log " + info.name() + " has a leader"));
+        });
+    }
+
+    void stopLeader(final long durationNs)
+    {
+        final VirtualReplica old = leader;
+        depose(durationNs);
+        if (old != null)
+        {
+            crash(old);
+        }
+    }
+
+    void crash(final VirtualReplica replica)
+    {
+        if (replica == leader)
+        {
+            depose(world.between(VirtualWorld.MS, 300 * VirtualWorld.MS));
+        }
+        replicas.set(replica.memberId(), new VirtualReplica(world, catalog, this, replica.memberId()));
+        replica.close().forEach(query -> receiveAfter(world.delayNs(), 0, query));
+    }
+
+    void restore(final long sequence)
+    {
+        restores++;
+        stopAll();
+        entries.removeIf(entry -> entry.sequence > sequence);
+        entries.add(new VirtualEntry(null, 0, lastSequence(), timeNs(), true));
+        image = null;
+        start();
+    }
+
+    void drop()
+    {
+        isDropped = true;
+        stopAll();
+        depose(0);
+    }
+
+    private void stopAll()
+    {
+        entries.stream().map(entry -> entry.command).filter(Objects::nonNull).filter(command -> !command.isDone())
+            .forEach(this::abandon);
+        replicas.forEach(replica -> replica.close().forEach(query -> receiveAfter(world.delayNs(), 0, query)));
+    }
+}

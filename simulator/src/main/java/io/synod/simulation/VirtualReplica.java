@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
+
+import io.synod.LogOptions;
+import io.synod.MachineContext;
+import io.synod.NamedLogs;
+import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/** One life of a replica of a {@link VirtualLog}: it applies entries, fires timers, serves queries, and snapshots. */
+final class VirtualReplica implements MachineContext, ReplicatedStateMachine.Timers
+{
+    private static final int SNAPSHOT_INTERVAL = 97;
+    private static final long PATIENCE_NS = 300 * VirtualWorld.MS;
+
+    private record Asked(VirtualRequest query, long leastSequence, long untilNs)
+    {
+    }
+
+    final VirtualProcess process;
+    private final VirtualWorld world;
+    private final VirtualLog log;
+    private final int memberId;
+    private final List<Runnable> closeActions = new ArrayList<>();
+    private final Map<Long, Long> timers = new TreeMap<>();
+    private final List<Asked> queries = new ArrayList<>();
+    private final ReplicatedStateMachine machine;
+    private int applied;
+    private boolean isLeader;
+    private long awaitedTimerNs = Long.MAX_VALUE;
+    private Runnable unwritten;
+
+    VirtualReplica(final VirtualWorld world, final VirtualCatalog catalog, final VirtualLog log, final int memberId)
+    {
+        this.world = world;
+        this.log = log;
+        this.memberId = memberId;
+        process = new VirtualProcess(world, catalog, "replica " + memberId + " of " + log.info.name());
+        machine = log.kind.create(this);
+        machine.onStart(this);
+        if (world.random.nextInt(4) > 0)
+        {
+            installImage();
+        }
+        onDecided(log.entries.size());
+    }
+
+    /** As a replica does that restarts, or lags behind the start of the log. */
+    void installImage()
+    {
+        if (log.image != null && log.image.index() >= applied)
+        {
+            writeSnapshot();
+            try
+            {
+                machine.restore(new ByteArrayInputStream(log.image.state()));
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+            timers.clear();
+            timers.putAll(log.image.timers());
+            applied = log.image.index();
+        }
+    }
+
+    void onDecided(final int count)
+    {
+        process.after(world.delayNs(), () ->
+        {
+            while (applied < count)
+            {
+                apply(log.entries.get(applied++));
+            }
+            answerQueries();
+            awaitTimer();
+        });
+    }
+
+    private void apply(final VirtualEntry entry)
+    {
+        if (entry.isRestore)
+        {
+            machine.onRestored(entry.timeNs);
+        }
+        for (Map.Entry<Long, Long> timer = nextTimer(); timer != null && timer.getValue() <= entry.timeNs;
+            timer = nextTimer())
+        {
+            final long timerId = timer.getKey();
+            timers.remove(timerId);
+            machine.onTimer(timerId, entry.timeNs);
+        }
+        if (entry.command != null)
+        {
+            final VirtualCall call = new VirtualCall(entry.command.bytes, entry, false);
+            machine.onCommand(call, call);
+            entry.compare("result", call.result(), process);
+            entry.command.respond(call.result().clone(), null);
+        }
+        entry.compare("digest", ByteBuffer.allocate(Long.BYTES).putLong(machine.digest()).array(), process);
+        if (applied % SNAPSHOT_INTERVAL == 0)
+        {
+            takeSnapshot(entry);
+        }
+    }
+
+    private Map.Entry<Long, Long> nextTimer()
+    {
+        return timers.isEmpty() ? null : Collections.min(timers.entrySet(), Map.Entry.comparingByValue());
+    }
+
+    private void awaitTimer()
+    {
+        final Map.Entry<Long, Long> next = nextTimer();
+        if (isLeader && next != null && next.getValue() < awaitedTimerNs)
+        {
+            awaitedTimerNs = next.getValue();
+            process.after(Math.max(VirtualWorld.MS, awaitedTimerNs - log.timeNs()), () ->
+            {
+                awaitedTimerNs = Long.MAX_VALUE;
+                log.tick(this);
+            });
+        }
+    }
+
+    /** A frozen snapshot is written after some further commands, as on a real member. */
+    private void takeSnapshot(final VirtualEntry entry)
+    {
+        writeSnapshot();
+        final ReplicatedStateMachine.Snapshot snapshot = machine.snapshot();
+        if (snapshot == null)
+        {
+            return;
+        }
+        final int index = applied;
+        final Map<Long, Long> itsTimers = new TreeMap<>(timers);
+        unwritten = () ->
+        {
+            final ByteArrayOutputStream out = new ByteArrayOutputStream();
+            try (snapshot)
+            {
+                snapshot.writeTo(out);
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+            log.image = new VirtualLog.Image(index, out.toByteArray(), itsTimers);
+            entry.compare("snapshot", log.image.state(), process);
+        };
+        if (snapshot.isFrozen())
+        {
+            process.after(5 * world.delayNs(), this::writeSnapshot);
+        }
+        else
+        {
+            writeSnapshot();
+        }
+    }
+
+    private void writeSnapshot()
+    {
+        final Runnable write = unwritten;
+        unwritten = null;
+        if (write != null)
+        {
+            write.run();
+        }
+    }
+
+    void ask(final VirtualRequest query, final long leastSequence)
+    {
+        queries.add(new Asked(query, leastSequence, world.nowNs() + PATIENCE_NS));
+        process.after(0, this::answerQueries);
+        process.after(PATIENCE_NS, () ->
+        {
+            if (!query.isDone())
+            {
+                answerQueries();
+            }
+        });
+    }
+
+    private void answerQueries()
+    {
+        if (applied > 0)
+        {
+            queries.removeIf(asked -> tryAnswer(asked, log.entries.get(applied - 1)));
+        }
+    }
+
+    private boolean tryAnswer(final Asked asked, final VirtualEntry last)
+    {
+        if (last.sequence < asked.leastSequence)
+        {
+            return false;
+        }
+        final VirtualCall call = new VirtualCall(asked.query.bytes, last, world.nowNs() < asked.untilNs);
+        try
+        {
+            machine.onQuery(call, call);
+        }
+        catch (final RuntimeException ex)
+        {
+            asked.query.respond(null, new SynodException(Reason.QUERY_FAILED, "the state machine threw " + ex, ex));
+        }
+        if (!call.isDeferred())
+        {
+            asked.query.respond(call.result(), null);
+        }
+        return asked.query.isDone();
+    }
+
+    void lead(final boolean newIsLeader)
+    {
+        isLeader = newIsLeader;
+    }
+
+    /** Returns the queries that it has not answered. */
+    List<VirtualRequest> close()
+    {
+        process.kill();
+        closeActions.forEach(Runnable::run);
+        return queries.stream().map(Asked::query).toList();
+    }
+
+    @Override
+    public void schedule(final long timerId, final long deadlineNs)
+    {
+        timers.put(timerId, deadlineNs);
+    }
+
+    @Override
+    public void cancel(final long timerId)
+    {
+        timers.remove(timerId);
+    }
+
+    @Override
+    public String logName()
+    {
+        return log.info.name();
+    }
+
+    @Override
+    public int logId()
+    {
+        return log.info.id();
+    }
+
+    @Override
+    public LogOptions options()
+    {
+        return log.info.options();
+    }
+
+    @Override
+    public int memberId()
+    {
+        return memberId;
+    }
+
+    @Override
+    public NamedLogs logs()
+    {
+        return process;
+    }
+
+    @Override
+    public boolean isLeader()
+    {
+        return isLeader;
+    }
+
+    @Override
+    public ScheduledExecutorService executor()
+    {
+        return process.executor;
+    }
+
+    @Override
+    public void onClose(final Runnable action)
+    {
+        closeActions.add(action);
+    }
+}

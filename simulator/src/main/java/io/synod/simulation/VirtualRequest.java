@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.util.function.BiConsumer;
+
+import io.synod.Consistency;
+
+/** A command or query on its way. It gets one response, however many replicas apply it. */
+final class VirtualRequest
+{
+    final byte[] bytes;
+    /** Null for a command. */
+    final Consistency consistency;
+    long sequence;
+    private final BiConsumer<byte[], RuntimeException> onResponse;
+    private boolean isDone;
+
+    VirtualRequest(
+        final byte[] bytes, final Consistency consistency, final BiConsumer<byte[], RuntimeException> onResponse)
+    {
+        this.bytes = bytes;
+        this.consistency = consistency;
+        this.onResponse = onResponse;
+    }
+
+    void respond(final byte[] result, final RuntimeException failure)
+    {
+        if (!isDone)
+        {
+            isDone = true;
+            onResponse.accept(result, failure);
+        }
+    }
+
+    boolean isDone()
+    {
+        return isDone;
+    }
+}

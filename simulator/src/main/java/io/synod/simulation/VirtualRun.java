@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.agrona.concurrent.NanoClock;
+
+import io.synod.NamedLogs;
+
+/** Starts the programs of one run, and injects the faults. */
+final class VirtualRun
+{
+    private enum Kind
+    {
+        REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,
+        PROGRAM_CRASH, PROGRAM_PAUSE, PROGRAM_CUT
+    }
+
+    private final VirtualWorld world;
+    private final VirtualCatalog catalog;
+    private final Map<Class<?>, Object> shared = new HashMap<>();
+    private final List<Host> running = new ArrayList<>();
+
+    VirtualRun(final VirtualWorld world, final VirtualCatalog catalog)
+    {
+        this.world = world;
+        this.catalog = catalog;
+    }
+
+    void alone(final Function<LogsHost, CompletableFuture<?>> program)
+    {
+        start(0, program);
+        world.runUntil(running::isEmpty);
+    }
+
+    /** Each run has its own mix of faults, because some bugs show only while other faults are absent. */
+    void together(final List<Function<LogsHost, CompletableFuture<?>>> programs, final boolean hasFaults)
+    {
+        world.beginFaultPeriod(hasFaults);
+        for (int i = 0; i < programs.size(); i++)
+        {
+            start(i + 1, programs.get(i));
+        }
+        final List<Kind> kinds = Stream.of(Kind.values()).filter(kind -> world.random.nextInt(3) > 0).toList();
+        injectLater(kinds, (50 * VirtualWorld.MS) << world.random.nextInt(5));
+        world.runUntil(() -> running.isEmpty() && !world.isFaulty());
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void start(final int number, final Function<LogsHost, CompletableFuture<?>> program)
+    {
+        final Host host = new Host(number, program);
+        running.add(host);
+        host.process.after(world.delayNs(), () -> program.apply(host).whenComplete((result, thrown) ->
+        {
+            if (thrown != null)
+            {
+                world.fail(thrown);
+            }
+            host.process.kill();
+            running.remove(host);
+        }));
+    }
+
+    private void injectLater(final List<Kind> kinds, final long intervalNs)
+    {
+        world.after(world.between(1, intervalNs), () ->
+        {
+            if (world.isFaulty())
+            {
+                if (!kinds.isEmpty())
+                {
+                    final long mostMs = world.random.nextInt(8) == 0 ? 4_000 : 200;
+                    inject(any(kinds), world.between(1, mostMs * VirtualWorld.MS));
+                }
+                injectLater(kinds, intervalNs);
+            }
+        });
+    }
+
+    private <T> T any(final List<T> all)
+    {
+        return all.get(world.random.nextInt(all.size()));
+    }
+
+    private void inject(final Kind kind, final long durationNs)
+    {
+        final List<VirtualLog> logs = catalog.all().stream().filter(log -> log.kind != null).toList();
+        if (kind.compareTo(Kind.PROGRAM_CRASH) >= 0 && !running.isEmpty())
+        {
+            inject(kind, any(running), durationNs);
+        }
+        else if (kind.compareTo(Kind.PROGRAM_CRASH) < 0 && !logs.isEmpty())
+        {
+            inject(kind, any(logs), durationNs);
+        }
+    }
+
+    private void inject(final Kind kind, final VirtualLog log, final long durationNs)
+    {
+        final VirtualReplica replica = log.anyReplica();
+        world.onFault(kind.name(), replica.process);
+        switch (kind)
+        {
+            case REPLICA_CRASH -> log.crash(replica);
+            case REPLICA_PAUSE -> replica.process.pause(durationNs);
+            case SNAPSHOT_INSTALL -> replica.installImage();
+            case LEADER_CHANGE -> log.depose(world.delayNs());
+            case QUORUM_LOSS -> log.stopLeader(durationNs);
+            case CLOCK_JUMP -> log.advanceClock(durationNs << world.random.nextInt(10));
+            default -> replica.process.cutOneConnection(durationNs);
+        }
+    }
+
+    private void inject(final Kind kind, final Host host, final long durationNs)
+    {
+        world.onFault(kind.name(), host.process);
+        switch (kind)
+        {
+            case PROGRAM_PAUSE -> host.process.pause(durationNs);
+            case PROGRAM_CUT -> host.process.cutOneConnection(durationNs);
+            default ->
+            {
+                host.process.kill();
+                running.remove(host);
+                start(host.number, host.program);
+            }
+        }
+    }
+
+    private final class Host implements LogsHost
+    {
+        private final int number;
+        private final Function<LogsHost, CompletableFuture<?>> program;
+        private final VirtualProcess process;
+        private final Random random = new Random(world.random.nextLong());
+
+        private Host(final int number, final Function<LogsHost, CompletableFuture<?>> program)
+        {
+            this.number = number;
+            this.program = program;
+            process = new VirtualProcess(world, catalog, "program " + number);
+        }
+
+        @Override
+        public int number()
+        {
+            return number;
+        }
+
+        @Override
+        public NamedLogs logs()
+        {
+            return process;
+        }
+
+        @Override
+        public ScheduledExecutorService executor()
+        {
+            return process.executor;
+        }
+
+        @Override
+        public NanoClock clock()
+        {
+            return world::nowNs;
+        }
+
+        @Override
+        public Random random()
+        {
+            return random;
+        }
+
+        @Override
+        public boolean isFaultPeriod()
+        {
+            return world.isFaultPeriod();
+        }
+
+        @Override
+        public CompletableFuture<Void> after(final Duration duration)
+        {
+            final CompletableFuture<Void> future = process.executor.newFuture();
+            process.after(Math.max(0, TimeUnit.NANOSECONDS.convert(duration)), () -> future.complete(null));
+            return future;
+        }
+
+        @Override
+        public void tell(final String what)
+        {
+            world.tell(process + ": " + what);
+        }
+
+        @Override
+        public <T> T shared(final Class<T> type, final Supplier<? extends T> first)
+        {
+            if (!shared.containsKey(type))
+            {
+                shared.put(type, first.get());
+            }
+            return type.cast(shared.get(type));
+        }
+
+        @Override
+        public void stopLeader(final String log, final Duration duration)
+        {
+            catalog.get(log).stopLeader(Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(duration), 1L << 60)));
+        }
+
+        @Override
+        public long lastSequence(final String log)
+        {
+            return catalog.get(log).lastSequence();
+        }
+
+        @Override
+        public void restore(final Map<String, Long> sequences)
+        {
+            world.onFault("RESTORE", sequences);
+            for (final VirtualLog log : catalog.all())
+            {
+                if (sequences.containsKey(log.info.name()))
+                {
+                    log.restore(sequences.get(log.info.name()));
+                }
+                else
+                {
+                    catalog.drop(log.info.name());
+                }
+            }
+        }
+    }
+}
