@@ -46,6 +46,18 @@ public interface StateLimit
     }
 
     /**
+     * Reports the heap usage of the state machines of the node's other logs, which all share the heap given to
+     * {@link #onStart}. It is called frequently on a node with named logs, between commands. Members see different
+     * values, so applying a command must not depend on it.
+     *
+     * @param bytes their current total, as far as they know their {@link #heapBytes}.
+     */
+    default void onOtherLogsHeap(final long bytes)
+    {
+        // Without this method a state may take the whole heap, whatever other logs take.
+    }
+
+    /**
      * Reports the oldest Synod release among the members, so that {@link #authorize} and {@link #refusalOf} put nothing
      * into the log that a member cannot apply. Called on the same thread as those methods, whenever the value changes.
      * Members may see different values at the same time, so applying a command must not depend on it.

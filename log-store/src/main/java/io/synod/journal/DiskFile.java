@@ -45,7 +45,7 @@ final class DiskFile implements Storage.NewFile
         this.rights = rights;
         this.onNoRoom = onNoRoom;
         this.isReused = isReused;
-        this.zeros = ByteBuffer.allocateDirect(pieceLength);
+        this.zeros = ByteBuffer.allocateDirect(Math.min(length, pieceLength));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,6 +34,9 @@ final class DiskMapping implements Storage.MappedFile
     /** Null while nothing is written by {@link #writeThrough}. */
     private FileChannel written;
 
+    /** May close {@link #written} at any time; null if the descriptor is not shared. */
+    private SharedDescriptors descriptors;
+
     private DiskMapping(final Path path, final MappedByteBuffer bytes)
     {
         this.path = path;
@@ -44,6 +48,24 @@ final class DiskMapping implements Storage.MappedFile
     /** Also works on an interrupted thread, such as an application's reader, and keeps its interrupt status. */
     static DiskMapping open(final Path path, final FileChannel.MapMode mode)
     {
+        return open(path, mode, 0);
+    }
+
+    /** See {@link Storage#openGrowing}. Nobody may write to the file during this call. */
+    static DiskMapping openGrowing(final Path path, final int length)
+    {
+        return open(path, FileChannel.MapMode.READ_WRITE, length);
+    }
+
+    /** Counts the descriptor for writing against a limit, unless that is null. */
+    DiskMapping sharing(final SharedDescriptors newDescriptors)
+    {
+        descriptors = newDescriptors;
+        return this;
+    }
+
+    private static DiskMapping open(final Path path, final FileChannel.MapMode mode, final int leastLength)
+    {
         boolean isInterrupted = false;
         try
         {
@@ -51,7 +73,7 @@ final class DiskMapping implements Storage.MappedFile
             while (mapping == null)
             {
                 isInterrupted |= Thread.interrupted();
-                mapping = openUnlessInterrupted(path, mode);
+                mapping = openUnlessInterrupted(path, mode, leastLength);
             }
             return mapping;
         }
@@ -64,7 +86,8 @@ final class DiskMapping implements Storage.MappedFile
         }
     }
 
-    private static DiskMapping openUnlessInterrupted(final Path path, final FileChannel.MapMode mode)
+    private static DiskMapping openUnlessInterrupted(
+        final Path path, final FileChannel.MapMode mode, final int leastLength)
     {
         final Set<StandardOpenOption> options = mode == FileChannel.MapMode.READ_ONLY ?
             Set.of(StandardOpenOption.READ) : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -77,7 +100,13 @@ final class DiskMapping implements Storage.MappedFile
                     nameOf(path), "is " + channel.size() + " bytes long: a journal file has at most " +
                         Integer.MAX_VALUE + ".");
             }
-            return new DiskMapping(path, channel.map(mode, 0, channel.size()));
+            final long length = channel.size();
+            final DiskMapping mapping = new DiskMapping(path, channel.map(mode, 0, Math.max(length, leastLength)));
+            if (length < leastLength)
+            {
+                channel.truncate(length);
+            }
+            return mapping;
         }
         catch (final ClosedByInterruptException e)
         {
@@ -112,16 +141,16 @@ final class DiskMapping implements Storage.MappedFile
                 {
                     if (written == null)
                     {
-                        written = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE));
+                        beginWriting();
                     }
                     written.write(bytes, (long)offset + bytes.position() - from);
                 }
-                catch (final ClosedByInterruptException e)
+                catch (final ClosedChannelException e)
                 {
-                    // Java closes the channel if its thread is interrupted. Open it again and write the rest of the
-                    // record.
+                    // Java closes the channel if its thread is interrupted, and SharedDescriptors to make room. Open it
+                    // again and write the rest of the record.
                     isInterrupted |= Thread.interrupted();
-                    written = null;
+                    endWriting();
                 }
             }
         }
@@ -138,6 +167,15 @@ final class DiskMapping implements Storage.MappedFile
         }
     }
 
+    private void beginWriting() throws IOException
+    {
+        written = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE));
+        if (descriptors != null)
+        {
+            descriptors.add(written);
+        }
+    }
+
     @Override
     public void put(final int offset, final ByteBuffer bytes)
     {
@@ -149,6 +187,10 @@ final class DiskMapping implements Storage.MappedFile
     {
         if (written != null)
         {
+            if (descriptors != null)
+            {
+                descriptors.remove(written);
+            }
             CloseHelper.close(written);
             written = null;
             SpareDescriptors.refill();
@@ -182,7 +224,7 @@ final class DiskMapping implements Storage.MappedFile
     @Override
     public void readThrough(final long position)
     {
-        final ByteBuffer piece = ByteBuffer.allocateDirect(READ_LENGTH);
+        final ByteBuffer piece = ByteBuffer.allocateDirect(Math.min(READ_LENGTH, buffer.capacity() + 1));
         long at = 0;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.READ)))
         {

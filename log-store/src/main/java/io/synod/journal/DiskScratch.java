@@ -24,13 +24,17 @@ final class DiskScratch implements Storage.ScratchFile
 {
     /** Large, because the system limits the number of mappings. What is not written takes no room. */
     private static final int MAPPING_LENGTH = 64 << 20;
+    private static final int SMALL_MAPPING_LENGTH = 4 << 20;
 
     private final Path path;
     private final Set<StandardOpenOption> options;
     private final int pageLength;
-    private final int mappingLength;
+    private int mappingLength;
     private final List<MappedByteBuffer> mappings = new ArrayList<>();
     private FileChannel channel;
+
+    /** May close the channel at any time; null if the descriptor is not shared. */
+    private SharedDescriptors descriptors;
 
     private DiskScratch(final Path path, final Set<StandardOpenOption> options, final int pageLength)
     {
@@ -54,6 +58,14 @@ final class DiskScratch implements Storage.ScratchFile
             StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE), pageLength);
     }
 
+    /** Makes this the file of a small journal, unless the argument is null. Call this before the first write. */
+    DiskScratch sharing(final SharedDescriptors newDescriptors)
+    {
+        descriptors = newDescriptors;
+        mappingLength = descriptors == null ? mappingLength : Math.max(SMALL_MAPPING_LENGTH, pageLength);
+        return this;
+    }
+
     @Override
     public UnsafeBuffer write(final int place, final UnsafeBuffer page)
     {
@@ -61,9 +73,13 @@ final class DiskScratch implements Storage.ScratchFile
         final ByteBuffer bytes = page.byteBuffer().duplicate().clear();
         try
         {
-            if (channel == null)
+            if (channel == null || descriptors != null && !channel.isOpen())
             {
                 channel = FileChannel.open(path, options, DiskStorage.rights("rw-------"));
+                if (descriptors != null)
+                {
+                    descriptors.add(channel);
+                }
             }
             while (bytes.hasRemaining())
             {

@@ -17,6 +17,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +37,7 @@ import io.synod.protocol.ConfigException;
 public final class DiskStorage implements Storage
 {
     static final String LOCK_NAME = "lock";
+    private static final int SMALL_MAPPED_SEGMENTS = 2;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final boolean IS_POSIX =
         FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
@@ -48,16 +50,26 @@ public final class DiskStorage implements Storage
 
     private final Path directory;
     private final Path realPath;
+
+    /** Null in a small directory. */
     private final FileChannel lockChannel;
+
+    /** Null unless the directory is small. */
+    private final SharedDescriptors descriptors;
+    private final SharedMapping growing;
     private final long bootId;
-    private String refusal = "reason unknown";
+    private volatile String refusal = "reason unknown";
+    private boolean isClosed;
 
     private DiskStorage(
-        final Path directory, final Path realPath, final FileChannel lockChannel)
+        final Path directory, final Path realPath, final FileChannel lockChannel,
+        final SharedDescriptors descriptors)
     {
         this.directory = directory;
         this.realPath = realPath;
         this.lockChannel = lockChannel;
+        this.descriptors = descriptors;
+        this.growing = new SharedMapping(descriptors);
         this.bootId = readBootId();
     }
 
@@ -70,6 +82,20 @@ public final class DiskStorage implements Storage
      */
     public static DiskStorage open(final Path directory)
     {
+        return open(directory, null);
+    }
+
+    /**
+     * Opens one of many directories of a process: see {@link #isSmall}. It has no lock file, which would take a
+     * descriptor, so the caller must hold a lock that keeps other processes away.
+     */
+    public static DiskStorage openSmall(final Path directory, final SharedDescriptors descriptors)
+    {
+        return open(directory, Objects.requireNonNull(descriptors));
+    }
+
+    private static DiskStorage open(final Path directory, final SharedDescriptors descriptors)
+    {
         Path realPath = null;
         DiskStorage opened = null;
         try
@@ -81,7 +107,7 @@ public final class DiskStorage implements Storage
                 throw inUse(directory, Long.toString(ProcessHandle.current().pid()));
             }
             realPath = path;
-            opened = lock(directory, realPath);
+            opened = descriptors == null ? lock(directory, path) : new DiskStorage(directory, path, null, descriptors);
             return opened;
         }
         catch (final IOException e)
@@ -152,14 +178,32 @@ public final class DiskStorage implements Storage
     @Override
     public MappedFile open(final String name)
     {
-        return DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_WRITE);
+        return DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_WRITE).sharing(descriptors);
+    }
+
+    @Override
+    public MappedFile openGrowing(final String name, final int length)
+    {
+        return growing.open(directory.resolve(name), length);
+    }
+
+    @Override
+    public boolean isSmall()
+    {
+        return descriptors != null;
+    }
+
+    @Override
+    public int mappedSegments()
+    {
+        return isSmall() ? SMALL_MAPPED_SEGMENTS : Storage.super.mappedSegments();
     }
 
     @Override
     public boolean fill(final String name, final int offset, final int length, final int pieceLength)
     {
         final Path path = directory.resolve(name);
-        final ByteBuffer zeros = ByteBuffer.allocateDirect(pieceLength);
+        final ByteBuffer zeros = ByteBuffer.allocateDirect(Math.min(length, pieceLength));
         final int limit = offset + length;
         int filled = offset;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE)))
@@ -288,20 +332,24 @@ public final class DiskStorage implements Storage
     @Override
     public ScratchFile scratch(final int pageLength)
     {
-        return DiskScratch.kept(directory.resolve(SlotMemory.FILE_NAME), pageLength);
+        return DiskScratch.kept(directory.resolve(SlotMemory.FILE_NAME), pageLength).sharing(descriptors);
     }
 
     @Override
     public void close()
     {
-        if (!lockChannel.isOpen())
+        if (isClosed)
         {
             return;
         }
+        isClosed = true;
         try
         {
             // Closing the channel releases the lock.
-            lockChannel.close();
+            if (lockChannel != null)
+            {
+                lockChannel.close();
+            }
         }
         catch (final IOException e)
         {
@@ -340,7 +388,7 @@ public final class DiskStorage implements Storage
             channel.write(
                 ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)), 0);
             isLocked = true;
-            return new DiskStorage(directory, realPath, channel);
+            return new DiskStorage(directory, realPath, channel, null);
         }
         finally
         {

@@ -12,6 +12,8 @@ package io.synod.journal;
  * </pre>
  * The second segment is made only when the first is filled. So a segment may lack blocks after a crash only if it is
  * the only one; the next start then fills it again from the tail on.
+ * <p>
+ * In a small journal the file ends at the filled limit instead, and the writer extends it: {@link GrowingSegment}.
  */
 final class FirstSegment
 {
@@ -39,10 +41,13 @@ final class FirstSegment
         final long position = segments.nextBasePosition();
         final int length = segments.segmentLength();
         final String name = SegmentDescriptor.nameOf(position);
-        refuseNoRoom(storage.hasRoomFor(length), name);
+        final int fileLength = storage.isSmall() ? GrowingSegment.firstLength(length) : length;
+        final int format = storage.isSmall() ? SegmentDescriptor.GROWING_FORMAT : SegmentDescriptor.FORMAT_VERSION;
+        refuseNoRoom(storage.hasRoomFor(fileLength), name);
         final Storage.NewFile made =
-            storage.create(SegmentDescriptor.NEW_NAME, length, SegmentMaker.PIECE_LENGTH);
-        refuseNoRoom(made.begin(SegmentDescriptor.header(position, length, incarnation)), name);
+            storage.create(SegmentDescriptor.NEW_NAME, fileLength, SegmentMaker.PIECE_LENGTH);
+        refuseNoRoom(made.begin(SegmentDescriptor.header(format, position, length, incarnation)), name);
+        refuseNoRoom(!storage.isSmall() || made.fill(fileLength), name);
         made.finish();
         // Force the header before the file gets its name: a segment without a header is refused as damaged.
         final Storage.MappedFile file = storage.open(SegmentDescriptor.NEW_NAME);
@@ -57,13 +62,20 @@ final class FirstSegment
         refuseNoRoom(storage.rename(SegmentDescriptor.NEW_NAME, name), name);
         storage.forceDirectory();
         segments.found(name);
-        onFound();
+        onFound(fileLength);
     }
 
-    /** Called when the segments of the directory are known. If there is only one, it may lack blocks. */
-    void onFound()
+    /**
+     * Called when the segments of the directory and the length of the first file are known. If there is only one, it
+     * may lack blocks.
+     */
+    void onFound(final int fileLength)
     {
-        if (segments.count() == 1)
+        if (fileLength < segments.segmentLength())
+        {
+            segments.growing(new GrowingSegment(storage, segments, fileLength));
+        }
+        else if (segments.count() == 1)
         {
             segments.filledLimit(segments.firstPosition());
         }
@@ -81,9 +93,13 @@ final class FirstSegment
         }
         final String name = SegmentDescriptor.nameOf(segments.firstPosition());
         final int offset = (int)(position - segments.firstPosition());
-        final int length = segments.segmentLength() - offset;
+        final boolean isShort = segments.growing() != null;
+        final int length = isShort ? (int)(segments.filledLimit() - position) : segments.segmentLength() - offset;
         refuseNoRoom(storage.fill(name, offset, length, SegmentMaker.PIECE_LENGTH), name);
-        segments.filledLimit(Segments.ALL_FILLED);
+        if (!isShort)
+        {
+            segments.filledLimit(Segments.ALL_FILLED);
+        }
         return true;
     }
 
@@ -94,7 +110,7 @@ final class FirstSegment
         {
             segments.filledLimit(Segments.ALL_FILLED);
         }
-        if (!isFilled())
+        if (!isFilled() && segments.growing() == null)
         {
             segments.filledLimit(tailPosition);
             refuseNoRoom(fill(tailPosition), segments.at(tailPosition).name);
@@ -112,17 +128,23 @@ final class FirstSegment
         final long from = segments.filledLimit();
         final Segment segment = segments.at(from);
         final long wanted = Math.max(from + aheadLength / STEPS_AHEAD, tailPosition + aheadLength);
-        final long limit = Math.min(segment.limit(), wanted);
+        final GrowingSegment growing = segments.growing();
+        final long limit = Math.min(growing == null ? segment.limit() : growing.wantedLimit(), wanted);
         final int length = (int)(limit - from);
         if (!storage.fill(segment.name, segment.offset(from), length, SegmentMaker.PIECE_LENGTH))
         {
             return false;
         }
-        if (isForced)
+        // A short file next to a second segment is refused as truncated, so its full length must be durable first.
+        if (isForced || limit == segment.limit() && (growing != null || storage.isSmall()))
         {
             segment.force(from, limit);
         }
         segments.filledLimit(limit == segment.limit() ? Segments.ALL_FILLED : limit);
+        if (growing != null)
+        {
+            growing.onFilled(limit);
+        }
         return true;
     }
 

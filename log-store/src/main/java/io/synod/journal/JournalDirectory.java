@@ -64,11 +64,11 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             return openNew(segments, first, config);
         }
-        first.onFound();
         final boolean isEnoughInMemory = config.durability() == Durability.WRITTEN &&
             mark.isMemoryKept(mark.bootId() == storage.bootId()) && !mark.isForceInDoubt();
         try (SegmentView scanned = checkedView(storage, identity, segments, storage.mappedSegments()))
         {
+            first.onFound(scanned.at(segments.firstPosition()).length);
             final Recovery recovery = recover(segments, scanned, first);
             final long durablePosition =
                 isEnoughInMemory ? recovery.durablePosition() : forceAnew(scanned, recovery.tailPosition());
@@ -93,7 +93,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     {
         // If the last segment is full to its last byte, no segment contains the tail: take the last one.
         segments.share(
-            segments.contains(tailPosition) ? tailPosition : tailPosition - 1, name -> Segment.open(storage, name));
+            segments.contains(tailPosition) ? tailPosition : tailPosition - 1, segments.opener(storage));
         first.fillForStart(tailPosition);
     }
 
@@ -185,16 +185,17 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     static SegmentView checkedView(
         final Storage storage, final Identity identity, final Segments segments, final int capacity)
     {
-        return new SegmentView(segments, name -> openChecked(storage, name, identity), capacity);
+        return new SegmentView(segments, name -> openChecked(storage, name, identity, segments), capacity);
     }
 
-    private static Segment openChecked(final Storage storage, final String name, final Identity identity)
+    private static Segment openChecked(
+        final Storage storage, final String name, final Identity identity, final Segments segments)
     {
         final Storage.MappedFile file = storage.open(name);
         try
         {
             file.readThrough(SegmentDescriptor.basePositionOf(name));
-            SegmentDescriptor.check(name, file.buffer(), identity.segmentLength(), identity.incarnation());
+            SegmentDescriptor.check(name, file.buffer(), segments, identity.incarnation());
             return new Segment(name, file);
         }
         catch (final RuntimeException refused)

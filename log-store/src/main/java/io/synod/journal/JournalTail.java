@@ -60,6 +60,10 @@ final class JournalTail
      */
     boolean prepareRoomForEntry(final int recordLength)
     {
+        if (segments.isGrownByWriter())
+        {
+            return true;
+        }
         final int needed = recordLength + reserveLength;
         if (position + needed > segments.filledLimit())
         {
@@ -89,7 +93,7 @@ final class JournalTail
     {
         final long limit = Math.min(segments.filledLimit(), segment.limit());
         final boolean isInReserve = position + RecordDescriptor.HEADER_LENGTH + reserveLength > limit;
-        return isInReserve && segments.at(segment.limit()) == null;
+        return isInReserve && segments.at(segment.limit()) == null && !segments.isGrownByWriter();
     }
 
     boolean makeRoomForMark(final int recordLength)
@@ -120,7 +124,8 @@ final class JournalTail
 
     private boolean makeRoom(final int recordLength, final int reserve)
     {
-        if (position + recordLength + reserve > segments.filledLimit())
+        final long neededLimit = position + recordLength + reserve;
+        if (neededLimit > segments.filledLimit() && !segments.grow(neededLimit))
         {
             // The first segment is still being filled.
             return false;

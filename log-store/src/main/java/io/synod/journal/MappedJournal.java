@@ -29,6 +29,9 @@ import io.synod.protocol.Verify;
 @Internal
 public final class MappedJournal extends IndexedRecords implements Journal
 {
+    private static final int MIN_BATCH_LENGTH = 4 << 10;
+    private static final int BATCH_GROWTH = 4;
+
     private final JournalDirectory directory;
     private final JournalReaders readers;
     private final LongHashSet damagedBodies;
@@ -39,6 +42,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final Entry scratch = new Entry();
     private final JournalTail tail;
     private final Syncer syncer;
+    private final boolean isSmall;
+    private int batchLength = MIN_BATCH_LENGTH;
     private long vouchablePosition;
     private boolean isClosed;
 
@@ -49,11 +54,12 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final LongHashSet damagedBodies,
         final JournalConfig config)
     {
-        super(files, SegmentView.sharing(files, opener(directory), directory.storage().mappedSegments()),
+        super(files,
+            SegmentView.sharing(files, files.opener(directory.storage()), directory.storage().mappedSegments()),
             directory.storage(), config.indexPageSlots());
         this.directory = directory;
         final Durability durability = config.durability();
-        final SegmentView.Opener opener = opener(directory);
+        final SegmentView.Opener opener = files.opener(directory.storage());
         this.damagedBodies = damagedBodies;
         this.readers = new JournalReaders(files, opener, slots);
         this.cutPoints = new CutPoints(files.segmentLength());
@@ -61,7 +67,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final Watermark durable = new Watermark();
         final Watermark tailMark = new Watermark();
         tailMark.setRelease(tailPosition);
-        draft = new RecordDraft(durability == Durability.WRITTEN);
+        isSmall = directory.storage().isSmall();
+        final boolean isHeaderLast = durability == Durability.WRITTEN;
+        draft = isSmall ? RecordDraft.pooled(isHeaderLast) : new RecordDraft(isHeaderLast);
         tail = new JournalTail(segments, files::onNextMissed, draft, encoder, tailMark, durable);
         durable.setRelease(directory.mark().durablePosition());
         vouchablePosition = tail.position();
@@ -70,11 +78,6 @@ public final class MappedJournal extends IndexedRecords implements Journal
             directory.incarnation(), durability);
         final SegmentView syncersView = SegmentView.sharing(files, opener, 1);
         syncer = new Syncer(files, syncersView, maker, slots, directory.mark(), tailMark, durable, durability);
-    }
-
-    private static SegmentView.Opener opener(final JournalDirectory directory)
-    {
-        return name -> Segment.open(directory.storage(), name);
     }
 
     /**
@@ -95,6 +98,19 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public boolean prepareRoom(final int maxLength)
     {
         return tail.prepareRoomForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength));
+    }
+
+    @Override
+    public boolean isSmall()
+    {
+        return isSmall;
+    }
+
+    /** A small journal offers a few times the length of its recent entries, so that file and draft stay short. */
+    @Override
+    public int batchLength(final int firstLength, final int maxLength)
+    {
+        return isSmall ? Math.min(maxLength, Math.max(firstLength, batchLength)) : maxLength;
     }
 
     @Override
@@ -127,6 +143,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final int offset = segment.offset(tail.position()) + RecordDescriptor.HEADER_LENGTH;
         final long end = commitEntry(RecordDescriptor.ACCEPT, chainFrom, fence, entry);
         entry.body(segment.buffer, offset, entry.length());
+        batchLength = Math.max(MIN_BATCH_LENGTH, Math.max(batchLength / 2, BATCH_GROWTH * entry.length()));
         return end;
     }
 

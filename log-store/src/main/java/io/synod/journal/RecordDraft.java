@@ -20,6 +20,9 @@ final class RecordDraft implements AutoCloseable
     /** Valid until the next body is begun. */
     final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final boolean isHeaderLast;
+    private final boolean isPooled;
+
+    /** Null between the records of a pooled draft. */
     private ByteBuffer bytes;
     private int bodyLength = NOT_OPEN;
 
@@ -30,8 +33,20 @@ final class RecordDraft implements AutoCloseable
      */
     RecordDraft(final boolean isHeaderLast)
     {
-        this.isHeaderLast = isHeaderLast;
+        this(isHeaderLast, false);
         grow(FIRST_LENGTH);
+    }
+
+    private RecordDraft(final boolean isHeaderLast, final boolean isPooled)
+    {
+        this.isHeaderLast = isHeaderLast;
+        this.isPooled = isPooled;
+    }
+
+    /** A draft that borrows a buffer from the {@link DraftPool} for each record. */
+    static RecordDraft pooled(final boolean isHeaderLast)
+    {
+        return new RecordDraft(isHeaderLast, true);
     }
 
     /**
@@ -59,11 +74,21 @@ final class RecordDraft implements AutoCloseable
     void abandon()
     {
         bodyLength = NOT_OPEN;
+        if (isPooled && bytes != null)
+        {
+            buffer.wrap(0, 0);
+            DraftPool.give(bytes);
+            bytes = null;
+        }
     }
 
     /** Puts the record into the file, with the open body if there is one. */
     void end(final Segment segment, final long position, final UnsafeBuffer header, final int length)
     {
+        if (bytes == null)
+        {
+            grow(RecordDescriptor.HEADER_LENGTH);
+        }
         buffer.putBytes(0, header, 0, RecordDescriptor.HEADER_LENGTH);
         int end = length;
         if (isHeaderLast && length > RecordDescriptor.HEADER_LENGTH)
@@ -72,7 +97,7 @@ final class RecordDraft implements AutoCloseable
             segment.write(position + end, bytes.limit(length).position(end));
         }
         segment.write(position, bytes.limit(end).position(0));
-        bodyLength = NOT_OPEN;
+        abandon();
     }
 
     @Override
@@ -83,6 +108,13 @@ final class RecordDraft implements AutoCloseable
 
     private void grow(final int length)
     {
+        if (isPooled)
+        {
+            bytes = DraftPool.take(length);
+            // By address: a checksum would allocate a view for each ByteBuffer that it has not seen lately.
+            buffer.wrap(BufferUtil.address(bytes), bytes.capacity());
+            return;
+        }
         BufferUtil.free(bytes);
         bytes = ByteBuffer.allocateDirect(length);
         buffer.wrap(bytes);

@@ -60,7 +60,7 @@ final class RecordScanner
         final long limit = segment().limit();
         if (limit - position < RecordDescriptor.HEADER_LENGTH)
         {
-            final Segment next = segments.at(limit);
+            final Segment next = segments.after(segment());
             if (next == null)
             {
                 return Found.END;
@@ -98,7 +98,7 @@ final class RecordScanner
                     return true;
                 }
             }
-            in = segments.at(in.limit());
+            in = segments.after(in);
             at = in == null ? 0 : in.firstRecord();
         }
         return false;

@@ -146,7 +146,7 @@ final class Recovery
     /** Position of the first byte after the tail that is not zero; {@code -1} if there is none. */
     long firstByteBehindTail()
     {
-        for (Segment segment = segmentOf(tailPosition); segment != null; segment = segments.at(segment.limit()))
+        for (Segment segment = segmentOf(tailPosition); segment != null; segment = segments.after(segment))
         {
             int offset = segment.offset(Math.max(tailPosition, segment.firstRecord()));
             if (!isZero(segment.buffer, offset, segment.length))
@@ -180,7 +180,7 @@ final class Recovery
      */
     void cutTail(final boolean isAgain)
     {
-        for (Segment segment = segmentOf(tailPosition); segment != null; segment = segments.at(segment.limit()))
+        for (Segment segment = segmentOf(tailPosition); segment != null; segment = segments.after(segment))
         {
             final long from = Math.max(tailPosition, segment.firstRecord());
             final int offset = segment.offset(from);

@@ -17,8 +17,11 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class SegmentDescriptor
 {
-    /** The format that this version writes, and the newest that it can read. */
+    /** The format of a segment that has its full length from the beginning. */
     static final int FORMAT_VERSION = 1;
+
+    /** The format of a {@link GrowingSegment}, and the newest that this version can read. */
+    static final int GROWING_FORMAT = 2;
 
     /** The first record follows the header. */
     static final int HEADER_LENGTH = 64;
@@ -56,8 +59,14 @@ final class SegmentDescriptor
 
     static UnsafeBuffer header(final long basePosition, final int length, final Incarnation incarnation)
     {
+        return header(FORMAT_VERSION, basePosition, length, incarnation);
+    }
+
+    static UnsafeBuffer header(
+        final int format, final long basePosition, final int length, final Incarnation incarnation)
+    {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[HEADER_LENGTH]);
-        SmallFile.putHead(buffer, MAGIC, FORMAT_VERSION);
+        SmallFile.putHead(buffer, MAGIC, format);
         buffer.putInt(12, length, LITTLE_ENDIAN);
         buffer.putLong(BASE_POSITION_OFFSET, basePosition, LITTLE_ENDIAN);
         buffer.putLong(INCARNATION_OFFSET, incarnation.high(), LITTLE_ENDIAN);
@@ -66,16 +75,18 @@ final class SegmentDescriptor
         return buffer;
     }
 
-    /** Refuses a file that is not the segment that its name says. */
-    static void check(final String name, final UnsafeBuffer buffer, final int length, final Incarnation incarnation)
+    /** Refuses a file that is not the segment that its name says. Only the sole segment of a journal may be short. */
+    static void check(
+        final String name, final UnsafeBuffer buffer, final Segments segments, final Incarnation incarnation)
     {
-        if (buffer.capacity() != length)
+        final int length = segments.segmentLength();
+        if (buffer.capacity() != length && !(segments.count() == 1 && isGrowing(buffer, length)))
         {
             throw new StorageFault(name, "is " + buffer.capacity() + " bytes long instead of " + length +
                 ": it is truncated, or is not a segment of this journal. Restore the complete file, or replace the " +
                 "member.");
         }
-        SmallFile.check(name, buffer, MAGIC, FORMAT_VERSION, CHECKSUM_OFFSET);
+        SmallFile.check(name, buffer, MAGIC, GROWING_FORMAT, CHECKSUM_OFFSET);
         final Incarnation found = new Incarnation(
             buffer.getLong(INCARNATION_OFFSET, LITTLE_ENDIAN), buffer.getLong(INCARNATION_OFFSET + 8, LITTLE_ENDIAN));
         final long basePosition = buffer.getLong(BASE_POSITION_OFFSET, LITTLE_ENDIAN);
@@ -84,5 +95,11 @@ final class SegmentDescriptor
             throw new StorageFault(name, "is the segment at position " + basePosition + " of incarnation " + found +
                 ", not of this directory's " + incarnation + ": a file was put in the wrong place.");
         }
+    }
+
+    private static boolean isGrowing(final UnsafeBuffer file, final int length)
+    {
+        return file.capacity() >= HEADER_LENGTH && file.capacity() < length &&
+            file.capacity() % RecordDescriptor.ALIGNMENT == 0 && SmallFile.formatVersion(file) >= GROWING_FORMAT;
     }
 }

@@ -93,7 +93,7 @@ final class SegmentMaker implements AutoCloseable
     private int make(final long tailPosition, final long nowNs)
     {
         final long room = segments.nextBasePosition() - tailPosition;
-        final boolean isWanted = room <= (long)ahead * segmentLength;
+        final boolean isWanted = isWanted(room);
         isLate |= room < segmentLength / LATE_PART;
         isOutOfRoom &= isWanted;
         if (!isWanted || isOutOfRoom && nowNs < retryNs || skipStep(room))
@@ -112,6 +112,16 @@ final class SegmentMaker implements AutoCloseable
         return 1;
     }
 
+    /** A small journal waits half a segment longer, and then fills the file without rests, which keep it open. */
+    private boolean isWanted(final long room)
+    {
+        if (!first.isFilled())
+        {
+            return !segments.isGrownByWriter();
+        }
+        return room <= (long)ahead * segmentLength - (storage.isSmall() ? segmentLength / 2 : 0);
+    }
+
     /** Once it is ahead of the writer, it lets a step pass: a thread that wakes up for each piece costs too much. */
     private boolean skipStep(final long room)
     {
@@ -120,7 +130,7 @@ final class SegmentMaker implements AutoCloseable
         final boolean isUnfinished = making != null && filled < segmentLength;
         // A long entry may need the next segment even while the last one is nearly empty.
         final boolean isNeeded = room < segmentLength / LATE_PART || segments.isNextMissed();
-        return isUnfinished && isResting && !isNeeded;
+        return isUnfinished && isResting && !isNeeded && !storage.isSmall();
     }
 
     /** Leaves this many bytes of the disk free when it makes new files. */

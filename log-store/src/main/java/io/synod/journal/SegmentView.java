@@ -61,6 +61,23 @@ final class SegmentView implements AutoCloseable
         return position >> shift == lastNumber ? last : find(position);
     }
 
+    /** The segment after one, whose file may be short; null if there is none. */
+    Segment after(final Segment segment)
+    {
+        return at(segment.basePosition + (1L << shift));
+    }
+
+    boolean isGrownByWriter()
+    {
+        return segments.isGrownByWriter();
+    }
+
+    /** Tries to raise {@link #filledLimit} to a position now. For the writer. */
+    boolean grow(final long neededLimit)
+    {
+        return segments.growing() != null && segments.growing().grow(neededLimit);
+    }
+
     /** The limit up to which the writer may append, exclusive. */
     long filledLimit()
     {
@@ -149,7 +166,7 @@ final class SegmentView implements AutoCloseable
      */
     void forceHeadersAnew(final long from)
     {
-        for (Segment segment = at(from); segment != null; segment = at(segment.limit()))
+        for (Segment segment = at(from); segment != null; segment = after(segment))
         {
             segment.rewrite(segment.basePosition, segment.firstRecord());
             segment.force(segment.basePosition, segment.firstRecord());

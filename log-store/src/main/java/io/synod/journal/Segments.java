@@ -50,6 +50,9 @@ final class Segments implements AutoCloseable
     /** Whether the writer needs the segment after the last one. */
     private volatile boolean isNextMissed;
 
+    /** Null unless the file of the first segment was short at the start. */
+    private GrowingSegment growing;
+
     Segments(final long firstPosition, final int segmentLength)
     {
         this.shift = Integer.numberOfTrailingZeros(segmentLength);
@@ -77,6 +80,11 @@ final class Segments implements AutoCloseable
         {
             add(opener.open(SegmentDescriptor.nameOf(nextBasePosition())));
         }
+    }
+
+    void growing(final GrowingSegment newGrowing)
+    {
+        growing = newGrowing;
     }
 
     // For the syncer's thread.
@@ -174,6 +182,24 @@ final class Segments implements AutoCloseable
     }
 
     // For any thread.
+
+    GrowingSegment growing()
+    {
+        return growing;
+    }
+
+    /** Whether the writer extends the only file itself when it needs space. */
+    boolean isGrownByWriter()
+    {
+        return growing != null && growing.isWritersTurn();
+    }
+
+    /** Maps a segment with its full length, even if its file is still growing. */
+    SegmentView.Opener opener(final Storage storage)
+    {
+        return name -> growing != null && growing.name.equals(name) ?
+            new Segment(name, storage.openGrowing(name, segmentLength())) : Segment.open(storage, name);
+    }
 
     /** Notes that a thread is going to map a segment for itself: until {@link #unmapped} its file stays as it is. */
     synchronized boolean map(final long position)

@@ -189,6 +189,10 @@ final class SlotIndex implements AutoCloseable
             memory.bringBack(page);
         }
         final int i = (int)slot & pageMask;
+        if (i * Long.BYTES >= page.memory().capacity())
+        {
+            memory.grow(page, (i + 1) * Long.BYTES);
+        }
         final int more = (int)(value & FAULTY) - (int)(page.get(i) & FAULTY);
         if (more != 0)
         {

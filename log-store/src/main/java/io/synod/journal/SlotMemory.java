@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
+import org.agrona.BitUtil;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,6 +27,7 @@ final class SlotMemory implements AutoCloseable
 
     /** Entries of the window, and those that a peer sends again or late, are seldom in more pages. */
     static final int MAX_PAGES = 4;
+    private static final int SHORT_LENGTH = 512;
 
     /** Pages to be copied. The writer makes a new batch when it has seen that the last one is done. */
     private static final class Batch
@@ -61,6 +63,10 @@ final class SlotMemory implements AutoCloseable
     private final Deque<UnsafeBuffer> spareMemory = new ArrayDeque<>();
     private final IntArrayList sparePlaces = new IntArrayList();
     private int placeCount;
+    private boolean isEmpty = true;
+
+    /** The only page, while it has fewer cells than the others will have; else null. */
+    private SlotPage shortPage;
     private boolean isReplaying;
     private volatile Batch leaving = NOTHING;
 
@@ -74,9 +80,23 @@ final class SlotMemory implements AutoCloseable
     /** Makes a page of empty cells. */
     SlotPage add(final long number)
     {
-        final SlotPage page = new SlotPage(number, takeMemory());
+        if (shortPage != null)
+        {
+            grow(shortPage, pageLength);
+        }
+        final boolean isShort = isEmpty && storage.isSmall() && pageLength > SHORT_LENGTH;
+        final SlotPage page = new SlotPage(number, isShort ? storage.memory(SHORT_LENGTH) : takeMemory());
+        shortPage = isShort ? page : null;
+        isEmpty = false;
         keep(page);
         return page;
+    }
+
+    /** Extends the first page of a small journal to at least this many bytes. */
+    void grow(final SlotPage page, final int length)
+    {
+        page.copyTo(storage.memory(BitUtil.findNextPositivePowerOfTwo(length)));
+        shortPage = page.memory().capacity() < pageLength ? page : null;
     }
 
     /** Makes a page writable that is not. */
@@ -97,6 +117,7 @@ final class SlotMemory implements AutoCloseable
     void truncate(final SlotPage page)
     {
         page.onTruncated();
+        shortPage = page.memory() != null && page.memory().capacity() < pageLength ? null : shortPage;
         if (page.memory() == null)
         {
             sparePlaces.pushInt(page.place());
@@ -209,7 +230,7 @@ final class SlotMemory implements AutoCloseable
     private void release(final UnsafeBuffer memory)
     {
         // If the disk was full for long there are many. The garbage collector frees them when no reader has them.
-        if (spareMemory.size() < MAX_PAGES)
+        if (spareMemory.size() < MAX_PAGES && memory.capacity() == pageLength)
         {
             spareMemory.add(memory);
         }

@@ -96,10 +96,12 @@ final class SlotPage
         return memory;
     }
 
-    /** Copies the cells from the file into memory. */
+    /** Copies the cells into other memory. Additional cells are empty. */
     void copyTo(final UnsafeBuffer newMemory)
     {
-        newMemory.putBytes(0, cells, 0, newMemory.capacity());
+        final int length = cells.capacity();
+        newMemory.putBytes(0, cells, 0, length);
+        newMemory.setMemory(length, newMemory.capacity() - length, EMPTY);
         onMemory(newMemory);
     }
 
@@ -146,6 +148,6 @@ final class SlotPage
 
     private static long cellOf(final UnsafeBuffer from, final int index)
     {
-        return from == null ? ~0L : from.getLongVolatile(index * Long.BYTES);
+        return from == null || index * Long.BYTES >= from.capacity() ? ~0L : from.getLongVolatile(index * Long.BYTES);
     }
 }

@@ -35,6 +35,25 @@ public interface Storage extends AutoCloseable
     MappedFile open(String name);
 
     /**
+     * Maps a file that may be shorter than the mapping, and that {@link #fill} extends. Bytes after the end of the file
+     * must not be accessed. A crash during this call may leave the file with the length of the mapping, padded with
+     * zeros that have no disk blocks. A directory has at most one such file.
+     */
+    default MappedFile openGrowing(final String name, final int length)
+    {
+        return open(name);
+    }
+
+    /**
+     * Whether this is one of many directories of a process. Its journal then starts with a short file, and takes memory
+     * only when it needs it.
+     */
+    default boolean isSmall()
+    {
+        return false;
+    }
+
+    /**
      * Writes zeros into an existing file, in pieces as {@link #create} does, so that the file system allocates disk
      * blocks for it. Mappings of the file show the zeros. Other threads may write other bytes of the file at the same
      * time. Returns false if the disk is full; it may be tried again.

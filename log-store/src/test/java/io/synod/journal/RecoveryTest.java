@@ -346,9 +346,10 @@ final class RecoveryTest
     {
         openWith(1).close();
         storage.flip(name, 8, 4);
+        final int newest = Mark.NAME.equals(name) ? 3 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
-            name + ": has format version 5", "reads only up to " + (Mark.NAME.equals(name) ? 3 : 1), "newer");
+            name + ": has format version 5", "reads only up to " + newest, "newer");
     }
 
     @Test

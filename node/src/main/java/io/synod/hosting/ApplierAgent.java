@@ -38,7 +38,7 @@ public final class ApplierAgent implements Agent
     private final EntryReader reader;
     private final ReplicatedStateMachine machine;
     private final Applier applier;
-    private final DigestHistory history = new DigestHistory();
+    private final DigestHistory history;
     private final DigestJudge judge;
     private final ApplierMailbox mailbox;
     private final NanoClock clock;
@@ -48,7 +48,7 @@ public final class ApplierAgent implements Agent
     private final DivergenceReports divergences;
     private final int memberId;
     private final long[] window = new long[WINDOW];
-    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[ApplierMailbox.MAX_MESSAGE]);
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[(1 + WINDOW) * Long.BYTES]);
     private final KeptReplies answers;
     private final MessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
@@ -91,6 +91,7 @@ public final class ApplierAgent implements Agent
         this.decidedThrough = decidedThrough;
         this.onApplied = onApplied;
         this.divergences = divergences;
+        history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
         judge = new DigestJudge(history, mailbox.memberCount());
         answers = new KeptReplies(answersPerSession);
         applier = new Applier(reader, machine, mailbox, history, skips, answers);
@@ -207,6 +208,7 @@ public final class ApplierAgent implements Agent
             changedNs = clock.nanoTime();
             onApplied.accept(history.lastSequence());
         }
+        mailbox.limit().onApplied();
         mailbox.awaitTime(applier.awaitedTimeNs(decided));
         return isChanged;
     }
@@ -284,6 +286,20 @@ public final class ApplierAgent implements Agent
             isPeerReported = true;
             mailbox.report(divergences.report(judge.divergedMember(), judge.divergedSequence(),
                 "a majority, this member included, has another state"));
+        }
+    }
+
+    @Override
+    public void onClose()
+    {
+        turn.lock();
+        try
+        {
+            mailbox.limit().onClose();
+        }
+        finally
+        {
+            turn.unlock();
         }
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.hosting;
 
-import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -12,8 +11,6 @@ import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
-import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 import io.synod.machine.ReplySink;
 import io.synod.transport.StateDigests;
@@ -60,17 +57,20 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /** The lengths for log 0. */
-    public static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
+    private static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
     private static final int LONG_REPLIES = 4;
 
-    private final OneToOneRingBuffer toReplica;
-    private final OneToOneRingBuffer toApplier;
-    private final OneToOneRingBuffer queries;
+    private static final int SMALL_RING_LENGTH = 256;
+
+    private final boolean isSmall;
+    private final GrowingRing toReplica;
+    private final GrowingRing toApplier;
+    private final GrowingRing queries;
     /** Longer answers do not go into the ring. */
     private final int maxInRing;
     private final UnsafeBuffer peers = new UnsafeBuffer(new byte[8 + 8 * StateDigests.MAX_DIGESTS]);
     private final Queue<DirectBuffer> longReplies = new OneToOneConcurrentArrayQueue<>(LONG_REPLIES);
-    private final UnsafeBuffer waiting = new UnsafeBuffer(new byte[MAX_MESSAGE]);
+    private final UnsafeBuffer waiting = new UnsafeBuffer(new byte[HEADER_LENGTH]);
     private final Consumer<Throwable> reports;
     private final HostedMailbox snapshots = new HostedMailbox();
     private final ShownTables tables = new ShownTables();
@@ -102,7 +102,7 @@ public final class ApplierMailbox implements ReplySink
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica)
     {
-        this(reports, replica, new Sleeper(), USUAL);
+        this(reports, replica, new Sleeper(), USUAL, false);
     }
 
     /**
@@ -112,20 +112,42 @@ public final class ApplierMailbox implements ReplySink
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica, final Lengths lengths)
     {
-        this(reports, replica, new Sleeper(), lengths);
+        this(reports, replica, new Sleeper(), lengths, false);
     }
 
-    /** For a state machine that shares its thread with others: {@code applier} is woken when it has work. */
-    public ApplierMailbox(
-        final Consumer<Throwable> reports, final Sleeper replica, final Sleeper applier, final Lengths lengths)
+    private ApplierMailbox(
+        final Consumer<Throwable> reports,
+        final Sleeper replica,
+        final Sleeper applier,
+        final Lengths lengths,
+        final boolean isSmall)
     {
+        this.isSmall = isSmall;
         this.applier = applier;
         this.replica = replica;
         this.reports = reports;
         toReplica = newRing(lengths.toReplica());
         toApplier = newRing(lengths.toApplier());
         queries = newRing(lengths.queries());
-        maxInRing = Math.min(lengths.answer(), toReplica.maxMsgLength() - HEADER_LENGTH);
+        maxInRing = Math.min(lengths.answer(), toReplica.maxMessageLength() - HEADER_LENGTH);
+        if (!isSmall)
+        {
+            waiting.wrap(new byte[MAX_MESSAGE]);
+        }
+    }
+
+    /**
+     * A mailbox for one of many state machines, whose buffers grow on demand. The machine shares its thread with
+     * others: {@code applier} is woken when it has work.
+     */
+    public static ApplierMailbox small(final Consumer<Throwable> reports, final Sleeper replica, final Sleeper applier)
+    {
+        return new ApplierMailbox(reports, replica, applier, USUAL, true);
+    }
+
+    boolean isSmall()
+    {
+        return isSmall;
     }
 
     /**
@@ -154,10 +176,9 @@ public final class ApplierMailbox implements ReplySink
         return applier;
     }
 
-    static OneToOneRingBuffer newRing(final int capacity)
+    private GrowingRing newRing(final int capacity)
     {
-        return new OneToOneRingBuffer(
-            new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
+        return new GrowingRing(isSmall ? SMALL_RING_LENGTH : capacity, capacity);
     }
 
     /** Sets what applies short commands up to a slot, on the replica's thread. */
@@ -195,7 +216,7 @@ public final class ApplierMailbox implements ReplySink
     /** Hands the reply that waits straight to the host, unless it would overtake one in the ring. */
     private boolean trySend()
     {
-        if (waitingType == RESULT && toReplica.size() == 0 &&
+        if (waitingType == RESULT && toReplica.isEmpty() &&
             host.onMessage(RESULT, waiting, 0, waitingLength) != ControlledMessageHandler.Action.ABORT)
         {
             waitingLength = 0;
@@ -227,6 +248,10 @@ public final class ApplierMailbox implements ReplySink
         final int offset,
         final int length)
     {
+        if (HEADER_LENGTH + length > waiting.capacity() && length <= maxInRing)
+        {
+            waiting.wrap(new byte[Math.min(MAX_MESSAGE, 2 * (HEADER_LENGTH + length))]);
+        }
         waiting.putLong(0, first);
         waiting.putLong(8, second);
         waiting.putLong(16, third);

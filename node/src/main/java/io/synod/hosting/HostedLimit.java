@@ -22,6 +22,10 @@ public final class HostedLimit
     private StateLimit limit;
     private int clusterVersion;
 
+    /** Null if the node has only one log. */
+    private HeapBudget budget;
+    private long countedBytes;
+
     HostedLimit(final Consumer<Throwable> reports)
     {
         this.reports = reports;
@@ -37,6 +41,31 @@ public final class HostedLimit
     public void use(final StateLimit newLimit)
     {
         limit = newLimit;
+    }
+
+    /** Shares the heap with the state machines of other logs. Call this before the member's threads start. */
+    public void share(final HeapBudget newBudget)
+    {
+        budget = newBudget;
+    }
+
+    /** Updates the shared budget. For the thread that applies commands, which includes visits without commands. */
+    void onApplied()
+    {
+        if (budget != null && limit != null)
+        {
+            countedBytes = budget.update(limit, countedBytes);
+        }
+    }
+
+    /** The state no longer counts against the shared budget. */
+    void onClose()
+    {
+        if (budget != null)
+        {
+            budget.release(countedBytes);
+            budget = null;
+        }
     }
 
     /** Calls {@link StateLimit#onClusterVersion} if the version has changed. */

@@ -4,6 +4,7 @@ package io.synod.logs;
 import java.util.function.Consumer;
 
 import io.synod.hosting.DivergenceReports;
+import io.synod.hosting.HeapBudget;
 import io.synod.member.MemberConfig;
 import io.synod.member.NodeStreams;
 
@@ -11,7 +12,7 @@ import io.synod.member.NodeStreams;
  * What the named logs get from their node.
  *
  * @param node        the configuration of log 0.
- * @param heapBytes   the heap that is left for state machines.
+ * @param heap        the heap that the state machines of all logs share.
  * @param divergences makes the exception for members whose states differ.
  * @param reports     takes errors that do not stop the node.
  * @param nodeFaults  takes errors that stop the node.
@@ -19,7 +20,7 @@ import io.synod.member.NodeStreams;
 public record HostContext(
     MemberConfig node,
     NodeStreams streams,
-    long heapBytes,
+    HeapBudget heap,
     DivergenceReports divergences,
     Consumer<Throwable> reports,
     Consumer<Throwable> nodeFaults)

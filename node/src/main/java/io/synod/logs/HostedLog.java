@@ -75,11 +75,12 @@ public final class HostedLog
         member = new Member(config, journal, metrics,
             new MemberWiring(context.streams(), replica, syncer, feeder, this::report));
         final ApplierMailbox mailbox =
-            machine == null ? null : new ApplierMailbox(this::report, replica, applier, ApplierMailbox.USUAL);
+            machine == null ? null : ApplierMailbox.small(this::report, replica, applier);
         if (machine != null && machine.limit() != null)
         {
-            machine.limit().onStart(config.memberId(), context.heapBytes());
+            machine.limit().onStart(config.memberId(), context.heap().heapBytes());
             mailbox.limit().use(machine.limit());
+            mailbox.limit().share(context.heap());
         }
         duty = member.newDuty(mailbox);
         syncer.start(member.newSyncer(clock, replica::wake));

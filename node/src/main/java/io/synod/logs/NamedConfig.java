@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.agrona.BitUtil;
+
 import io.synod.LogOptions;
 import io.synod.journal.JournalConfig;
 import io.synod.member.LiveOptions;
@@ -16,6 +18,7 @@ import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.replica.ReplicaConfig;
 import io.synod.retention.RetentionConfig;
+import io.synod.role.Limits;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClientIdentity;
@@ -24,6 +27,8 @@ import io.synod.transport.client.ClientIdentity;
 final class NamedConfig
 {
     private static final long ALL_MEMBERS = -1;
+    private static final int SEGMENT_LENGTH = 4 << 20;
+    private static final int INDEX_PAGE_SLOTS = 1 << 13;
 
     private NamedConfig()
     {
@@ -32,7 +37,6 @@ final class NamedConfig
     static MemberConfig of(final MemberConfig node, final LogPlan plan, final Path directory)
     {
         final int memberId = node.memberId();
-        final JournalConfig journal = node.journal();
         final Membership alone = new Membership(1, MemberSet.of(memberId), MemberSet.EMPTY, Quorum.majority(1));
         return new MemberConfig(
             memberId,
@@ -43,13 +47,20 @@ final class NamedConfig
             // The replica takes its members from the directory.
             new ReplicaConfig(memberId, alone, node.replica().timing(), node.replica().limits(), 0,
                 (long)plan.id() * Long.SIZE + memberId),
-            new JournalConfig(journal.clusterId(), memberId, plan.id(), journal.segmentLength(), journal.durability(),
-                0, journal.indexPageSlots()),
+            journal(node.journal(), node.replica().limits(), plan.id()),
             node.desk(),
             node.transport(),
             live(node.live(), plan.options()),
             new StartRules(plan.isJoining(), true, plan.id() != LogPlan.CATALOG, 0),
             node.readLeaseNs());
+    }
+
+    /** Short segments that still hold two of the longest batches. Other sizes grow on demand, up to the node's. */
+    static JournalConfig journal(final JournalConfig node, final Limits limits, final int id)
+    {
+        final int needed = Math.max(SEGMENT_LENGTH, BitUtil.findNextPositivePowerOfTwo(3 * limits.maxBatchLength()));
+        return new JournalConfig(node.clusterId(), node.memberId(), id, Math.min(node.segmentLength(), needed),
+            node.durability(), 0, Math.min(node.indexPageSlots(), INDEX_PAGE_SLOTS));
     }
 
     /** The node's options with the log's own retention. */

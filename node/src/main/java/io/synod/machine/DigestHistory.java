@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.machine;
 
+import java.util.Arrays;
+
 /**
  * The digests of the state after each of the latest commands, which members compare. Those of commands that came with a
  * snapshot are not known. One thread at a time.
@@ -9,13 +11,52 @@ public final class DigestHistory
 {
     private static final int CAPACITY = 1 << 16;
 
-    private final long[] digests = new long[CAPACITY];
+    private static final int SMALL_CAPACITY = 1 << 11;
+
+    private final int capacity;
+
+    /** Shorter than the capacity only until the sequences reach its length. */
+    private long[] digests;
     private long lastSequence;
     private long restoredThrough;
 
+    public DigestHistory()
+    {
+        this(CAPACITY, CAPACITY);
+    }
+
+    private DigestHistory(final int firstLength, final int capacity)
+    {
+        this.capacity = capacity;
+        digests = new long[firstLength];
+    }
+
+    /** A history for one of many logs. It keeps fewer digests, and takes memory only for the commands so far. */
+    public static DigestHistory small()
+    {
+        return new DigestHistory(0, SMALL_CAPACITY);
+    }
+
+    boolean isSmall()
+    {
+        return capacity < CAPACITY;
+    }
+
+    /** Extends a ring that has not wrapped around yet, if it is too short for a sequence. */
+    static long[] fitted(final long[] ring, final int capacity, final long sequence)
+    {
+        final int index = (int)sequence & capacity - 1;
+        return index < ring.length ? ring :
+            Arrays.copyOf(ring, Math.min(capacity, 4 * Integer.highestOneBit(index + 1)));
+    }
+
     void onApplied(final long sequence, final long digest)
     {
-        digests[(int)sequence & CAPACITY - 1] = digest;
+        if (digests.length < capacity)
+        {
+            digests = fitted(digests, capacity, sequence);
+        }
+        digests[(int)sequence & capacity - 1] = digest;
         lastSequence = sequence;
     }
 
@@ -40,12 +81,12 @@ public final class DigestHistory
     /** Whether the digest after a command is here: not if it is yet to be applied, too old, or came with a snapshot. */
     public boolean has(final long sequence)
     {
-        return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - CAPACITY;
+        return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - capacity;
     }
 
     /** The digest after a command for which {@link #has} is true. */
     public long digest(final long sequence)
     {
-        return digests[(int)sequence & CAPACITY - 1];
+        return digests[(int)sequence & capacity - 1];
     }
 }

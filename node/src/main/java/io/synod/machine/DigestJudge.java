@@ -15,30 +15,45 @@ public final class DigestJudge
     public static final long NONE = 0;
 
     private static final int REMEMBERED = 1 << 12;
+    private static final int SMALL_REMEMBERED = 1 << 8;
 
     /** The digests of a peer after its latest commands. */
     private static final class PeerDigests
     {
-        private final long[] sequences = new long[REMEMBERED];
-        private final long[] digests = new long[REMEMBERED];
+        private final int capacity;
+        private long[] sequences;
+        private long[] digests;
         private long lastSequence;
         private long comparedThrough;
 
+        private PeerDigests(final boolean isSmall)
+        {
+            capacity = isSmall ? SMALL_REMEMBERED : REMEMBERED;
+            sequences = new long[isSmall ? 0 : capacity];
+            digests = new long[sequences.length];
+        }
+
         private void add(final long sequence, final long digest)
         {
-            sequences[(int)sequence & REMEMBERED - 1] = sequence;
-            digests[(int)sequence & REMEMBERED - 1] = digest;
+            if (digests.length < capacity)
+            {
+                sequences = DigestHistory.fitted(sequences, capacity, sequence);
+                digests = DigestHistory.fitted(digests, capacity, sequence);
+            }
+            sequences[(int)sequence & capacity - 1] = sequence;
+            digests[(int)sequence & capacity - 1] = digest;
             lastSequence = Math.max(lastSequence, sequence);
         }
 
         private boolean has(final long sequence)
         {
-            return sequences[(int)sequence & REMEMBERED - 1] == sequence;
+            final int index = (int)sequence & capacity - 1;
+            return index < sequences.length && sequences[index] == sequence;
         }
 
         private long digest(final long sequence)
         {
-            return digests[(int)sequence & REMEMBERED - 1];
+            return digests[(int)sequence & capacity - 1];
         }
     }
 
@@ -66,7 +81,7 @@ public final class DigestJudge
     {
         if (digestsOfPeer[from] == null)
         {
-            digestsOfPeer[from] = new PeerDigests();
+            digestsOfPeer[from] = new PeerDigests(own.isSmall());
         }
         for (int i = 0; i < count; i++)
         {
@@ -121,7 +136,7 @@ public final class DigestJudge
 
     private void compare(final PeerDigests told)
     {
-        final long from = Math.max(told.comparedThrough, told.lastSequence - REMEMBERED) + 1;
+        final long from = Math.max(told.comparedThrough, told.lastSequence - told.capacity) + 1;
         final long through = Math.min(told.lastSequence, own.lastSequence());
         for (long sequence = from; sequence <= through; sequence++)
         {

@@ -10,7 +10,6 @@ import java.util.function.LongUnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.feed.TimeSearch;
@@ -81,8 +80,6 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         }
     }
 
-    private static final int ORDERS = 1 << 14;
-
     /** Of the peer schema. */
     private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
@@ -95,15 +92,14 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     private final Senders senders = new Senders();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<ResponseLink> leaving = new ArrayList<>();
-    private final List<Order> late = new ArrayList<>();
     /** Messages to the feeder's thread, which alone polls them. */
-    final Queue<Order> orders = new OneToOneConcurrentArrayQueue<>(ORDERS);
+    final Queue<Order> orders = new ConcurrentLinkedQueue<>();
     /** Searches for the feeder's thread; a connection has one at a time. */
     final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
     /** The feeder's thread, which sleeps while it has nothing to send and no order. */
     final Sleeper feeder;
     /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
-    final Queue<ResponseLink> forgotten = new OneToOneConcurrentArrayQueue<>(ORDERS);
+    final Queue<ResponseLink> forgotten = new ConcurrentLinkedQueue<>();
     final Audit audit;
 
     AeronResponseLinks(final MemberWiring wiring, final MemberConfig member)
@@ -278,11 +274,6 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     int work()
     {
         int workCount = 0;
-        while (!late.isEmpty() && orders.offer(late.get(0)))
-        {
-            late.remove(0);
-            workCount++;
-        }
         for (ResponseLink gone = forgotten.poll(); gone != null; gone = forgotten.poll())
         {
             leaving.remove(gone);
@@ -294,10 +285,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
 
     private void order(final Order order)
     {
-        if (!late.isEmpty() || !orders.offer(order))
-        {
-            late.add(order);
-        }
+        orders.add(order);
         feeder.wake();
     }
 

@@ -30,6 +30,10 @@ final class DiskReport
 {
     private static final int MIB_SHIFT = 20;
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long IDLE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
+
+    /** Room for a snapshot of a few dozen sessions. */
+    private static final int NAMED_RESERVE_LENGTH = 256 << 10;
 
     /** A journal may have so many files that looking at them takes long: this limits the part of the thread's time. */
     private static final int REST_FACTOR = 100;
@@ -52,6 +56,7 @@ final class DiskReport
     private final LowWater lowWater;
     private long measuredNs;
     private long restNs = Long.MIN_VALUE;
+    private long measuredState;
     private long backups;
 
     DiskReport(
@@ -99,12 +104,16 @@ final class DiskReport
     /** Measures if it is time for that. */
     void work(final long nowNs)
     {
-        if (nowNs - measuredNs < restNs)
+        if (nowNs - measuredNs < restNs || config.isNamed() && isIdle(nowNs))
         {
             return;
         }
         final long startNs = System.nanoTime();
         reader.releaseTruncated();
+        if (config.isNamed() && metrics.get(Metric.TAIL_POSITION) > config.journal().segmentLength())
+        {
+            store.reserve(NAMED_RESERVE_LENGTH);
+        }
         store.makeReserve();
         final long snapshotBytes = lengthOf(config.directory().resolve("snapshots")) - store.reservedBytes();
         final long freeBytes = freeBytes();
@@ -116,11 +125,29 @@ final class DiskReport
         final long logLength = Math.max(0, tail - metrics.get(Metric.FIRST_POSITION));
         growth.add(nowNs, tail, logLength + snapshotBytes);
         metrics.set(Metric.DISK_GROWTH, growth.filledPerSecond(retention(), logLength, freeBytes));
-        lookAtRoom(freeBytes, logLength);
         lookAtDirectory();
-        lookAtOpenFiles();
+        // Log 0 watches what the logs of a node share.
+        if (!config.isNamed())
+        {
+            lookAtRoom(freeBytes, logLength);
+            lookAtOpenFiles();
+        }
+        measuredState = state();
         measuredNs = nowNs;
         restNs = Math.max(INTERVAL_NS, REST_FACTOR * (System.nanoTime() - startNs));
+    }
+
+    /** Among thousands of logs, one whose files have not changed is measured seldom. */
+    private boolean isIdle(final long nowNs)
+    {
+        return restNs > 0 && state() == measuredState && nowNs - measuredNs < IDLE_INTERVAL_NS;
+    }
+
+    /** Grows when the journal does, when it is truncated, and with each snapshot. */
+    private long state()
+    {
+        return metrics.get(Metric.TAIL_POSITION) + metrics.get(Metric.FIRST_POSITION) +
+            metrics.get(Metric.SNAPSHOT_SLOT);
     }
 
     private void lookAtOpenFiles()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -87,8 +88,10 @@ public final class Member implements AutoCloseable
     {
         RestoreMark.refuseUnfinished(config.directory());
         final SecureRandom random = new SecureRandom();
-        return MappedJournal.open(DiskStorage.open(config.directory().resolve(JOURNAL)), config.journal(),
-            new Incarnation(random.nextLong(), random.nextLong()));
+        final Path directory = config.directory().resolve(JOURNAL);
+        return MappedJournal.open(
+            config.isNamed() ? DiskStorage.openSmall(directory, OpenFiles.OF_NAMED_LOGS) : DiskStorage.open(directory),
+            config.journal(), new Incarnation(random.nextLong(), random.nextLong()));
     }
 
     /** The part of the member that the media driver's thread calls. The mailbox is null without a state machine. */

@@ -4,8 +4,10 @@ package io.synod.member;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.agrona.concurrent.AtomicBuffer;
@@ -38,7 +40,7 @@ public final class MemberMetrics
     private volatile Supplier<List<LinkStatus>> links = List::of;
     private final Histogram forceTimes = new Histogram();
     private final Histogram commandTimes = new Histogram();
-    private final Histogram[] roundTimes = Stream.generate(Histogram::new).limit(Long.SIZE).toArray(Histogram[]::new);
+    private final AtomicReferenceArray<Histogram> roundTimes = new AtomicReferenceArray<>(Long.SIZE);
 
     /** Registers a counter for each {@link Metric}, in their order. Both buffers must be filled with zeros. */
     public MemberMetrics(final AtomicBuffer metadata, final AtomicBuffer values)
@@ -52,13 +54,19 @@ public final class MemberMetrics
         }
     }
 
+    private MemberMetrics(final AtomicCounter[] counters)
+    {
+        this.counters = counters;
+    }
+
     /** Creates metrics that no other process reads. */
     public static MemberMetrics unshared()
     {
         final int count = Metric.values().length;
-        return new MemberMetrics(
-            new UnsafeBuffer(ByteBuffer.allocateDirect(count * CountersManager.METADATA_LENGTH)),
-            new UnsafeBuffer(ByteBuffer.allocateDirect(count * CountersManager.COUNTER_LENGTH)));
+        final ByteBuffer values = ByteBuffer.allocateDirect(count * Long.BYTES);
+        return new MemberMetrics(IntStream.range(0, count)
+            .mapToObj(i -> new AtomicCounter(new UnsafeBuffer(values, i * Long.BYTES, Long.BYTES), 0))
+            .toArray(AtomicCounter[]::new));
     }
 
     /**
@@ -195,7 +203,11 @@ public final class MemberMetrics
     /** How long a peer takes to accept an entry of this leader: the way there and back, and its disk. */
     public Histogram roundTimes(final int peer)
     {
-        return roundTimes[peer];
+        if (roundTimes.get(peer) == null)
+        {
+            roundTimes.compareAndSet(peer, null, new Histogram());
+        }
+        return roundTimes.get(peer);
     }
 
     /** Sets the source of {@link #links()}, which any thread may call. */

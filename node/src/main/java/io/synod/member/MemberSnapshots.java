@@ -53,7 +53,8 @@ final class MemberSnapshots implements AutoCloseable
         store = SnapshotStore.open(
             new DiskSnapshotStorage(config.directory()), config.journal().durability() == Durability.FLUSHED);
         writer = new SnapshotThread(config.memberId());
-        store.reserve(Math.min(longestSessions(), diskBytes() / RESERVE_PART));
+        // DiskReport sets the reserve of a named log, once the log is long enough to be truncated.
+        store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
 
     /** What the newest snapshot says of the log. */
@@ -97,7 +98,8 @@ final class MemberSnapshots implements AutoCloseable
     {
         try
         {
-            final long length = Files.getFileStore(config.directory()).getTotalSpace();
+            final long length = config.isNamed() ? config.directory().toFile().getTotalSpace() :
+                Files.getFileStore(config.directory()).getTotalSpace();
             return length > 0 ? length : RetentionConfig.ALL;
         }
         catch (final IOException unknown)

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.synod.desk.DeskConfig;
+import io.synod.journal.SharedDescriptors;
 import io.synod.journal.SystemErrors;
 
 /**
@@ -21,6 +22,13 @@ final class OpenFiles
 
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
+
+    private static final int MAX_OF_NAMED_LOGS = 1024;
+    private static final int NAMED_LOGS_PART = 4;
+
+    /** The descriptors that the journals of all named logs in this process keep open. */
+    static final SharedDescriptors OF_NAMED_LOGS =
+        new SharedDescriptors(Math.min(MAX_OF_NAMED_LOGS, limitOf(LIMITS) / NAMED_LOGS_PART));
 
     /** How many descriptors this process has, and may have. Systems that do not tell count as having no limit. */
     record Usage(int count, int limit)

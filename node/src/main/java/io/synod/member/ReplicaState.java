@@ -99,14 +99,16 @@ final class ReplicaState
         replica.reads().leases(config.readLeaseNs());
         view = replica.view();
         ackedThrough = view::ackedThroughOf;
-        times = new RoundTimes(metrics, SystemNanoClock.INSTANCE, config.replica().limits().windowSlots());
+        final int windowSlots = config.replica().limits().windowSlots();
+        times = new RoundTimes(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
         peerAdapter = new PeerAdapter(identity, replica.inbox());
         final Services services = new Services();
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), strangers, begun,
             services::hasOlderMember, peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
         service = new ClientService(replica, config.isNamed() ? config.desk() :
-            OpenFiles.limit(config.desk(), OpenFiles.usage()), links, links, services);
+            config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage()),
+            links, links, services);
         service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
             service, this::ownerOf, limit::authorize));

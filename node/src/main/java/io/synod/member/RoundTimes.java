@@ -16,12 +16,15 @@ import io.synod.protocol.MemberSet;
  */
 final class RoundTimes
 {
+    /** How many decided notes are kept at least, for peers that are slower than the quorum. */
+    private static final int SLOW_PEER_NOTES = 15;
+
     private final MemberMetrics metrics;
     private final NanoClock clock;
-    private final int mask;
-    private final long[] slots;
-    private final long[] commands;
-    private final long[] times;
+    private int mask;
+    private long[] slots;
+    private long[] commands;
+    private long[] times;
     /** Number of notes that were ever made. */
     private long notes;
     private long decidedNotes;
@@ -30,11 +33,12 @@ final class RoundTimes
     private long lastSlot;
     private long lastCommands;
 
-    RoundTimes(final MemberMetrics metrics, final NanoClock clock, final int windowSlots)
+    /** The notes grow if more slots than expected are undecided. */
+    RoundTimes(final MemberMetrics metrics, final NanoClock clock, final int expectedSlots)
     {
         this.metrics = metrics;
         this.clock = clock;
-        final int capacity = BitUtil.findNextPositivePowerOfTwo(windowSlots + 1);
+        final int capacity = BitUtil.findNextPositivePowerOfTwo(expectedSlots + SLOW_PEER_NOTES);
         mask = capacity - 1;
         slots = new long[capacity];
         commands = new long[capacity];
@@ -55,6 +59,13 @@ final class RoundTimes
     {
         if (proposedThrough > lastSlot)
         {
+            if (notes - decidedNotes + SLOW_PEER_NOTES > slots.length)
+            {
+                slots = doubled(slots);
+                commands = doubled(commands);
+                times = doubled(times);
+                mask = slots.length - 1;
+            }
             final int index = (int)notes & mask;
             slots[index] = proposedThrough;
             commands[index] = commandsTaken - lastCommands;
@@ -63,6 +74,14 @@ final class RoundTimes
             lastSlot = proposedThrough;
             lastCommands = commandsTaken;
         }
+    }
+
+    /** With the old ring in both halves, each note is at its index under the new mask. */
+    private static long[] doubled(final long[] ring)
+    {
+        final long[] longer = Arrays.copyOf(ring, 2 * ring.length);
+        System.arraycopy(ring, 0, longer, ring.length, ring.length);
+        return longer;
     }
 
     /** Measures what was decided, and what peers have accepted since. */

@@ -33,6 +33,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.hosting.ApplierMailbox;
+import io.synod.hosting.HeapBudget;
 import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
 import io.synod.logs.HostContext;
@@ -145,8 +146,12 @@ public final class NodeProcess implements AutoCloseable
 
     private LogHost newHost()
     {
-        return new LogHost(new HostContext(config.member(), streams,
-            HeapCheck.heapBeside(config.member().replica().limits()), config.divergences(), errorLog::record,
+        final HeapBudget heap = new HeapBudget(HeapCheck.heapBeside(config.member().replica().limits()));
+        if (mailbox != null)
+        {
+            mailbox.limit().share(heap);
+        }
+        return new LogHost(new HostContext(config.member(), streams, heap, config.divergences(), errorLog::record,
             faults::onError), member.metrics(), replica);
     }
 

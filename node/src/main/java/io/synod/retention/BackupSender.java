@@ -45,7 +45,10 @@ public final class BackupSender implements AutoCloseable
     private final boolean isMachineHosted;
     private final long clusterId;
     private final LongSupplier wallClockMs;
-    private final UnsafeBuffer piece;
+    private final int maxPartLength;
+
+    /** Empty between backups. */
+    private final UnsafeBuffer piece = new UnsafeBuffer(new byte[0]);
     private int pieceLength;
     private Request request;
     /** Null until the backup has begun. */
@@ -75,7 +78,7 @@ public final class BackupSender implements AutoCloseable
         this.isMachineHosted = isMachineHosted;
         this.clusterId = clusterId;
         this.wallClockMs = wallClockMs;
-        piece = new UnsafeBuffer(new byte[maxPartLength]);
+        this.maxPartLength = maxPartLength;
     }
 
     /**
@@ -128,6 +131,7 @@ public final class BackupSender implements AutoCloseable
             {
                 if (source == null)
                 {
+                    piece.wrap(new byte[maxPartLength]);
                     source = begin(decidedThrough);
                     dueNs = nowNs;
                 }
@@ -216,6 +220,7 @@ public final class BackupSender implements AutoCloseable
         refusal = Refusals.NONE;
         position = 0;
         pieceLength = 0;
+        piece.wrap(new byte[0]);
         parts.mailbox.backupSlot = SnapshotMailbox.NO_BACKUP;
     }
 

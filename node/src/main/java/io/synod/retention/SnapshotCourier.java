@@ -51,7 +51,7 @@ public final class SnapshotCourier implements AutoCloseable
     private final SnapshotMailbox mailbox;
     private final boolean isMachineWanted;
     private final Consumer<Throwable> reports;
-    private final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
+    private final UnsafeBuffer piece = new UnsafeBuffer(0, 0);
     private final List<Sending> sendings = new ArrayList<>();
     private IncomingSnapshot incoming;
     private long nowNs;
@@ -134,6 +134,10 @@ public final class SnapshotCourier implements AutoCloseable
         {
             final Sending sending = new Sending(asked.peer(), store.open(chosen));
             sendings.add(sending);
+            if (piece.capacity() == 0)
+            {
+                piece.wrap(new byte[PIECE_LENGTH]);
+            }
             return sending;
         }
         catch (final IOException damaged)

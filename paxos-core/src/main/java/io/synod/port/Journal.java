@@ -36,6 +36,21 @@ public interface Journal extends JournalRecords
      */
     int openBody(int maxLength);
 
+    /**
+     * The length to pass to {@link #openBody} for a batch whose first command takes {@code firstLength}: at least that,
+     * and at most {@code maxLength}.
+     */
+    default int batchLength(final int firstLength, final int maxLength)
+    {
+        return maxLength;
+    }
+
+    /** Whether this is one of many journals of a process. Its replica then allocates tables only as they fill. */
+    default boolean isSmall()
+    {
+        return false;
+    }
+
     /** The buffer into which the open body is written. It is valid until the next append. */
     MutableDirectBuffer bodyBuffer();
 

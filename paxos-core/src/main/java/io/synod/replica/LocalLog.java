@@ -54,9 +54,12 @@ final class LocalLog
         this.journal = journal;
         this.group = group;
         acceptor = new Acceptor(journal);
+        final int held = 2 * config.limits().windowSlots();
         gate = new DurabilityGate(
-            config.memberId(), 2 * config.limits().windowSlots(), outbox, new PromiseStream(journal));
-        sessions = new SessionTable(config.limits().maxSessions(), config.limits().rememberedRequests());
+            config.memberId(), journal.isSmall() ? 1 : held, held, outbox, new PromiseStream(journal));
+        sessions = journal.isSmall() ?
+            SessionTable.growing(config.limits().maxSessions(), config.limits().rememberedRequests()) :
+            new SessionTable(config.limits().maxSessions(), config.limits().rememberedRequests());
         learner = new Learner(journal, sessions, positions, group);
         neededSlots = new NeededSlots(journal, positions);
         marks = new DecidedMarks(step, journal, acceptor, learner, group, config.limits().decidedMarkSlots());

@@ -52,7 +52,7 @@ abstract class ReplicaPart
         room = new JournalRoom(journal, config.limits().maxBatchLength());
         elector = new Elector(
             memberId, group, config.timing(), config.priority(), links, times, room, new Jitter(config.seed()));
-        campaign = new Campaign(group, 2 * config.limits().windowSlots());
+        campaign = new Campaign(group, journal.isSmall() ? 1 : 2 * config.limits().windowSlots());
         lease = new ReadLease(memberId, group, links);
     }
 

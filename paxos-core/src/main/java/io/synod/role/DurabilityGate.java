@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import java.util.Arrays;
+
 import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
@@ -21,10 +23,11 @@ public final class DurabilityGate
 {
     private final int memberId;
     private final Outbox outbox;
-    private final int mask;
-    private final long[] positions;
-    private final long[] ballots;
-    private final long[] slots;
+    private final int maxCapacity;
+    private int mask;
+    private long[] positions;
+    private long[] ballots;
+    private long[] slots;
     private long head;
     private long tail;
 
@@ -41,6 +44,18 @@ public final class DurabilityGate
     /** An empty gate with room for this many acknowledgements, a power of two. */
     public DurabilityGate(final int memberId, final int capacity, final Outbox outbox, final PromiseStream promises)
     {
+        this(memberId, capacity, capacity, outbox, promises);
+    }
+
+    /** An empty gate that grows on demand. Both capacities are powers of two. */
+    public DurabilityGate(
+        final int memberId,
+        final int capacity,
+        final int maxCapacity,
+        final Outbox outbox,
+        final PromiseStream promises)
+    {
+        this.maxCapacity = maxCapacity;
         this.memberId = memberId;
         this.outbox = outbox;
         this.promises = promises;
@@ -64,19 +79,34 @@ public final class DurabilityGate
     /** Whether there is no room for one more acknowledgement. An accept must be ignored then; the leader repeats it. */
     public boolean isFull()
     {
-        return tail - head > mask;
+        return tail - head >= maxCapacity;
     }
 
     /** Holds the acknowledgement of the slots through one, until the record that ends at a position is durable. */
     public void holdAccepted(final long position, final long ballot, final long through)
     {
         Verify.that(!isFull(), "the gate has room");
+        if (tail - head > mask)
+        {
+            positions = doubled(positions);
+            ballots = doubled(ballots);
+            slots = doubled(slots);
+            mask = slots.length - 1;
+        }
         final int i = (int)tail & mask;
         positions[i] = position;
         ballots[i] = ballot;
         slots[i] = through;
         tail++;
         heldPosition = position;
+    }
+
+    /** With the old ring in both halves, each element is at its index under the new mask. */
+    private static long[] doubled(final long[] ring)
+    {
+        final long[] longer = Arrays.copyOf(ring, 2 * ring.length);
+        System.arraycopy(ring, 0, longer, ring.length, ring.length);
+        return longer;
     }
 
     /** Holds a promise with the headers from a slot on. It replaces an earlier one, whose ballot can no longer win. */

@@ -40,6 +40,7 @@ public final class Proposer
     private boolean isOpen;
     private int bodyOffset;
     private int bodyLength;
+    private int bodyLimit;
     private int commandCount;
     private long batchTimeNs;
     private long membershipSlot;
@@ -50,7 +51,9 @@ public final class Proposer
         this.journal = journal;
         this.limits = limits;
         this.group = group;
-        this.chainSessions = new SessionTable(limits.maxSessions(), limits.rememberedRequests());
+        this.chainSessions = journal.isSmall() ?
+            SessionTable.growing(limits.maxSessions(), limits.rememberedRequests()) :
+            new SessionTable(limits.maxSessions(), limits.rememberedRequests());
     }
 
     /**
@@ -105,7 +108,7 @@ public final class Proposer
         {
             return known;
         }
-        if (!isOpen && !open(timeNs))
+        if (!isOpen && !open(length, timeNs))
         {
             return Proposal.JOURNAL_FULL;
         }
@@ -142,7 +145,7 @@ public final class Proposer
     /** Whether a command still fits the open batch; true if none is open. */
     public boolean fits(final int length)
     {
-        return !isOpen || bodyLength + BatchDescriptor.alignedLength(length) <= limits.maxBatchLength();
+        return !isOpen || bodyLength + BatchDescriptor.alignedLength(length) <= bodyLimit;
     }
 
     public int openLength()
@@ -259,9 +262,10 @@ public final class Proposer
         return nextSequence;
     }
 
-    private boolean open(final long timeNs)
+    private boolean open(final int commandLength, final long timeNs)
     {
-        final int offset = journal.openBody(limits.maxBatchLength());
+        bodyLimit = journal.batchLength(BatchDescriptor.alignedLength(commandLength), limits.maxBatchLength());
+        final int offset = journal.openBody(bodyLimit);
         if (offset == Journal.NO_ROOM)
         {
             return false;

@@ -20,17 +20,20 @@ public final class SessionTable
 {
     private static final long FREE = 0;
     private static final int NOT_FOUND = -1;
+    private static final int SMALL_CAPACITY = 4;
+    private static final int SMALL_RING_LENGTH = 4;
 
     private final int maxSessions;
     private final int rememberedRequests;
-    private final int mask;
-    private final long[] ids;
-    private final long[] lastRequestIds;
-    private final long[] lastTimesNs;
+    private final int firstRingLength;
+    private int mask;
+    private long[] ids;
+    private long[] lastRequestIds;
+    private long[] lastTimesNs;
     /** As in {@link BatchDescriptor#owner}. */
-    private final long[] owners;
+    private long[] owners;
     /** The ring of each open session; null at a free place. */
-    private final long[][] sequences;
+    private long[][] sequences;
     private int openSessions;
     private int lastFound;
 
@@ -43,9 +46,27 @@ public final class SessionTable
      */
     public SessionTable(final int maxSessions, final int rememberedRequests)
     {
+        this(maxSessions, rememberedRequests, Integer.highestOneBit(maxSessions) * 4, rememberedRequests);
+    }
+
+    private SessionTable(
+        final int maxSessions, final int rememberedRequests, final int capacity, final int firstRingLength)
+    {
         this.maxSessions = maxSessions;
         this.rememberedRequests = rememberedRequests;
-        final int capacity = Integer.highestOneBit(maxSessions) * 4;
+        this.firstRingLength = firstRingLength;
+        allocate(capacity);
+    }
+
+    /** An empty table that grows with its sessions, and their rings with their requests. */
+    public static SessionTable growing(final int maxSessions, final int rememberedRequests)
+    {
+        return new SessionTable(
+            maxSessions, rememberedRequests, SMALL_CAPACITY, Math.min(SMALL_RING_LENGTH, rememberedRequests));
+    }
+
+    private void allocate(final int capacity)
+    {
         this.mask = capacity - 1;
         this.ids = new long[capacity];
         this.lastRequestIds = new long[capacity];
@@ -142,7 +163,18 @@ public final class SessionTable
         beforeChange(i);
         lastRequestIds[i] = requestId;
         lastTimesNs[i] = timeNs;
+        fitRing(i, requestId);
         sequenceAt(i, requestId, sequence);
+    }
+
+    /** A short ring has not wrapped around yet, so its sequences keep their places. */
+    private void fitRing(final int i, final long requestId)
+    {
+        if (sequences[i].length < rememberedRequests && requestId >= sequences[i].length)
+        {
+            final long length = Math.min(rememberedRequests, 4 * Long.highestOneBit(requestId));
+            sequences[i] = Arrays.copyOf(sequences[i], (int)length);
+        }
     }
 
     /** Takes the next entry of the log: its commands, or the session that it opens or closes. */
@@ -163,6 +195,10 @@ public final class SessionTable
     /** Copies another table that was constructed with the same arguments. */
     public void copyFrom(final SessionTable other)
     {
+        if (ids.length != other.ids.length)
+        {
+            allocate(other.ids.length);
+        }
         System.arraycopy(other.ids, 0, ids, 0, ids.length);
         System.arraycopy(other.lastRequestIds, 0, lastRequestIds, 0, lastRequestIds.length);
         System.arraycopy(other.lastTimesNs, 0, lastTimesNs, 0, lastTimesNs.length);
@@ -207,6 +243,7 @@ public final class SessionTable
     {
         final int i = open(sessionId, timeNs, owner);
         lastRequestIds[i] = lastRequestId;
+        fitRing(i, lastRequestId);
         return i;
     }
 
@@ -285,18 +322,56 @@ public final class SessionTable
     private int open(final long sessionId, final long timeNs, final long owner)
     {
         Verify.that(openSessions < maxSessions, "sessions fit the table on every member", openSessions, maxSessions);
+        if (2 * openSessions >= ids.length)
+        {
+            grow();
+        }
+        final int i = freePlace(sessionId);
+        ids[i] = sessionId;
+        lastRequestIds[i] = 0;
+        lastTimesNs[i] = timeNs;
+        owners[i] = owner;
+        sequences[i] = new long[firstRingLength];
+        openSessions++;
+        return i;
+    }
+
+    private int freePlace(final long sessionId)
+    {
         int i = home(sessionId);
         while (ids[i] != FREE)
         {
             i = i + 1 & mask;
         }
-        ids[i] = sessionId;
-        lastRequestIds[i] = 0;
-        lastTimesNs[i] = timeNs;
-        owners[i] = owner;
-        sequences[i] = new long[rememberedRequests];
-        openSessions++;
         return i;
+    }
+
+    /** All sessions change their places, so a copy in progress is completed first. */
+    private void grow()
+    {
+        for (int i = 0; i < ids.length; i++)
+        {
+            beforeChange(i);
+        }
+        copy = null;
+        final long[] oldIds = ids;
+        final long[] oldRequestIds = lastRequestIds;
+        final long[] oldTimesNs = lastTimesNs;
+        final long[] oldOwners = owners;
+        final long[][] oldSequences = sequences;
+        allocate(2 * ids.length);
+        for (int from = 0; from < oldIds.length; from++)
+        {
+            if (oldIds[from] != FREE)
+            {
+                final int to = freePlace(oldIds[from]);
+                ids[to] = oldIds[from];
+                lastRequestIds[to] = oldRequestIds[from];
+                lastTimesNs[to] = oldTimesNs[from];
+                owners[to] = oldOwners[from];
+                sequences[to] = oldSequences[from];
+            }
+        }
     }
 
     /** Ignores a session that is not open: the log may hold both its owner's close and its expiry. */

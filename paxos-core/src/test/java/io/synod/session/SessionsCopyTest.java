@@ -52,6 +52,41 @@ final class SessionsCopyTest
     }
 
     @Test
+    void aTableThatGrowsDuringACopyEqualsOneThatHadItsFullSize()
+    {
+        for (int round = 0; round < 200; round++)
+        {
+            final SessionTable full = new SessionTable(MAX_SESSIONS, 64);
+            final SessionTable growing = SessionTable.growing(MAX_SESSIONS, 64);
+            open.clear();
+            changeBoth(full, growing, random.nextInt(200));
+            final SessionTable before = SessionTable.growing(MAX_SESSIONS, 64);
+            before.copyFrom(growing);
+            assertSame(full, before);
+
+            final SessionsCopy copy = growing.startCopy();
+            changeBoth(full, growing, random.nextInt(200));
+            assertTrue(copy.step());
+
+            final SessionTable after = SessionTable.growing(MAX_SESSIONS, 64);
+            after.load(copy.buffer());
+            assertSame(before, after);
+            assertSame(full, growing);
+        }
+    }
+
+    private void changeBoth(final SessionTable full, final SessionTable growing, final int times)
+    {
+        for (int i = 0; i < times; i++)
+        {
+            final Entry entry = nextEntry(full);
+            full.onEntry(entry);
+            growing.onEntry(entry);
+            nextSlot++;
+        }
+    }
+
+    @Test
     void aTableThatRemembersMoreDoesNotTakeForgottenRequestsForNewOnes()
     {
         table.onEntry(Entries.sessionOpen(1, BALLOT));
@@ -70,12 +105,12 @@ final class SessionsCopyTest
     {
         for (int i = 0; i < times; i++)
         {
-            table.onEntry(nextEntry());
+            table.onEntry(nextEntry(table));
             nextSlot++;
         }
     }
 
-    private Entry nextEntry()
+    private Entry nextEntry(final SessionTable of)
     {
         if (open.isEmpty() || open.size() < MAX_SESSIONS && random.nextInt(4) == 0)
         {
@@ -89,7 +124,7 @@ final class SessionsCopyTest
             return Entries.sessionClose(nextSlot, BALLOT, nextSequence, open.remove(i));
         }
         final long session = open.get(i);
-        return Entries.batch(nextSlot, BALLOT, nextSequence++, session, table.expectedRequestId(session));
+        return Entries.batch(nextSlot, BALLOT, nextSequence++, session, of.expectedRequestId(session));
     }
 
     private static void assertSame(final SessionTable expected, final SessionTable found)

@@ -71,6 +71,11 @@ final class SimDisk extends SimPart
         this.onForced = onForced;
         this.onFailed = onFailed;
         storage = new BlockStorage(crashPoint::onCall);
+        // Runs the journals and tables of named logs, which grow on demand.
+        if (Boolean.getBoolean("synod.small"))
+        {
+            storage.small();
+        }
         if (options.disks().isLimited())
         {
             storage.tellRoom();

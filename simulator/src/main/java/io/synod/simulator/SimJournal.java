@@ -59,6 +59,18 @@ final class SimJournal implements Journal
     }
 
     @Override
+    public boolean isSmall()
+    {
+        return mapped.isSmall();
+    }
+
+    @Override
+    public int batchLength(final int firstLength, final int maxLength)
+    {
+        return mapped.batchLength(firstLength, maxLength);
+    }
+
+    @Override
     public int openBody(final int maxLength)
     {
         return mapped.openBody(maxLength);

@@ -39,12 +39,18 @@ public final class DiskTorture
     private boolean isOpen;
     private boolean isRecovered;
     private boolean isClean;
+    /** A growing file that loses its end leaves a little room on a full disk. */
+    private boolean isFilledUp;
     /** Between the begin of a start and the end of an orderly end. */
     private boolean isInUse;
     private boolean isPowerLostInUse;
 
-    private DiskTorture(final long seed)
+    private DiskTorture(final long seed, final boolean isSmall)
     {
+        if (isSmall)
+        {
+            storage.small();
+        }
         random = new SimRandom(seed, "torture");
         config = JournalConfig.defaults(7, 1)
             .withSegmentLength(SEGMENT_LENGTH)
@@ -66,9 +72,28 @@ public final class DiskTorture
     /** Runs a seed. */
     public static Outcome run(final long seed)
     {
+        return run(seed, false);
+    }
+
+    /** The same for the journal of a named log. */
+    public static final class Small
+    {
+        private Small()
+        {
+        }
+
+        /** Runs a seed. */
+        public static Outcome run(final long seed)
+        {
+            return DiskTorture.run(seed, true);
+        }
+    }
+
+    private static Outcome run(final long seed, final boolean isSmall)
+    {
         try
         {
-            new DiskTorture(seed).run();
+            new DiskTorture(seed, isSmall).run();
             return new Outcome(null, null);
         }
         catch (final Violation found)
@@ -111,7 +136,7 @@ public final class DiskTorture
     private void live()
     {
         // A machine that lost power with a journal half open may have lost its memory with it.
-        final boolean mayFail = storage.isForceFailing() || !storage.hasRoom();
+        final boolean mayFail = storage.isForceFailing() || !storage.hasRoom() || storage.isSmall() && isFilledUp;
         isOpen = false;
         isInUse = true;
         isRecovered = false;
@@ -230,7 +255,8 @@ public final class DiskTorture
 
     private void room()
     {
-        if (random.chance(0.5))
+        isFilledUp = random.chance(0.5);
+        if (isFilledUp)
         {
             storage.fillUp();
         }

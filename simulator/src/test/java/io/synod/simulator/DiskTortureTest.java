@@ -27,4 +27,14 @@ class DiskTortureTest
             assertNull(outcome.failure(), "seed " + seed);
         }
     }
+
+    @Test
+    void soItIsInTheJournalOfANamedLog()
+    {
+        final long seeds = Math.max(SEEDS / 2, SEEDS_A_MINUTE * Long.getLong("synod.minutes", 0));
+        for (long seed = 1; seed <= seeds; seed++)
+        {
+            assertNull(DiskTorture.Small.run(seed).failure(), "seed " + seed);
+        }
+    }
 }

@@ -68,6 +68,11 @@ final class SimulatorTest
         assertNull(failure.get());
         assertTrue(totals.seeds() > 0);
         checkVolume(totals, (cpuTimeNs() - startCpuNs) / 1e9);
+        if (Boolean.getBoolean("synod.small"))
+        {
+            // The process that repeats seeds does not get this property.
+            return;
+        }
         final List<Long> differing = Replays.differing(digests);
         System.out.println("simulator: " + digests.size() + " seeds again with -Xint, differing " + differing);
         assertEquals(List.of(), differing);

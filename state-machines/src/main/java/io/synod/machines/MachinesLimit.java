@@ -14,12 +14,17 @@ import io.synod.StateLimit;
 /** The limits of several state machines, each for its own commands. They share the heap. */
 final class MachinesLimit implements StateLimit
 {
+    private static final long NO_OUTSIDE = -1;
+
     /** For all commands that begin with no name; null if none is. */
     private final StateLimit main;
     private final HostedMachine[] machines;
     private final StateLimit[] all;
     /** Whether each may take what the others leave. Else each has an equal part. */
     private boolean isCommon;
+
+    /** What the machines beside these take, if these are themselves one machine among several. */
+    private volatile long outsideBytes = NO_OUTSIDE;
 
     MachinesLimit(final StateLimit main, final HostedMachine... machines)
     {
@@ -40,6 +45,33 @@ final class MachinesLimit implements StateLimit
     }
 
     @Override
+    public long heapBytes()
+    {
+        long bytes = 0;
+        for (final StateLimit limit : all)
+        {
+            final long own = limit.heapBytes();
+            bytes = own < 0 || bytes < 0 ? -1 : bytes + own;
+        }
+        return bytes;
+    }
+
+    @Override
+    public void onOthersHeap(final long bytes)
+    {
+        outsideBytes = bytes;
+    }
+
+    @Override
+    public void onOtherLogsHeap(final long bytes)
+    {
+        for (final StateLimit limit : all)
+        {
+            limit.onOtherLogsHeap(isCommon ? bytes : bytes / all.length);
+        }
+    }
+
+    @Override
     public void onClusterVersion(final int version)
     {
         for (final StateLimit limit : all)
@@ -51,9 +83,9 @@ final class MachinesLimit implements StateLimit
     /** Lets a limit know how much heap the other machines take. */
     private StateLimit upToDate(final StateLimit limit)
     {
-        if (isCommon && all.length > 1)
+        if (isCommon && (all.length > 1 || outsideBytes != NO_OUTSIDE))
         {
-            long bytes = 0;
+            long bytes = Math.max(0, outsideBytes);
             for (final StateLimit other : all)
             {
                 bytes += other == limit ? 0 : other.heapBytes();

@@ -63,6 +63,12 @@ final class StoreLimit implements StateLimit
     }
 
     @Override
+    public void onOtherLogsHeap(final long bytes)
+    {
+        share.onOtherLogs(bytes);
+    }
+
+    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         return share.isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?
@@ -104,7 +110,7 @@ final class StoreLimit implements StateLimit
         {
             return null;
         }
-        final long mostWanted = share.ownLimit() / HISTORY_PART;
+        final long mostWanted = share.lastingLimit() / HISTORY_PART;
         if (mostHistory > mostWanted)
         {
             return Request.of(Request.KEEP_HISTORY, mostWanted);

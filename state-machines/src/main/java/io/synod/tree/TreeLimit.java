@@ -93,6 +93,12 @@ final class TreeLimit implements StateLimit
     }
 
     @Override
+    public void onOtherLogsHeap(final long bytes)
+    {
+        share.onOtherLogs(bytes);
+    }
+
+    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final byte[] refusal =

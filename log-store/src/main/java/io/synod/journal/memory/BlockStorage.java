@@ -40,6 +40,7 @@ public final class BlockStorage implements Storage
     private final Runnable beforeOperation;
     private long room = Long.MAX_VALUE;
     private boolean isRoomTold;
+    private boolean isSmall;
     private int nameLimit = Integer.MAX_VALUE;
     private long bootId = 1;
     private boolean isForceFailing;
@@ -82,6 +83,7 @@ public final class BlockStorage implements Storage
         }
         copy.room = room;
         copy.isRoomTold = isRoomTold;
+        copy.isSmall = isSmall;
         copy.nameLimit = nameLimit;
         copy.bootId = bootId;
         return copy;
@@ -127,7 +129,32 @@ public final class BlockStorage implements Storage
             throw new StorageFault(name, "cannot be opened: it is not there");
         }
         mostMapped = Math.max(mostMapped, ++mapped);
-        return new MappedBlocks(file, () -> mapped--);
+        return new MappedBlocks(file, file.size(), () -> mapped--);
+    }
+
+    @Override
+    public MappedFile openGrowing(final String name, final int length)
+    {
+        final Blocks file = names.get(name);
+        if (file == null)
+        {
+            return open(name);
+        }
+        file.mapBeyondEnd(length);
+        return new MappedBlocks(file, length, () -> {});
+    }
+
+    @Override
+    public boolean isSmall()
+    {
+        return isSmall;
+    }
+
+    /** Makes this one of many directories: see {@link #isSmall}. */
+    public BlockStorage small()
+    {
+        isSmall = true;
+        return this;
     }
 
     @Override

@@ -24,13 +24,17 @@ final class Blocks implements Storage.NewFile
     private static final int NOT_REUSED = -1;
 
     private final BlockStorage storage;
-    private final int length;
-    private final byte[] disk;
+    private int length;
+    private byte[] disk;
     private String name;
     private byte[] seen;
     private UnsafeBuffer buffer;
     /** Bytes that have disk blocks. */
     private int filled;
+
+    /** The length of a growing file, and what the disk has of it. The arrays have the length of its mapping. */
+    private int size;
+    private int durableSize;
     /** Bytes that were overwritten with zeros since the file is used again. */
     private int zeroed = NOT_REUSED;
     private int lostSector = Integer.MAX_VALUE;
@@ -46,6 +50,8 @@ final class Blocks implements Storage.NewFile
         this.name = name;
         this.length = length;
         this.disk = new byte[Math.max(0, length)];
+        this.size = disk.length;
+        this.durableSize = size;
         this.seen = disk.clone();
         this.buffer = new UnsafeBuffer(seen);
     }
@@ -56,6 +62,8 @@ final class Blocks implements Storage.NewFile
         System.arraycopy(disk, 0, copy.disk, 0, length);
         System.arraycopy(seen, 0, copy.seen, 0, length);
         copy.filled = filled;
+        copy.size = size;
+        copy.durableSize = durableSize;
         copy.dropped.putAll(dropped);
         return copy;
     }
@@ -119,8 +127,30 @@ final class Blocks implements Storage.NewFile
             return false;
         }
         filled += more;
+        size = Math.max(size, offset + fillLength);
         buffer.setMemory(offset, fillLength, (byte)0);
         return true;
+    }
+
+    int size()
+    {
+        return size;
+    }
+
+    /** As Java maps more than a file has: it extends the file, which is then cut back. */
+    void mapBeyondEnd(final int mappedLength)
+    {
+        if (mappedLength > length)
+        {
+            length = mappedLength;
+            disk = Arrays.copyOf(disk, length);
+            seen = Arrays.copyOf(seen, length);
+            buffer = new UnsafeBuffer(seen);
+        }
+        final int before = size;
+        size = length;
+        storage.onOperation();
+        size = before;
     }
 
     void loseBlocks(final int filledLength)
@@ -209,6 +239,7 @@ final class Blocks implements Storage.NewFile
         {
             write(block);
         }
+        durableSize = Math.max(durableSize, Math.min(size, (last + 1) * BLOCK_LENGTH));
         storage.onForcing();
     }
 
@@ -243,6 +274,13 @@ final class Blocks implements Storage.NewFile
             }
         }
         dropped.clear();
+        if (size > durableSize && !selection.isKept(nameNow, size / BLOCK_LENGTH))
+        {
+            size = durableSize;
+            filled = size;
+            Arrays.fill(disk, size, length, (byte)0);
+        }
+        durableSize = size;
         // A new buffer: the old one belongs to the crashed process.
         seen = disk.clone();
         buffer = new UnsafeBuffer(seen);

@@ -15,11 +15,11 @@ final class MappedBlocks implements Storage.MappedFile
     private final UnsafeBuffer buffer;
     private boolean isUnmapped;
 
-    MappedBlocks(final Blocks file, final Runnable onUnmapped)
+    MappedBlocks(final Blocks file, final int length, final Runnable onUnmapped)
     {
         this.onUnmapped = onUnmapped;
         this.file = file;
-        this.buffer = new UnsafeBuffer(file.buffer());
+        this.buffer = new UnsafeBuffer(file.buffer(), 0, length);
     }
 
     @Override

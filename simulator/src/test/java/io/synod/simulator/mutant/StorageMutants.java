@@ -154,7 +154,7 @@ final class StorageMutants
             "return makeRoom(recordLength, reserveLength);",
             "return makeRoom(recordLength, 0);"),
         Mutant.of("A record lies where the first segment may lack blocks", "full disk", "journal/JournalTail.java",
-            "if (position + recordLength + reserve > segments.filledLimit())",
+            "if (neededLimit > segments.filledLimit() && !segments.grow(neededLimit))",
             "if (false)"),
 
         // Truncation.

@@ -20,6 +20,9 @@ public final class HeapShare
     /** A small state gets this much even if the heap is barely enough for the member. */
     private static final long MIN_LIMIT = 4L << 20;
 
+    /** What a state gets even if other logs have used up the heap. Small, because there may be thousands. */
+    private static final long MIN_LOG_LIMIT = 32 << 10;
+
     /** What a member has told, in replicated time. */
     private record Told(long limit, long timeNs)
     {
@@ -34,6 +37,7 @@ public final class HeapShare
     private long mostBytes = Long.MAX_VALUE;
     /** What other states take. */
     private volatile long others;
+    private volatile long otherLogs;
     /** The least that other members have told. */
     private volatile long toldLimit = Long.MAX_VALUE;
     private volatile long used;
@@ -89,6 +93,12 @@ public final class HeapShare
         others = bytes;
     }
 
+    /** The states of the node's other logs take so much. */
+    public void onOtherLogs(final long bytes)
+    {
+        otherLogs = bytes;
+    }
+
     /** What the state takes, in bytes. */
     public long used()
     {
@@ -109,7 +119,14 @@ public final class HeapShare
     /** The limit of this member alone. */
     public long ownLimit()
     {
-        return isSet ? mostBytes : Math.max(MIN_LIMIT, mostBytes - others);
+        final long ofLog = Math.max(MIN_LOG_LIMIT, mostBytes - otherLogs);
+        return isSet ? mostBytes : Math.min(ofLog, Math.max(MIN_LIMIT, ofLog - others));
+    }
+
+    /** Like {@link #ownLimit}, but for lasting decisions: other logs cannot push it below a useful size. */
+    public long lastingLimit()
+    {
+        return isSet ? mostBytes : Math.max(MIN_LIMIT, ownLimit());
     }
 
     public int memberId()

@@ -40,6 +40,22 @@ class HeapShareTest
     }
 
     @Test
+    void theStatesOfAllLogsHaveOneBudget()
+    {
+        share.onStart(0, 100 * MIB);
+        share.onUsed(MIB);
+        share.onOtherLogs(50 * MIB);
+        assertEquals(10 * MIB, share.limit());
+        share.onOtherLogs(59 * MIB);
+        assertTrue(share.isReached());
+        share.onOtherLogs(100 * MIB);
+        assertEquals(32 << 10, share.limit());
+        assertEquals(4 * MIB, share.lastingLimit());
+        share.onOtherLogs(0);
+        assertEquals(60 * MIB, share.limit());
+    }
+
+    @Test
     void aLimitThatWasSetIsForThisStateAlone()
     {
         share.set(MIB);

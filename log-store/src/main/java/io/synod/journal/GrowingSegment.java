@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import org.agrona.BitUtil;
+
+/**
+ * The first segment of a small journal, while its file is shorter than a segment. The writer doubles the file when a
+ * record needs the space. That takes no fsync: until the records are durable, the new length need not be.
+ * <p>
+ * The syncer takes over in two cases. It fills the second half, which is too long for the writer to wait for, and
+ * it retries a step that a full disk has refused. Only one of the two threads extends the file at a time.
+ */
+final class GrowingSegment
+{
+    private static final int FIRST_LENGTH = 16 << 10;
+    private static final int FIRST_PART = 8;
+    private static final int WRITERS_TURN = 0;
+
+    final String name;
+    private final Storage storage;
+    private final Segments segments;
+    private final long basePosition;
+
+    /** The length to which the syncer extends the file, or {@link #WRITERS_TURN}. */
+    private volatile int wantedLength;
+
+    GrowingSegment(final Storage storage, final Segments segments, final int fileLength)
+    {
+        this.storage = storage;
+        this.segments = segments;
+        this.basePosition = segments.firstPosition();
+        this.name = SegmentDescriptor.nameOf(basePosition);
+        segments.filledLimit(basePosition + fileLength);
+        passTurn(fileLength);
+    }
+
+    /** The length of the file in a new journal. */
+    static int firstLength(final int segmentLength)
+    {
+        return Math.min(FIRST_LENGTH, segmentLength / FIRST_PART);
+    }
+
+    boolean isWritersTurn()
+    {
+        return wantedLength == WRITERS_TURN;
+    }
+
+    /** Extends the file beyond a position. Returns false if the writer has to wait for the syncer. */
+    boolean grow(final long neededLimit)
+    {
+        if (!isWritersTurn())
+        {
+            return false;
+        }
+        final int from = (int)(segments.filledLimit() - basePosition);
+        final int needed = (int)Math.min(segments.segmentLength(), neededLimit - basePosition);
+        final int length = BitUtil.findNextPositivePowerOfTwo(needed);
+        if (length == segments.segmentLength() || !storage.fill(name, from, length - from, SegmentMaker.PIECE_LENGTH))
+        {
+            wantedLength = length;
+            return false;
+        }
+        segments.filledLimit(basePosition + length);
+        passTurn(length);
+        return true;
+    }
+
+    /** The position up to which the syncer fills the file in its turn. */
+    long wantedLimit()
+    {
+        return basePosition + wantedLength;
+    }
+
+    /** Call this after the syncer has published a new filled limit. */
+    void onFilled(final long limit)
+    {
+        if (limit == wantedLimit())
+        {
+            passTurn(wantedLength);
+        }
+    }
+
+    private void passTurn(final int fileLength)
+    {
+        wantedLength = fileLength < segments.segmentLength() / 2 ? WRITERS_TURN : segments.segmentLength();
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.hosting;
+
+import java.nio.ByteBuffer;
+
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+
+/**
+ * A ring buffer for one writer and one reader. When a message does not fit, the writer continues in a longer ring, up
+ * to a limit, and the reader follows once it has emptied the old one.
+ */
+final class GrowingRing
+{
+    private static final int GROWTH = 4;
+
+    /** Agrona's rings take messages of up to this part of their capacity. */
+    private static final int MESSAGE_PART = 8;
+
+    private static final class Part
+    {
+        private final OneToOneRingBuffer ring;
+
+        /** Set after the last write to this ring. */
+        private volatile Part next;
+
+        private Part(final int capacity)
+        {
+            ring = new OneToOneRingBuffer(
+                new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
+        }
+    }
+
+    private final int maxCapacity;
+    private final boolean mayGrow;
+    private Part written;
+    private Part read;
+
+    /** Both capacities are powers of two. */
+    GrowingRing(final int firstCapacity, final int maxCapacity)
+    {
+        this.maxCapacity = maxCapacity;
+        mayGrow = firstCapacity < maxCapacity;
+        written = new Part(Math.min(firstCapacity, maxCapacity));
+        read = written;
+    }
+
+    int maxMessageLength()
+    {
+        return maxCapacity / MESSAGE_PART;
+    }
+
+    /** Returns false if the longest ring is full. */
+    boolean write(final int type, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final OneToOneRingBuffer ring = written.ring;
+        if (ring.capacity() == maxCapacity)
+        {
+            return ring.write(type, buffer, offset, length);
+        }
+        if (length <= ring.maxMsgLength() && ring.write(type, buffer, offset, length))
+        {
+            return true;
+        }
+        final int wanted = Math.max(GROWTH * ring.capacity(), MESSAGE_PART * length);
+        final Part longer = new Part(Math.min(maxCapacity, BitUtil.findNextPositivePowerOfTwo(wanted)));
+        written.next = longer;
+        written = longer;
+        return longer.ring.write(type, buffer, offset, length);
+    }
+
+    /** For the reader. */
+    boolean isEmpty()
+    {
+        return oldest().size() == 0;
+    }
+
+    int read(final MessageHandler handler)
+    {
+        final OneToOneRingBuffer ring = oldest();
+        final long position = ring.consumerPosition();
+        final int count = ring.read(handler);
+        return count == 0 && wasPadding(ring, position) ? read(handler) : count;
+    }
+
+    int controlledRead(final ControlledMessageHandler handler)
+    {
+        final OneToOneRingBuffer ring = oldest();
+        final long position = ring.consumerPosition();
+        final int count = ring.controlledRead(handler);
+        return count == 0 && wasPadding(ring, position) ? controlledRead(handler) : count;
+    }
+
+    /** A read that meets only the padding at the ring's end reports no work, and a shared thread would not return. */
+    private boolean wasPadding(final OneToOneRingBuffer ring, final long position)
+    {
+        return mayGrow && ring.consumerPosition() != position;
+    }
+
+    private OneToOneRingBuffer oldest()
+    {
+        while (read.next != null && read.ring.size() == 0)
+        {
+            read = read.next;
+        }
+        return read.ring;
+    }
+}
