@@ -18,7 +18,7 @@ public record LogInfo(String name, int id, LogOptions options, List<Integer> rep
     /** The phases in the life of a log. Later releases may add constants. */
     public enum State
     {
-        /** The replicas are starting. Requests wait for them. */
+        /** The replicas are starting. If one of their members fails meanwhile, the log gets another id. */
         CREATING,
         /** The log is on its replicas. */
         LIVE,

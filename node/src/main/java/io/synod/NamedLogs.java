@@ -26,8 +26,11 @@ public interface NamedLogs
     int MAX_LOGS = 16_384;
 
     /**
-     * Returns a named log. The first call for a name waits until the cluster has looked it up, and later calls return
-     * the same object. The log is closed with its client or node.
+     * Returns a named log. The first call for a name waits up to 30 seconds for the cluster to look it up, and later
+     * calls return the same object. The log is closed with its client or node, and closing it has no effect.
+     * <p>
+     * When the log is dropped, its futures, appenders and subscriptions fail with
+     * {@link io.synod.failure.Reason#NO_SUCH_LOG}. Call this method again to use a new log with the same name.
      *
      * @param name the log's name.
      * @throws SynodException with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
@@ -50,9 +53,11 @@ public interface NamedLogs
      *
      * @param name    the log's name.
      * @param options fixed for the life of the log.
-     * @return a future that completes when the log is in the catalog; requests to the log wait until its replicas have
-     *         started. It fails with {@link io.synod.failure.Reason#LOG_EXISTS} if the name is in use, and with
-     *         {@link io.synod.failure.Reason#LIMIT_REACHED} if the cluster has {@link #MAX_LOGS} logs.
+     * @return a future that completes when the log has a leader. It fails with
+     *         {@link io.synod.failure.Reason#LOG_EXISTS} if the name is in use, with
+     *         {@link io.synod.failure.Reason#LIMIT_REACHED} if the cluster has {@link #MAX_LOGS} logs, and with
+     *         {@link io.synod.failure.Reason#NO_SUCH_LOG} if a member cannot start its replica, for example because it
+     *         lacks the kind of state machine.
      */
     CompletableFuture<LogInfo> create(String name, LogOptions options);
 

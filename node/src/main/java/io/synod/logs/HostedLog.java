@@ -30,6 +30,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.Role;
+import io.synod.transport.client.MemberOrder;
 
 /**
  * This node's replica of a named log. A fault closes the replica and leaves its directory, so that the node's next
@@ -221,6 +222,25 @@ public final class HostedLog
     public boolean takesPart()
     {
         return duty != null && duty.takesPart();
+    }
+
+    /** Whether the replica is opening its files or replaying its journal, and not waiting for other members. */
+    public boolean isRecovering()
+    {
+        return duty == null || (!duty.isFirstStart() && !duty.takesPart());
+    }
+
+    /** As {@link io.synod.member.MemberControl#change}. */
+    public void change(final int epoch, final MemberOrder order)
+    {
+        metrics.control().change(epoch, order);
+        replica.wake();
+    }
+
+    /** Stops the replica because of an exception of its state machine on another thread. */
+    public void fail(final Throwable error)
+    {
+        onRunningFault(error);
     }
 
     public boolean isLeader()

@@ -25,6 +25,7 @@ import io.synod.member.MemberMetrics;
 import io.synod.member.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.transport.aeron.Sleeper;
+import io.synod.transport.client.NamedLogsStatus;
 
 /**
  * The replicas of named logs on this node. It starts those that have a directory, and opens and deletes others when it
@@ -55,6 +56,8 @@ public final class LogHost
     {
         this.context = context;
         this.nodeMetrics = nodeMetrics;
+        // Clients take a status without a summary for that of a member without the option.
+        nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
         threads = new LogThreads(context.node(), replicaThread);
@@ -126,6 +129,25 @@ public final class LogHost
         }
         final HostedLog known = logs.get(plan.id());
         return (known == null ? host(plan, true) : known).opened().copy();
+    }
+
+    /** Like {@link #open}, but first closes a replica that is hosted. It keeps its files, and takes the new plan. */
+    public synchronized CompletableFuture<Void> reopen(final LogPlan plan)
+    {
+        final HostedLog old = logs.get(plan.id());
+        if (old == null || isClosing)
+        {
+            return open(plan);
+        }
+        // On a disk thread, so that the log's close actions do not run under this lock.
+        threads.disk.execute(old::close);
+        return old.closed().thenCompose(closed -> replace(old, plan));
+    }
+
+    private synchronized CompletableFuture<Void> replace(final HostedLog old, final LogPlan plan)
+    {
+        final boolean isHosted = !isClosing && !deletions.containsKey(plan.id()) && old.equals(logs.get(plan.id()));
+        return isHosted ? host(plan, true).opened().copy() : open(plan);
     }
 
     private HostedLog host(final LogPlan plan, final boolean isNew)
@@ -234,6 +256,12 @@ public final class LogHost
     public MemberMetrics nodes()
     {
         return nodeMetrics;
+    }
+
+    /** Stops the node because of a fault that concerns all logs. */
+    public void stopNode(final Throwable fault)
+    {
+        context.nodeFaults().accept(fault);
     }
 
     /** Applies reloaded options of the node. May wait for the disk. */

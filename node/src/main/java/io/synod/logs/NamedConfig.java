@@ -11,6 +11,7 @@ import org.agrona.BitUtil;
 import io.synod.LogOptions;
 import io.synod.journal.JournalConfig;
 import io.synod.member.LiveOptions;
+import io.synod.member.Member;
 import io.synod.member.MemberConfig;
 import io.synod.member.StartRules;
 import io.synod.protocol.MemberSet;
@@ -38,9 +39,12 @@ final class NamedConfig
     {
         final int memberId = node.memberId();
         final Membership alone = new Membership(1, MemberSet.of(memberId), MemberSet.EMPTY, Quorum.majority(1));
+        // A replica may have formed its log just before it was opened again with another plan.
+        final long formed = Member.foundersOf(directory);
+        final long planned = plan.isJoining() ? ALL_MEMBERS : plan.founders();
         return new MemberConfig(
             memberId,
-            placeholders(plan.isJoining() ? ALL_MEMBERS : plan.founders()),
+            placeholders(formed == MemberSet.EMPTY ? planned : formed),
             node.listen(),
             directory,
             new ClientIdentity(node.identity().clusterId(), plan.id()),
@@ -51,7 +55,8 @@ final class NamedConfig
             node.desk(),
             node.transport(),
             live(node.live(), plan.options()),
-            new StartRules(plan.isJoining(), true, plan.id() != LogPlan.CATALOG, 0),
+            // All founders form a log, and the catalog decides who is admitted later.
+            new StartRules(plan.isJoining(), false, false, 0),
             node.readLeaseNs());
     }
 

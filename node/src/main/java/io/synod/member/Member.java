@@ -80,6 +80,18 @@ public final class Member implements AutoCloseable
         journal.syncer().leave(snapshots.store.lackingReserve());
     }
 
+    /** Returns the members with which the replica in a directory has formed its log; empty if it has not. */
+    public static long foundersOf(final Path directory)
+    {
+        final long[] digests = new MembersFile(directory).read();
+        long founders = MemberSet.EMPTY;
+        for (int id = 0; digests != null && id < digests.length; id++)
+        {
+            founders |= digests[id] == 0 ? MemberSet.EMPTY : MemberSet.of(id);
+        }
+        return founders;
+    }
+
     /**
      * Opens and recovers the journal. Its lock keeps a second process away from the directory, so this comes before
      * all else.

@@ -126,6 +126,7 @@ public final class MemberDuty
         if (beginning.isFormed())
         {
             state = new ReplicaState(member, beginning.members(), strangers, mailbox);
+            state.membership.obey(member.metrics.control());
             slotsAtStart = state.lastSlot();
             membersNotMet = 0;
             takingPart.countDown();

@@ -35,6 +35,7 @@ public final class MemberMetrics
     private final AtomicCounter[] counters;
     private final Alarms alarms = new Alarms();
     private final ElectionCauses elections = new ElectionCauses(this);
+    private final MemberControl control = new MemberControl();
     private volatile String members = "";
     private volatile NamedLogsStatus namedLogs;
     private volatile Supplier<List<LinkStatus>> links = List::of;
@@ -180,6 +181,12 @@ public final class MemberMetrics
     public Alarms alarms()
     {
         return alarms;
+    }
+
+    /** The membership, for the node's other threads. Not in shared memory. */
+    public MemberControl control()
+    {
+        return control;
     }
 
     /** Why leaders have changed. For any thread; not in shared memory. */

@@ -10,12 +10,14 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
+import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
@@ -60,6 +62,7 @@ final class MembershipManager implements Admissions, Greetings
     private final MembershipFile file;
     private final long formation;
     private final long patienceNs;
+    private final int windowSlots;
     private final BooleanSupplier hasOlderMember;
     /** Members of a release that knows no changes, also if they are silent now. */
     private final LongSupplier oldSpeakers;
@@ -68,6 +71,7 @@ final class MembershipManager implements Admissions, Greetings
     private int seenEpoch;
     private long seenNs;
     private final Consumer<Throwable> reports;
+    private final Membership begun;
     private int writtenEpoch;
     /** When the file may be written again after there was no room for it. */
     private long writableNs = Long.MIN_VALUE;
@@ -76,6 +80,7 @@ final class MembershipManager implements Admissions, Greetings
     /** The newest membership of which another member has said that this one is not in it. */
     private int goneEpoch;
     private long nowNs;
+    private MemberControl control;
 
     MembershipManager(
         final MemberConfig config,
@@ -92,6 +97,7 @@ final class MembershipManager implements Admissions, Greetings
         this.hasOlderMember = hasOlderMember;
         hellos = strangers.hellos();
         patienceNs = config.replica().timing().leaderTimeoutNs();
+        windowSlots = config.replica().limits().windowSlots();
         memberId = config.memberId();
         configured = config.members().toString();
         ownAddress = config.members().address(memberId).endpoint();
@@ -101,9 +107,21 @@ final class MembershipManager implements Admissions, Greetings
         group = view.group();
         formation = begun.formation();
         file = new MembershipFile(config.directory());
-        writtenEpoch = MembershipDescriptor.epoch(begun.description(), 0);
+        this.begun = Group.membershipIn(begun.description());
+        writtenEpoch = this.begun.epoch();
         streams = new MemberStreams(config, view, peers);
         seenEpoch = group.epoch();
+    }
+
+    /** Call this before the first step. */
+    void obey(final MemberControl newControl)
+    {
+        control = newControl;
+        control.durable = begun;
+        if (control.leadsFirst)
+        {
+            replica.campaignSoon();
+        }
     }
 
     /** Who the members are; null if that has not changed since the cluster was formed. */
@@ -121,6 +139,10 @@ final class MembershipManager implements Admissions, Greetings
     void work(final long now)
     {
         nowNs = now;
+        while (!control.orders.isEmpty())
+        {
+            carryOut(control.orders.remove());
+        }
         if (group.epoch() != seenEpoch)
         {
             seenEpoch = group.epoch();
@@ -151,6 +173,19 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
+    /** A transfer holds up commands until the successor has the log, so it is not tried with one that lags. */
+    private void carryOut(final MemberControl.Order order)
+    {
+        final int id = order.change().memberId();
+        final boolean isReady = order.change().change() != MemberChange.TRANSFER ||
+            (view.priorityOf(id) != Heartbeat.NOT_READY &&
+                view.decidedThroughOf(id) >= replica.decidedThrough() - windowSlots);
+        if (replica.role() == Role.LEADER && order.epoch() == group.epoch() && isReady)
+        {
+            change(order.change());
+        }
+    }
+
     /**
      * The next start may begin with a membership when the journal durably knows it to be decided. A removed member
      * begins with the one that it belonged to: its promise may still be needed.
@@ -167,6 +202,7 @@ final class MembershipManager implements Admissions, Greetings
         if (refused == null)
         {
             writtenEpoch = group.epoch();
+            control.durable = group.membership();
             return;
         }
         writableNs = nowNs + REWRITE_NS;
@@ -352,11 +388,7 @@ final class MembershipManager implements Admissions, Greetings
             }
             case REMOVE ->
             {
-                if (!MemberSet.contains(table.members(), id))
-                {
-                    return Proposal.NO_CHANGE;
-                }
-                table.remove(id);
+                return remove(id, table);
             }
             case PRIORITY ->
             {
@@ -369,6 +401,16 @@ final class MembershipManager implements Admissions, Greetings
             default -> throw new AssertionError(order);
         }
         return propose(table, MemberSet.NOBODY);
+    }
+
+    private long remove(final int id, final MemberTable table)
+    {
+        if (!MemberSet.contains(table.members(), id))
+        {
+            return Proposal.NO_CHANGE;
+        }
+        table.remove(id);
+        return control.removable.test(id) ? propose(table, MemberSet.NOBODY) : Proposal.WINDOW_FULL;
     }
 
     private long admit(final int id, final MemberTable table, final boolean isNextVoter)

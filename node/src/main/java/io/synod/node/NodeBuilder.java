@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
+import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.journal.Durability;
 import io.synod.options.Option;
@@ -27,6 +28,7 @@ public final class NodeBuilder
 {
     /** The last setting of each option, by name. Settings are validated when they are applied. */
     private final Map<String, UnaryOperator<OptionValues>> settings = new LinkedHashMap<>();
+    private final Map<String, MachineKind> kinds = new LinkedHashMap<>();
     private ReplicatedStateMachine machine;
 
     NodeBuilder(final int memberId, final String members, final Path dataDirectory)
@@ -62,6 +64,14 @@ public final class NodeBuilder
     public NodeBuilder stateMachine(final ReplicatedStateMachine newMachine)
     {
         machine = Objects.requireNonNull(newMachine, "machine must not be null");
+        return this;
+    }
+
+    /** Registers a kind of state machine for named logs. It replaces any other kind with the same name. */
+    public NodeBuilder machineKind(final MachineKind kind)
+    {
+        Objects.requireNonNull(kind, "kind must not be null");
+        kinds.put(Objects.requireNonNull(kind.name(), "the kind's name must not be null"), kind);
         return this;
     }
 
@@ -219,6 +229,6 @@ public final class NodeBuilder
      */
     public SynodNode start()
     {
-        return SynodNode.launch(setup(), machine);
+        return SynodNode.launch(setup(), machine, List.copyOf(kinds.values()));
     }
 }

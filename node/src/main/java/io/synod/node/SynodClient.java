@@ -5,6 +5,8 @@ import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.Subscription;
 import io.synod.client.AdminRequests;
@@ -37,6 +39,7 @@ public final class SynodClient extends FutureLog
     private final LogHandles handles = new LogHandles("the client");
     private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
     private final LogConnector connector;
+    private final ClusterLogs logs;
     /** Null until somebody wants it. */
     private ClusterAdmin admin;
 
@@ -50,6 +53,7 @@ public final class SynodClient extends FutureLog
         channels.probeSilentMembers(config.clusterName());
         connector = new LogConnector(new LogConnector.Owner(party, config.times(), Members.NOBODY,
             config.maxCommandLength(), () -> config, handles::refuseIfClosed, () -> null), channels, handles, futures);
+        logs = new ClusterLogs(connector, config.members().members());
     }
 
     /**
@@ -154,6 +158,22 @@ public final class SynodClient extends FutureLog
             admin = new ClusterAdmin(config, futures);
         }
         return admin;
+    }
+
+    /** Returns the cluster's named logs, which need members with {@code namedLogs=true}. */
+    public NamedLogs logs()
+    {
+        return logs;
+    }
+
+    /**
+     * Returns a named log, like {@link NamedLogs#log}.
+     *
+     * @param name the log's name.
+     */
+    public OrderedLog log(final String name)
+    {
+        return logs.log(name);
     }
 
     LogConnector connector()

@@ -14,6 +14,9 @@ import org.agrona.CloseHelper;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
+import io.synod.MachineKind;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
@@ -66,6 +69,9 @@ public final class SynodNode extends FutureLog
     private final PollingThreads threads;
     private final LogFutures futures;
     private final LogConnector connector;
+    private final ClusterLogs logs;
+    /** Null without the option {@code namedLogs}. */
+    private volatile NodeCatalog catalog;
     /** Null until somebody wants it. */
     private ClusterAdmin admin;
 
@@ -86,6 +92,7 @@ public final class SynodNode extends FutureLog
         connector = new LogConnector(new LogConnector.Owner(Party.MEMBER, ClientTimes.defaults(), config.memberId(),
             config.limits().maxCommandLength(), this::clientConfig, this::refuseIfEnded, process::fault),
             channels, handles, futures);
+        logs = new ClusterLogs(connector, config.members().members());
         process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures.onFault(process.fault()));
     }
@@ -150,6 +157,11 @@ public final class SynodNode extends FutureLog
      */
     public static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine)
     {
+        return launch(setup, machine, List.of());
+    }
+
+    static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine, final List<MachineKind> kinds)
+    {
         LibraryVersions.check();
         JvmFlags.check();
         final NodeConfig config = setup.config();
@@ -164,6 +176,10 @@ public final class SynodNode extends FutureLog
             CloseHelper.quietClose(pages);
             throw ex;
         }
+        if (node.process.logHost() != null)
+        {
+            node.startNamedLogs(kinds);
+        }
         if (pages != null)
         {
             pages.show(node.process, node.watch);
@@ -174,6 +190,23 @@ public final class SynodNode extends FutureLog
                 new StateUpkeep(machine.limit(), node.futures, node.process.member().metrics().alarms()));
         }
         return node;
+    }
+
+    private void startNamedLogs(final List<MachineKind> kinds)
+    {
+        try
+        {
+            final NodeCatalog started = new NodeCatalog(config.memberId(), process.logHost(), logs, kinds);
+            catalog = started;
+            process.onFault(started::close);
+            started.start();
+            process.onLook(started.newSurvey());
+        }
+        catch (final Throwable ex)
+        {
+            CloseHelper.close(ex::addSuppressed, this);
+            throw ex;
+        }
     }
 
     private static MemberPages openPages(final NodeSetup setup)
@@ -270,6 +303,22 @@ public final class SynodNode extends FutureLog
             admin = new ClusterAdmin(clientConfig(), futures);
         }
         return admin;
+    }
+
+    /** Returns the cluster's named logs, which need members with {@code namedLogs=true}. */
+    public NamedLogs logs()
+    {
+        return logs;
+    }
+
+    /**
+     * Returns a named log, like {@link NamedLogs#log}.
+     *
+     * @param name the log's name.
+     */
+    public OrderedLog log(final String name)
+    {
+        return logs.log(name);
     }
 
     LogConnector connector()
@@ -534,6 +583,6 @@ public final class SynodNode extends FutureLog
                 "the node of member " + config.memberId() + " cannot be closed from " +
                 "inside a handler of its subscriptions or its state machine: use another thread");
         }
-        handles.close(futures, () -> Closing.closeAll(watch, process, pages));
+        handles.close(futures, () -> Closing.closeAll(catalog, watch, process, pages));
     }
 }

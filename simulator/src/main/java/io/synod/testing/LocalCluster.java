@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
+import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -54,6 +55,7 @@ public final class LocalCluster implements AutoCloseable
     private final Map<String, String> options;
     /** Null if the members host no state machine. */
     private final Supplier<? extends ReplicatedStateMachine> machines;
+    private final List<MachineKind> kinds;
     private final String members;
     private final Path directory;
     /** Null for a member that is stopped. */
@@ -65,6 +67,7 @@ public final class LocalCluster implements AutoCloseable
     {
         options = new LinkedHashMap<>(plan.options);
         machines = plan.machines;
+        kinds = List.copyOf(plan.kinds);
         nodes = new SynodNode[plan.size];
         final int[] ports = LoopbackPorts.find(plan.size);
         if (ports.length < plan.size)
@@ -191,6 +194,7 @@ public final class LocalCluster implements AutoCloseable
         refuseIfClosed();
         final NodeBuilder builder = SynodNode.builder(memberId, members, directory.resolve("member" + memberId));
         options.forEach(builder::option);
+        kinds.forEach(builder::machineKind);
         if (machines != null)
         {
             builder.stateMachine(machines.get());
@@ -281,6 +285,7 @@ public final class LocalCluster implements AutoCloseable
     {
         private final int size;
         private final Map<String, String> options = new LinkedHashMap<>();
+        private final List<MachineKind> kinds = new ArrayList<>();
         private Supplier<? extends ReplicatedStateMachine> machines;
 
         private Builder(final int size)
@@ -299,6 +304,19 @@ public final class LocalCluster implements AutoCloseable
         {
             machines = Objects.requireNonNull(factory, "factory must not be null");
             return this;
+        }
+
+        /** Enables named logs, which {@link SynodClient#logs} then creates. */
+        public Builder namedLogs()
+        {
+            return option("namedLogs", "true");
+        }
+
+        /** Registers a kind of state machine on every member, and enables named logs. */
+        public Builder machineKind(final MachineKind kind)
+        {
+            kinds.add(Objects.requireNonNull(kind, "kind must not be null"));
+            return namedLogs();
         }
 
         /** Sets an option on all members, as {@link NodeBuilder#option} does. */

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.List;
+
+/**
+ * The catalog's response to any {@link Request}.
+ *
+ * @param revision the sequence of the last command that the catalog had applied.
+ * @param text     the cause of a failure; for a page, the name to continue after, or empty at the end.
+ */
+record Answer(Status status, long revision, String text, List<CatalogEntry> entries, List<Integer> ids)
+{
+}

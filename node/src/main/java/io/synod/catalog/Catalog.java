@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.protocol.MemberSet;
+
+/**
+ * The replicated state of the catalog. It only records: where a log goes is decided outside ({@link Planner}), so that
+ * a release can change that without making members differ. The applier changes it while the node's agent reads it.
+ */
+public final class Catalog
+{
+    /** The id of the catalog's own log. Its entry has no valid name, so clients never see it. */
+    public static final int ID = 1;
+    /** The name of the catalog's own log, for messages. */
+    public static final String NAME = "(catalog)";
+
+    private static final LogOptions OPTIONS = LogOptions.defaults().withSnapshotInterval(4 << 20);
+    private static final int FORMAT = 1;
+    private static final int MAX_FAILURES = 256;
+
+    private final int maxLogs;
+    private final TreeMap<Integer, CatalogEntry> entries = new TreeMap<>();
+    private final TreeMap<String, Integer> ids = new TreeMap<>();
+    private final IdRanges dropped = new IdRanges();
+    /** Why recent creations failed, by name, for the clients that wait for them. */
+    private final Map<String, String> failures = new LinkedHashMap<>();
+    /** For each node, the revision at which it was last told to drain; 0 if it is not draining. */
+    private final long[] drainRevisions = new long[Long.SIZE];
+    private int nextId = ID + 1;
+    private long revision;
+    private long digest;
+    /** Not replicated: the ids whose entries have changed since {@link #takeChanged}. */
+    private final Set<Integer> changed = new TreeSet<>();
+
+    /** Creates a catalog without logs. */
+    public Catalog()
+    {
+        this(NamedLogs.MAX_LOGS);
+    }
+
+    Catalog(final int maxLogs)
+    {
+        this.maxLogs = maxLogs;
+        put(new CatalogEntry(ID, NAME, OPTIONS, 0, 0, Placement.NONE, Roll.NONE, 0, 0));
+    }
+
+    /** Returns the sequence of the last command. */
+    public synchronized long revision()
+    {
+        return revision;
+    }
+
+    /** Returns null if the id was dropped, or has not been issued. */
+    public synchronized CatalogEntry entry(final int id)
+    {
+        return entries.get(id);
+    }
+
+    /** Returns all entries in the order of their ids, starting with the catalog's own. */
+    public synchronized List<CatalogEntry> entries()
+    {
+        return new ArrayList<>(entries.values());
+    }
+
+    /** Returns whether a log with this id is known to have been dropped, which a missing entry does not imply. */
+    public synchronized boolean isDropped(final int id)
+    {
+        return dropped.contains(id);
+    }
+
+    synchronized CatalogEntry find(final String name)
+    {
+        final Integer id = ids.get(name);
+        return id == null ? null : entries.get(id);
+    }
+
+    synchronized String failureOf(final String name)
+    {
+        return failures.get(name);
+    }
+
+    synchronized List<CatalogEntry> page(final String prefix, final String after, final int limit)
+    {
+        final boolean isFirst = after.compareTo(prefix) < 0;
+        final List<CatalogEntry> page = new ArrayList<>();
+        for (final Map.Entry<String, Integer> named : ids.tailMap(isFirst ? prefix : after, isFirst).entrySet())
+        {
+            if (page.size() == limit || !named.getKey().startsWith(prefix))
+            {
+                break;
+            }
+            page.add(entries.get(named.getValue()));
+        }
+        return page;
+    }
+
+    synchronized long drainRevision(final int node)
+    {
+        return drainRevisions[node];
+    }
+
+    synchronized long draining()
+    {
+        long draining = MemberSet.EMPTY;
+        for (int node = 0; node < drainRevisions.length; node++)
+        {
+            draining |= drainRevisions[node] == 0 ? MemberSet.EMPTY : MemberSet.of(node);
+        }
+        return draining;
+    }
+
+    /** Moves the ids of changed entries into a set, and returns the revision that they lead up to. */
+    synchronized long takeChanged(final Set<Integer> into)
+    {
+        into.addAll(changed);
+        changed.clear();
+        return revision;
+    }
+
+    synchronized long digest()
+    {
+        return digest + nextId + Arrays.hashCode(drainRevisions);
+    }
+
+    /** Applies a command as one atomic change. */
+    synchronized Status apply(final long sequence, final Request command)
+    {
+        revision = sequence;
+        if (command instanceof Request.Create create)
+        {
+            return create(create);
+        }
+        if (command instanceof Request.Drop drop)
+        {
+            final CatalogEntry entry = find(drop.name());
+            if (entry != null && entry.token() == drop.token())
+            {
+                drop(entry);
+            }
+            return Status.OK;
+        }
+        if (command instanceof Request.Updates updates)
+        {
+            updates.updates().forEach(this::update);
+            return Status.OK;
+        }
+        return command instanceof Request.Refused ? Status.NOT_PERMITTED : Status.MALFORMED;
+    }
+
+    private Status create(final Request.Create create)
+    {
+        final CatalogEntry existing = find(create.name());
+        if (existing != null)
+        {
+            return existing.token() == create.token() ? Status.OK : Status.EXISTS;
+        }
+        if (ids.size() >= maxLogs || nextId == Integer.MAX_VALUE)
+        {
+            return Status.TOO_MANY;
+        }
+        failures.remove(create.name());
+        put(new CatalogEntry(nextId++, create.name(), create.options(), create.token(), revision, Placement.NONE,
+            Roll.NONE, 0, 0));
+        return Status.OK;
+    }
+
+    private void update(final Update update)
+    {
+        if (update instanceof Update.Drain drain)
+        {
+            drainRevisions[drain.node()] = drain.isDraining() ? revision : 0;
+        }
+        else if (update instanceof Update.Place place && entries.containsKey(place.id()))
+        {
+            place(entries.get(place.id()), place);
+        }
+        else if (update instanceof Update.Report report && entries.containsKey(report.id()))
+        {
+            report(entries.get(report.id()), report.roll());
+        }
+        else if (update instanceof Update.Apply apply && entries.containsKey(apply.id()))
+        {
+            final CatalogEntry entry = entries.get(apply.id());
+            final long node = MemberSet.of(apply.node());
+            change(entry, entry.wanted(), entry.actual(), (entry.absent() & ~node) | (apply.isAbsent() ? node : 0),
+                (entry.applicants() & ~node) | (apply.isApplying() ? node : 0));
+        }
+        else if (update instanceof Update.Fail fail && fail.id() != ID && entries.containsKey(fail.id()))
+        {
+            fail(entries.get(fail.id()), fail.cause());
+        }
+    }
+
+    private void place(final CatalogEntry entry, final Update.Place place)
+    {
+        final Placement placement = place.placement();
+        final long added = placement.voters() & ~entry.wanted().voters();
+        if (place.revision() != entry.revision() || placement.voters() == MemberSet.EMPTY || (added & draining()) != 0)
+        {
+            return;
+        }
+        if (entry.id() == ID || !entry.isCreating() || entry.wanted().voters() == MemberSet.EMPTY)
+        {
+            change(entry, placement, entry.actual(), entry.absent(), entry.applicants());
+        }
+        else if (nextId < Integer.MAX_VALUE)
+        {
+            // The first founders may still form the log, so other founders need another id.
+            drop(entry);
+            put(new CatalogEntry(
+                nextId++, entry.name(), entry.options(), entry.token(), revision, placement, Roll.NONE, 0, 0));
+        }
+    }
+
+    private void report(final CatalogEntry entry, final Roll roll)
+    {
+        if (roll.epoch() > entry.actual().epoch())
+        {
+            final long removed = entry.actual().members() & ~roll.members();
+            change(entry, entry.wanted(), roll, entry.absent() & ~removed, entry.applicants());
+        }
+    }
+
+    private void fail(final CatalogEntry entry, final String cause)
+    {
+        if (entry.isCreating())
+        {
+            drop(entry);
+            failures.put(entry.name(), cause);
+            if (failures.size() > MAX_FAILURES)
+            {
+                failures.remove(failures.keySet().iterator().next());
+            }
+        }
+    }
+
+    private void change(
+        final CatalogEntry entry, final Placement wanted, final Roll actual, final long absent, final long applicants)
+    {
+        final long stillAbsent = absent & (wanted.members() | actual.members());
+        digest -= digestOf(entry);
+        put(new CatalogEntry(entry.id(), entry.name(), entry.options(), entry.token(), revision, wanted, actual,
+            stillAbsent, applicants & stillAbsent));
+    }
+
+    private void put(final CatalogEntry entry)
+    {
+        entries.put(entry.id(), entry);
+        if (entry.id() != ID)
+        {
+            ids.put(entry.name(), entry.id());
+        }
+        digest += digestOf(entry);
+        changed.add(entry.id());
+    }
+
+    private void drop(final CatalogEntry entry)
+    {
+        entries.remove(entry.id());
+        ids.remove(entry.name());
+        dropped.add(entry.id());
+        digest -= digestOf(entry);
+        changed.add(entry.id());
+    }
+
+    private static long digestOf(final CatalogEntry entry)
+    {
+        long hash = entry.id();
+        for (final long part : new long[] {entry.name().hashCode(), entry.token(), entry.revision(),
+            entry.wanted().voters(), entry.actual().epoch(), entry.actual().voters(), entry.absent()})
+        {
+            hash = hash * 0x9E3779B97F4A7C15L + part;
+        }
+        return hash;
+    }
+
+    synchronized void writeTo(final DataOutput out) throws IOException
+    {
+        out.writeInt(FORMAT);
+        out.writeLong(revision);
+        out.writeInt(nextId);
+        CatalogCodec.writeList(out, entries.values(), CatalogCodec::writeEntry);
+        dropped.writeTo(out);
+        out.writeInt(failures.size());
+        for (final Map.Entry<String, String> failure : failures.entrySet())
+        {
+            out.writeUTF(failure.getKey());
+            out.writeUTF(failure.getValue());
+        }
+        for (final long drainRevision : drainRevisions)
+        {
+            out.writeLong(drainRevision);
+        }
+    }
+
+    synchronized void readFrom(final DataInput in) throws IOException
+    {
+        final int format = in.readInt();
+        if (format != FORMAT)
+        {
+            throw new IOException("the catalog's snapshot has format " + format + ": upgrade this member");
+        }
+        // If reading fails, the agent takes the state for an outdated one and does not act on it.
+        revision = 0;
+        final long snapshotRevision = in.readLong();
+        nextId = in.readInt();
+        changed.addAll(entries.keySet());
+        entries.clear();
+        ids.clear();
+        digest = 0;
+        CatalogCodec.readList(in, CatalogCodec::readEntry).forEach(this::put);
+        dropped.readFrom(in);
+        failures.clear();
+        for (int remaining = in.readInt(); remaining > 0; remaining--)
+        {
+            failures.put(in.readUTF(), in.readUTF());
+        }
+        for (int node = 0; node < drainRevisions.length; node++)
+        {
+            drainRevisions[node] = in.readLong();
+        }
+        revision = snapshotRevision;
+    }
+}

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.Consistency;
+import io.synod.protocol.MemberSet;
+
+/**
+ * Carries out the catalog on one node: opens and deletes replicas, moves the logs that the node leads, and places logs
+ * while the node leads the catalog. It only reads what replicas have published, so idle logs stay asleep. One thread
+ * calls {@link #work}.
+ */
+public final class CatalogAgent
+{
+    private static final int MAX_UPDATES = 128;
+    private static final long SWEEP_NS = 1_000_000_000L;
+    private static final long RETRY_NS = 100_000_000L;
+    private static final long SHORTEST_WAIT_NS = 1_000_000L;
+    private static final long LONGEST_WAIT_NS = 100_000_000L;
+
+    private final int nodeId;
+    private final Replicas replicas;
+    private final CatalogLink link;
+    private final Runnable wake;
+    private final CatalogStart start;
+    private final ReplicaKeeper keeper;
+    private final Mover mover;
+    private final Removals removals = new Removals();
+    private final Presence presence = new Presence();
+    /** The logs that need a look before the next sweep. */
+    private final Set<Integer> pending = new TreeSet<>();
+    private volatile Catalog local = new Catalog();
+    /** The request in flight, if any. */
+    private CompletableFuture<byte[]> request;
+    /** The agent acts only on a catalog of at least this revision; unknown until the catalog's leader has told it. */
+    private long leastRevision = -1;
+    /** The revision that includes this node's last updates. */
+    private long updatedRevision;
+    private long seenRevision = -1;
+    private boolean isPlanDue;
+    private long changedNs;
+    private long sweptNs;
+    private long quietUntilNs;
+
+    /** {@code wake} makes the caller call {@link #work} soon; any thread may run it. */
+    public CatalogAgent(
+        final int nodeId, final Replicas replicas, final CatalogLink link, final Runnable wake, final long nowNs)
+    {
+        this.nodeId = nodeId;
+        this.replicas = replicas;
+        this.link = link;
+        this.wake = wake;
+        start = new CatalogStart(nodeId, replicas);
+        keeper = new ReplicaKeeper(nodeId, replicas);
+        mover = new Mover(nodeId, replicas);
+        changedNs = nowNs;
+        sweptNs = nowNs - SWEEP_NS;
+        quietUntilNs = nowNs;
+    }
+
+    /** Returns the state machine for a replica of the catalog that this node is opening. For any thread. */
+    public CatalogMachine newMachine()
+    {
+        final Catalog empty = new Catalog();
+        local = empty;
+        return new CatalogMachine(empty, wake);
+    }
+
+    /** Returns this node's copy of the catalog, which may be out of date. For any thread. */
+    public Catalog catalog()
+    {
+        return local;
+    }
+
+    /**
+     * Returns whether a member may be removed from log 0 now. If not, its replicas begin to move, and the caller should
+     * ask again. For any thread; does not block.
+     */
+    public boolean mayRemove(final int node)
+    {
+        return !MemberSet.contains(replicas.nodes().roll().members(), node) || removals.mayRemove(node);
+    }
+
+    /** Does what is due. Returns the longest time until the next call. */
+    public long work(final long nowNs)
+    {
+        final Replicas.Local nodes = replicas.nodes();
+        final Replicas.Local own = replicas.replica(Catalog.ID);
+        takeResponse(nowNs);
+        start.work(nodes.roll(), own, nowNs);
+        if (own == null || own.isBusy() || !own.isAdmitted())
+        {
+            awaitCatalog(own, nowNs);
+            return waitNs(nowNs);
+        }
+        presence.update(own.heard(), nowNs);
+        final Catalog catalog = local;
+        final long revision = catalog.takeChanged(pending);
+        if (leastRevision < 0 || revision < leastRevision)
+        {
+            // An old entry may say that a log is being created here, which has had commands since.
+            removals.allow(MemberSet.EMPTY);
+            askRevision(nowNs);
+            return waitNs(nowNs);
+        }
+        leastRevision = revision;
+        noteChanges(catalog, revision, nowNs);
+        follow(catalog, nodes, own.isLeader(), revision >= updatedRevision && maySend(nowNs), nowNs);
+        return pending.isEmpty() ? LONGEST_WAIT_NS : waitNs(nowNs);
+    }
+
+    /** Replicas announce nothing, so the agent polls: quickly after a change, and less often as time passes. */
+    private long waitNs(final long nowNs)
+    {
+        return Math.max(SHORTEST_WAIT_NS, Math.min(LONGEST_WAIT_NS, (nowNs - changedNs) / 16));
+    }
+
+    private void awaitCatalog(final Replicas.Local own, final long nowNs)
+    {
+        final boolean isWaiting = own != null && !own.isBusy() && own.fault() == null;
+        // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
+        removals.allow(isWaiting && !own.isJoining() ? -1L : MemberSet.EMPTY);
+        if (isWaiting && own.isJoining() && maySend(nowNs))
+        {
+            quietUntilNs = nowNs + RETRY_NS;
+            submit(List.of(new Update.Apply(Catalog.ID, nodeId, true, true)));
+        }
+    }
+
+    private void noteChanges(final Catalog catalog, final long revision, final long nowNs)
+    {
+        if (revision != seenRevision)
+        {
+            seenRevision = revision;
+            changedNs = nowNs;
+            isPlanDue = true;
+        }
+        if (nowNs - sweptNs >= SWEEP_NS)
+        {
+            sweptNs = nowNs;
+            isPlanDue = true;
+            pending.addAll(replicas.ids());
+            catalog.entries().stream().filter(entry -> MemberSet.contains(entry.nodes(), nodeId))
+                .forEach(entry -> pending.add(entry.id()));
+            mover.forgetOld(nowNs);
+        }
+    }
+
+    /** Updates are derived from the state, so those that cannot be sent now are found again later. */
+    private void follow(
+        final Catalog catalog,
+        final Replicas.Local nodes,
+        final boolean isLeader,
+        final boolean maySend,
+        final long nowNs)
+    {
+        final List<Update> updates = new ArrayList<>();
+        if (maySend)
+        {
+            removals.work(catalog, nodes.roll(), updates, nowNs);
+        }
+        if (maySend && isLeader && isPlanDue)
+        {
+            isPlanDue = false;
+            removals.expire(catalog, nodes.roll(), updates, nowNs);
+            new Planner(catalog.entries(), nodes.roll(), catalog.draining(), nodes.heard(), presence.recent())
+                .plan(updates, MAX_UPDATES / 2);
+        }
+        keeper.release(nowNs);
+        pending.removeIf(id -> !look(catalog, id, updates, nowNs));
+        if (maySend && !updates.isEmpty())
+        {
+            submit(updates.subList(0, Math.min(updates.size(), MAX_UPDATES)));
+        }
+    }
+
+    /** Returns whether the log needs another look soon. */
+    private boolean look(final Catalog catalog, final int id, final List<Update> updates, final long nowNs)
+    {
+        final Replicas.Local replica = replicas.replica(id);
+        if (replica != null && replica.isBusy())
+        {
+            return true;
+        }
+        final CatalogEntry entry = catalog.entry(id);
+        if (entry == null)
+        {
+            if (replica != null && catalog.isDropped(id))
+            {
+                replicas.delete(id);
+            }
+            return false;
+        }
+        final boolean isKeeping = keeper.keep(entry, replica, updates, nowNs);
+        final boolean isMoving = replica != null &&
+            (replica.isLeader() ? mover.move(entry, replica, presence.steady(), updates, nowNs) : !entry.isSettled());
+        return isKeeping || isMoving;
+    }
+
+    private boolean maySend(final long nowNs)
+    {
+        return request == null && nowNs - quietUntilNs >= 0;
+    }
+
+    private void askRevision(final long nowNs)
+    {
+        if (leastRevision < 0 && maySend(nowNs))
+        {
+            await(link.query(CatalogCodec.encode(new Request.Dropped(List.of())), Consistency.LINEARIZABLE));
+        }
+    }
+
+    private void submit(final List<Update> updates)
+    {
+        await(link.submit(CatalogCodec.encode(new Request.Updates(updates))));
+    }
+
+    private void await(final CompletableFuture<byte[]> response)
+    {
+        request = response;
+        final CompletableFuture<byte[]> unused = response.whenComplete((answer, failure) -> wake.run());
+    }
+
+    private void takeResponse(final long nowNs)
+    {
+        if (request == null || !request.isDone())
+        {
+            return;
+        }
+        final byte[] bytes = request.exceptionally(failure -> null).join();
+        request = null;
+        if (bytes == null)
+        {
+            removals.onFailed();
+            isPlanDue = true;
+            quietUntilNs = nowNs + RETRY_NS;
+            return;
+        }
+        start.onExists();
+        updatedRevision = CatalogCodec.decodeAnswer(bytes).revision();
+        leastRevision = leastRevision < 0 ? updatedRevision : leastRevision;
+    }
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+import io.synod.Consistency;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/** The requests of applications to the catalog. Every command can be repeated safely. Thread-safe; never blocks. */
+public final class CatalogClient
+{
+    /** Further creations wait here, so that their queries do not crowd out lookups. */
+    private static final int MAX_CREATING = 32;
+
+    private final CatalogLink link;
+    private final LongSupplier tokens;
+    private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+    private int creating;
+    private boolean isStarting;
+
+    /** {@code tokens} returns random numbers. */
+    public CatalogClient(final CatalogLink link, final LongSupplier tokens)
+    {
+        this.link = link;
+        this.tokens = tokens;
+    }
+
+    /** Creates a log, and completes when it has a leader. */
+    public CompletableFuture<CatalogEntry> create(final String name, final LogOptions options, final boolean mayExist)
+    {
+        final Request request = new Request.Create(
+            LogNames.check(name), Objects.requireNonNull(options, "options must not be null"), tokens.getAsLong());
+        final CompletableFuture<Void> turn = new CompletableFuture<>();
+        final CompletableFuture<CatalogEntry> created = turn.thenCompose(started -> submit(request))
+            .thenCompose(answer ->
+            {
+                if (answer.status() != Status.OK && !(mayExist && answer.status() == Status.EXISTS))
+                {
+                    throw failure(answer, name);
+                }
+                return awaitCreation(name);
+            })
+            .whenComplete((entry, failure) -> startCreations(null));
+        startCreations(turn);
+        // A caller that cancels its future must not cancel the step that passes the turn on.
+        return created.copy();
+    }
+
+    /** Queues a creation, or ends one if the turn is null. A loop, because creations can fail at once. */
+    private void startCreations(final CompletableFuture<Void> turn)
+    {
+        synchronized (waiting)
+        {
+            if (turn == null)
+            {
+                creating--;
+            }
+            else
+            {
+                waiting.add(turn);
+            }
+            if (isStarting)
+            {
+                return;
+            }
+            isStarting = true;
+        }
+        for (CompletableFuture<Void> next = nextTurn(); next != null; next = nextTurn())
+        {
+            next.complete(null);
+        }
+    }
+
+    private CompletableFuture<Void> nextTurn()
+    {
+        synchronized (waiting)
+        {
+            isStarting = creating < MAX_CREATING && !waiting.isEmpty();
+            creating += isStarting ? 1 : 0;
+            return isStarting ? waiting.remove() : null;
+        }
+    }
+
+    /** Looks up a log for use. Nobody may use it before it is formed, because its creation can still start over. */
+    public CompletableFuture<CatalogEntry> awaitCreation(final String name)
+    {
+        final CompletableFuture<CatalogEntry> formed = new CompletableFuture<>();
+        askUntilFormed(new Request.Find(LogNames.check(name), true), formed);
+        return formed;
+    }
+
+    private void askUntilFormed(final Request.Find find, final CompletableFuture<CatalogEntry> formed)
+    {
+        final CompletableFuture<Answer> unused = ask(find).whenComplete((answer, failure) ->
+        {
+            if (failure != null || answer.status() != Status.OK)
+            {
+                formed.completeExceptionally(failure != null ? failure : failure(answer, find.name()));
+            }
+            else if (!answer.entries().get(0).isCreating())
+            {
+                formed.complete(answer.entries().get(0));
+            }
+            else if (!formed.isDone())
+            {
+                askUntilFormed(find, formed);
+            }
+        });
+    }
+
+    /** Looks up a log in any state. */
+    public CompletableFuture<Optional<CatalogEntry>> find(final String name)
+    {
+        return ask(new Request.Find(LogNames.check(name), false)).thenApply(answer -> switch (answer.status())
+        {
+            case OK -> Optional.of(answer.entries().get(0));
+            case MISSING, FAILED -> Optional.<CatalogEntry>empty();
+            default -> throw failure(answer, name);
+        });
+    }
+
+    /** Drops a log, and completes with its last entry. */
+    public CompletableFuture<CatalogEntry> drop(final String name)
+    {
+        return find(name).thenCompose(found ->
+        {
+            final CatalogEntry entry = found.orElseThrow(() -> missing(name));
+            return submit(new Request.Drop(name, entry.token())).thenApply(answer ->
+            {
+                if (answer.status() != Status.OK)
+                {
+                    throw failure(answer, name);
+                }
+                return entry;
+            });
+        });
+    }
+
+    /** Lists the logs whose names start with a prefix, in the order of the names. */
+    public CompletableFuture<List<CatalogEntry>> list(final String prefix)
+    {
+        return LogNames.isPrefix(Objects.requireNonNull(prefix, "prefix must not be null")) ?
+            listAfter(prefix, "", new ArrayList<>()) : CompletableFuture.completedFuture(List.of());
+    }
+
+    private CompletableFuture<List<CatalogEntry>> listAfter(
+        final String prefix, final String after, final List<CatalogEntry> entries)
+    {
+        return ask(new Request.Page(prefix, after)).thenCompose(answer ->
+        {
+            if (answer.status() != Status.OK)
+            {
+                throw failure(answer, prefix);
+            }
+            entries.addAll(answer.entries());
+            return answer.text().isEmpty() ?
+                CompletableFuture.completedFuture(entries) : listAfter(prefix, answer.text(), entries);
+        });
+    }
+
+    private CompletableFuture<Answer> ask(final Request query)
+    {
+        return link.query(CatalogCodec.encode(query), Consistency.LINEARIZABLE).thenApply(CatalogCodec::decodeAnswer);
+    }
+
+    private CompletableFuture<Answer> submit(final Request command)
+    {
+        return link.submit(CatalogCodec.encode(command)).thenApply(CatalogCodec::decodeAnswer)
+            .exceptionallyCompose(ex -> isLost(ex) ? submit(command) : CompletableFuture.failedFuture(ex));
+    }
+
+    private static boolean isLost(final Throwable thrown)
+    {
+        return SynodException.failureOf(thrown)
+            .filter(failure -> failure.reason() == Reason.UNKNOWN_OUTCOME || failure.reason() == Reason.RESULT_LOST)
+            .isPresent();
+    }
+
+    private static SynodException missing(final String name)
+    {
+        return new SynodException(Reason.NO_SUCH_LOG, "there is no log '" + name + "': check the name, or create it");
+    }
+
+    private static SynodException failure(final Answer answer, final String name)
+    {
+        return switch (answer.status())
+        {
+            case EXISTS -> new SynodException(Reason.LOG_EXISTS,
+                "the log '" + name + "' exists already: use it, or drop it first");
+            case MISSING -> missing(name);
+            case TOO_MANY -> new SynodException(Reason.LIMIT_REACHED, "the log '" + name + "' cannot be created, " +
+                "because a cluster is limited to " + NamedLogs.MAX_LOGS + " named logs: drop logs that are not in use");
+            case FAILED -> new SynodException(Reason.NO_SUCH_LOG,
+                "the log '" + name + "' could not be created on " + answer.text());
+            case NOT_PERMITTED -> new SynodException(Reason.NOT_PERMITTED, answer.text());
+            default -> new SynodException(Reason.UNSUPPORTED,
+                "the catalog does not understand a request for '" + name + "': upgrade the members");
+        };
+    }
+}

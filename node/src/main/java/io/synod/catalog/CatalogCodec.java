@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+import io.synod.LogOptions;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+
+/** The bytes of the catalog's requests, answers and entries. Commands are stored, so their encoding never changes. */
+final class CatalogCodec
+{
+    private static final int CREATE = 1;
+    private static final int DROP = 2;
+    private static final int UPDATES = 3;
+    private static final int FIND = 4;
+    private static final int PAGE = 5;
+    private static final int DROPPED = 6;
+    private static final int REFUSED = 7;
+
+    private static final int PLACE = 1;
+    private static final int REPORT = 2;
+    private static final int APPLY = 3;
+    private static final int FAIL = 4;
+    private static final int DRAIN = 5;
+
+    @FunctionalInterface
+    interface Writer<T>
+    {
+        void write(DataOutput out, T value) throws IOException;
+    }
+
+    @FunctionalInterface
+    interface Reader<T>
+    {
+        T read(DataInput in) throws IOException;
+    }
+
+    private CatalogCodec()
+    {
+    }
+
+    static byte[] encode(final Request request)
+    {
+        return bytesOf(request, CatalogCodec::writeRequest);
+    }
+
+    static byte[] encode(final Answer answer)
+    {
+        return bytesOf(answer, CatalogCodec::writeAnswer);
+    }
+
+    /** Returns null if the bytes are not a request. */
+    static Request decodeRequest(final byte[] bytes)
+    {
+        try
+        {
+            final DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+            final Request request = readRequest(in);
+            return in.available() == 0 ? request : null;
+        }
+        catch (final IOException | IllegalArgumentException ex)
+        {
+            return null;
+        }
+    }
+
+    static Answer decodeAnswer(final byte[] bytes)
+    {
+        try
+        {
+            final DataInput in = new DataInputStream(new ByteArrayInputStream(bytes));
+            final int status = Math.min(in.readUnsignedByte(), Status.MALFORMED.ordinal());
+            return new Answer(Status.values()[status], in.readLong(), in.readUTF(),
+                readList(in, CatalogCodec::readEntry), readList(in, DataInput::readInt));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException("the catalog's response cannot be decoded", ex);
+        }
+    }
+
+    private static <T> byte[] bytesOf(final T value, final Writer<T> writer)
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try
+        {
+            writer.write(new DataOutputStream(bytes), value);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void writeAnswer(final DataOutput out, final Answer answer) throws IOException
+    {
+        out.writeByte(answer.status().ordinal());
+        out.writeLong(answer.revision());
+        out.writeUTF(answer.text());
+        writeList(out, answer.entries(), CatalogCodec::writeEntry);
+        writeList(out, answer.ids(), DataOutput::writeInt);
+    }
+
+    private static void writeRequest(final DataOutput out, final Request request) throws IOException
+    {
+        if (request instanceof Request.Create create)
+        {
+            out.writeByte(CREATE);
+            out.writeUTF(create.name());
+            out.writeUTF(create.options().toString());
+            out.writeLong(create.token());
+        }
+        else if (request instanceof Request.Drop drop)
+        {
+            out.writeByte(DROP);
+            out.writeUTF(drop.name());
+            out.writeLong(drop.token());
+        }
+        else if (request instanceof Request.Updates updates)
+        {
+            out.writeByte(UPDATES);
+            writeList(out, updates.updates(), CatalogCodec::writeUpdate);
+        }
+        else if (request instanceof Request.Find find)
+        {
+            out.writeByte(FIND);
+            out.writeUTF(find.name());
+            out.writeBoolean(find.awaitsCreation());
+        }
+        else if (request instanceof Request.Page page)
+        {
+            out.writeByte(PAGE);
+            out.writeUTF(page.prefix());
+            out.writeUTF(page.after());
+        }
+        else if (request instanceof Request.Dropped dropped)
+        {
+            out.writeByte(DROPPED);
+            writeList(out, dropped.ids(), DataOutput::writeInt);
+        }
+        else
+        {
+            out.writeByte(REFUSED);
+            out.writeUTF(((Request.Refused)request).cause());
+        }
+    }
+
+    private static Request readRequest(final DataInput in) throws IOException
+    {
+        return switch (in.readByte())
+        {
+            case CREATE -> new Request.Create(
+                LogNames.check(in.readUTF()), LogOptions.parse(in.readUTF()), in.readLong());
+            case DROP -> new Request.Drop(LogNames.check(in.readUTF()), in.readLong());
+            case UPDATES -> new Request.Updates(readList(in, CatalogCodec::readUpdate));
+            case FIND -> new Request.Find(LogNames.check(in.readUTF()), in.readBoolean());
+            case PAGE -> new Request.Page(in.readUTF(), in.readUTF());
+            case DROPPED -> new Request.Dropped(readList(in, DataInput::readInt));
+            case REFUSED -> new Request.Refused(in.readUTF());
+            default -> throw new IOException("unknown request");
+        };
+    }
+
+    private static void writeUpdate(final DataOutput out, final Update update) throws IOException
+    {
+        if (update instanceof Update.Place place)
+        {
+            out.writeByte(PLACE);
+            out.writeInt(place.id());
+            out.writeLong(place.revision());
+            writePlacement(out, place.placement());
+        }
+        else if (update instanceof Update.Report report)
+        {
+            out.writeByte(REPORT);
+            out.writeInt(report.id());
+            writeRoll(out, report.roll());
+        }
+        else if (update instanceof Update.Apply apply)
+        {
+            out.writeByte(APPLY);
+            out.writeInt(apply.id());
+            out.writeByte(apply.node());
+            out.writeBoolean(apply.isAbsent());
+            out.writeBoolean(apply.isApplying());
+        }
+        else if (update instanceof Update.Fail fail)
+        {
+            out.writeByte(FAIL);
+            out.writeInt(fail.id());
+            out.writeUTF(fail.cause());
+        }
+        else
+        {
+            out.writeByte(DRAIN);
+            out.writeByte(((Update.Drain)update).node());
+            out.writeBoolean(((Update.Drain)update).isDraining());
+        }
+    }
+
+    private static Update readUpdate(final DataInput in) throws IOException
+    {
+        return switch (in.readByte())
+        {
+            case PLACE -> new Update.Place(in.readInt(), in.readLong(), readPlacement(in));
+            case REPORT -> new Update.Report(in.readInt(), readRoll(in));
+            case APPLY -> new Update.Apply(in.readInt(), readNode(in), in.readBoolean(), in.readBoolean());
+            case FAIL -> new Update.Fail(in.readInt(), in.readUTF());
+            case DRAIN -> new Update.Drain(readNode(in), in.readBoolean());
+            default -> throw new IOException("unknown update");
+        };
+    }
+
+    static void writeEntry(final DataOutput out, final CatalogEntry entry) throws IOException
+    {
+        out.writeInt(entry.id());
+        out.writeUTF(entry.name());
+        out.writeUTF(entry.options().toString());
+        out.writeLong(entry.token());
+        out.writeLong(entry.revision());
+        writePlacement(out, entry.wanted());
+        writeRoll(out, entry.actual());
+        out.writeLong(entry.absent());
+        out.writeLong(entry.applicants());
+    }
+
+    static CatalogEntry readEntry(final DataInput in) throws IOException
+    {
+        return new CatalogEntry(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), in.readLong(),
+            in.readLong(), readPlacement(in), readRoll(in), in.readLong(), in.readLong());
+    }
+
+    private static void writePlacement(final DataOutput out, final Placement placement) throws IOException
+    {
+        out.writeLong(placement.voters());
+        out.writeLong(placement.learners());
+        out.writeByte(placement.leader());
+    }
+
+    private static Placement readPlacement(final DataInput in) throws IOException
+    {
+        final Placement placement = new Placement(in.readLong(), in.readLong(), in.readByte());
+        if (placement.leader() != MemberSet.NOBODY && !MemberSet.contains(placement.voters(), placement.leader()))
+        {
+            throw new IOException("the leader is not a voter");
+        }
+        return placement;
+    }
+
+    private static void writeRoll(final DataOutput out, final Roll roll) throws IOException
+    {
+        out.writeInt(roll.epoch());
+        out.writeLong(roll.voters());
+        out.writeLong(roll.learners());
+    }
+
+    private static Roll readRoll(final DataInput in) throws IOException
+    {
+        return new Roll(in.readInt(), in.readLong(), in.readLong());
+    }
+
+    private static int readNode(final DataInput in) throws IOException
+    {
+        final int node = in.readUnsignedByte();
+        if (node > Ballot.MAX_MEMBER_ID)
+        {
+            throw new IOException("no member has the id " + node);
+        }
+        return node;
+    }
+
+    static <T> void writeList(final DataOutput out, final Collection<T> values, final Writer<T> writer)
+        throws IOException
+    {
+        out.writeInt(values.size());
+        for (final T value : values)
+        {
+            writer.write(out, value);
+        }
+    }
+
+    static <T> List<T> readList(final DataInput in, final Reader<T> reader) throws IOException
+    {
+        final List<T> values = new ArrayList<>();
+        for (int remaining = in.readInt(); remaining > 0; remaining--)
+        {
+            values.add(reader.read(in));
+        }
+        return values;
+    }
+}

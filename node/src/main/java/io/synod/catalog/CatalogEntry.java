@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.protocol.MemberSet;
+
+/**
+ * What the catalog knows about one log.
+ *
+ * @param token      drawn by the client that created the log. Unlike the id, it stays when a creation starts over.
+ * @param revision   the sequence of the command that last changed this entry.
+ * @param wanted     where the log should be.
+ * @param actual     the newest membership that a leader of the log has reported.
+ * @param absent     the nodes that should have a replica, and have reported that they do not.
+ * @param applicants those of them that have started an empty replica, which waits to be admitted.
+ */
+public record CatalogEntry(
+    int id,
+    String name,
+    LogOptions options,
+    long token,
+    long revision,
+    Placement wanted,
+    Roll actual,
+    long absent,
+    long applicants)
+{
+    /** Returns whether no leader has reported yet. Until then no client learns the id, so the log has no commands. */
+    boolean isCreating()
+    {
+        return actual.epoch() == 0;
+    }
+
+    /** Returns whether the log is where it should be. */
+    public boolean isSettled()
+    {
+        return !isCreating() && absent == MemberSet.EMPTY &&
+            actual.voters() == wanted.voters() && actual.learners() == wanted.learners();
+    }
+
+    /** Returns the nodes that have a replica, or should have one. */
+    public long nodes()
+    {
+        return wanted.members() | actual.members();
+    }
+
+    /** Returns the entry as applications see it. */
+    public LogInfo info()
+    {
+        final long members = isCreating() ? wanted.members() : actual.members();
+        final List<Integer> replicas = new ArrayList<>();
+        for (int node = MemberSet.first(members); node != MemberSet.NOBODY; node = MemberSet.next(members, node))
+        {
+            replicas.add(node);
+        }
+        final LogInfo.State formed = isSettled() ? LogInfo.State.LIVE : LogInfo.State.MOVING;
+        return new LogInfo(name, id, options, replicas, isCreating() ? LogInfo.State.CREATING : formed);
+    }
+}

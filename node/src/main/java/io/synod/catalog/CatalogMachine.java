@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateLimit;
+
+/** The state machine of log 1: decodes requests for the {@link Catalog}, and encodes its answers. */
+public final class CatalogMachine implements ReplicatedStateMachine
+{
+    /** With the longest names and options, a page has 300 KiB. */
+    static final int PAGE_LENGTH = 128;
+
+    private final Catalog catalog;
+    private final Runnable onChange;
+    private final StateLimit rights = new CatalogRights();
+
+    /** {@code onChange} is called on the applier's thread after each change of the catalog, and must not block. */
+    public CatalogMachine(final Catalog catalog, final Runnable onChange)
+    {
+        this.catalog = catalog;
+        this.onChange = onChange;
+    }
+
+    @Override
+    public void onCommand(final Command command, final Reply reply)
+    {
+        final Request request = decode(command.buffer(), command.offset(), command.length());
+        send(apply(command.sequence(), request), reply);
+    }
+
+    Answer apply(final long sequence, final Request request)
+    {
+        final Status status = catalog.apply(sequence, request);
+        onChange.run();
+        return answer(status, request instanceof Request.Refused refused ? refused.cause() : "", List.of());
+    }
+
+    @Override
+    public void onQuery(final Query query, final Reply reply)
+    {
+        final Request request = decode(query.buffer(), query.offset(), query.length());
+        final Answer answer = ask(request);
+        final boolean isEarly = request instanceof Request.Find find && find.awaitsCreation() &&
+            answer.status() == Status.OK && answer.entries().get(0).isCreating();
+        if (!isEarly || !query.waitForChange())
+        {
+            send(answer, reply);
+        }
+    }
+
+    Answer ask(final Request request)
+    {
+        if (request instanceof Request.Find find)
+        {
+            final CatalogEntry entry = catalog.find(find.name());
+            final String failure = catalog.failureOf(find.name());
+            return entry != null ? answer(Status.OK, "", List.of(entry)) :
+                failure != null ? answer(Status.FAILED, failure, List.of()) : answer(Status.MISSING, "", List.of());
+        }
+        if (request instanceof Request.Page page)
+        {
+            final List<CatalogEntry> entries = catalog.page(page.prefix(), page.after(), PAGE_LENGTH);
+            return answer(Status.OK, entries.size() < PAGE_LENGTH ? "" : entries.get(PAGE_LENGTH - 1).name(), entries);
+        }
+        if (request instanceof Request.Dropped dropped)
+        {
+            return new Answer(Status.OK, catalog.revision(), "", List.of(),
+                dropped.ids().stream().filter(catalog::isDropped).toList());
+        }
+        return request instanceof Request.Refused refused ?
+            answer(Status.NOT_PERMITTED, refused.cause(), List.of()) : answer(Status.MALFORMED, "", List.of());
+    }
+
+    private Answer answer(final Status status, final String text, final List<CatalogEntry> entries)
+    {
+        return new Answer(status, catalog.revision(), text, entries, List.of());
+    }
+
+    /** Returns null if the bytes are not a request. */
+    static Request decode(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return CatalogCodec.decodeRequest(bytes);
+    }
+
+    private static void send(final Answer answer, final Reply reply)
+    {
+        final byte[] bytes = CatalogCodec.encode(answer);
+        reply.reply(new UnsafeBuffer(bytes), 0, bytes.length);
+    }
+
+    @Override
+    public StateLimit limit()
+    {
+        return rights;
+    }
+
+    @Override
+    public long digest()
+    {
+        return catalog.digest();
+    }
+
+    @Override
+    public Snapshot snapshot()
+    {
+        final ByteArrayOutputStream copy = new ByteArrayOutputStream();
+        try
+        {
+            catalog.writeTo(new DataOutputStream(copy));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        return copy::writeTo;
+    }
+
+    @Override
+    public void restore(final InputStream in) throws IOException
+    {
+        catalog.readFrom(new DataInputStream(in));
+        onChange.run();
+    }
+}

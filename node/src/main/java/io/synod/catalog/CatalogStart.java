@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import io.synod.protocol.MemberSet;
+
+/**
+ * Opens this node's replica of the catalog. All voters of log 0 found it together, so a second catalog cannot form
+ * while any of them has the first. Every other node joins it.
+ */
+final class CatalogStart
+{
+    /** How long a replica that is not admitted keeps its plan when another one seems right. */
+    private static final long PATIENCE_NS = 2_000_000_000L;
+
+    private final int nodeId;
+    private final Replicas replicas;
+    private final CatalogEntry entry = new Catalog().entry(Catalog.ID);
+    private boolean isKnownToExist;
+    private boolean hasOpened;
+    private long openedNs;
+
+    CatalogStart(final int nodeId, final Replicas replicas)
+    {
+        this.nodeId = nodeId;
+        this.replicas = replicas;
+    }
+
+    /** The catalog has responded. */
+    void onExists()
+    {
+        isKnownToExist = true;
+    }
+
+    /** {@code local} is the catalog's replica, or null if there is none. */
+    void work(final Roll nodes, final Replicas.Local local, final long nowNs)
+    {
+        if (!MemberSet.contains(nodes.members(), nodeId) || (local != null && local.isBusy()))
+        {
+            return;
+        }
+        if (local != null && local.isAdmitted())
+        {
+            isKnownToExist = true;
+            if (local.isRemoved())
+            {
+                // The catalog's leader has removed this node by an outdated list of nodes.
+                replicas.delete(Catalog.ID);
+            }
+            return;
+        }
+        // A founder stops when it meets a catalog that was formed without it.
+        final boolean hasFailed = local != null && local.fault() != null;
+        final boolean isJoining = isKnownToExist || hasFailed || !MemberSet.contains(nodes.voters(), nodeId) ||
+            replicas.ids().stream().anyMatch(id -> id != Catalog.ID);
+        final boolean isAsPlanned = local != null && !hasFailed && local.isJoining() == isJoining &&
+            (isJoining || local.founders() == nodes.voters());
+        if (isAsPlanned || (hasOpened && nowNs - openedNs < PATIENCE_NS))
+        {
+            return;
+        }
+        hasOpened = true;
+        openedNs = nowNs;
+        if (isJoining)
+        {
+            replicas.join(entry);
+        }
+        else
+        {
+            replicas.found(entry, nodes.voters());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A set of ids as ranges. The ids of dropped logs need at most one range more than there are logs. */
+final class IdRanges
+{
+    /** From the first id of each range to its exclusive limit. */
+    private final TreeMap<Integer, Integer> limits = new TreeMap<>();
+
+    /** Adds an id that is not in the set. */
+    void add(final int id)
+    {
+        final Map.Entry<Integer, Integer> before = limits.floorEntry(id);
+        final Integer limit = limits.remove(id + 1);
+        limits.put(before != null && before.getValue() == id ? before.getKey() : id, limit == null ? id + 1 : limit);
+    }
+
+    boolean contains(final int id)
+    {
+        final Map.Entry<Integer, Integer> range = limits.floorEntry(id);
+        return range != null && id < range.getValue();
+    }
+
+    void writeTo(final DataOutput out) throws IOException
+    {
+        out.writeInt(limits.size());
+        for (final Map.Entry<Integer, Integer> range : limits.entrySet())
+        {
+            out.writeInt(range.getKey());
+            out.writeInt(range.getValue());
+        }
+    }
+
+    void readFrom(final DataInput in) throws IOException
+    {
+        limits.clear();
+        for (int remaining = in.readInt(); remaining > 0; remaining--)
+        {
+            limits.put(in.readInt(), in.readInt());
+        }
+    }
+}

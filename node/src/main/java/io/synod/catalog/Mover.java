@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberChange;
+import io.synod.transport.client.MemberOrder;
+
+/**
+ * Brings the logs that this node leads to their places, one membership change at a time, and hands each to the node
+ * that should lead it. It changes only the membership that the catalog has recorded, so the catalog lists every voter
+ * as a member, even if a leader acts on an outdated entry.
+ */
+final class Mover
+{
+    private static final long FIRST_RETRY_NS = 20_000_000L;
+    private static final long FIRST_HAND_OVER_RETRY_NS = 1_000_000_000L;
+    private static final int MAX_DOUBLINGS = 6;
+    private static final long FORGET_NS = 600_000_000_000L;
+
+    /** Changes and handovers wake their logs and sync their disks, so a node starts at most 200 a second. */
+    private static final long PACE_NS = 5_000_000L;
+    private static final int BURST = 16;
+
+    /** The last of some attempts at one goal. */
+    private record Attempt(long goal, int count, long timeNs)
+    {
+    }
+
+    private final int nodeId;
+    private final Replicas replicas;
+    private final Map<Integer, Attempt> changes = new HashMap<>();
+    private final Map<Integer, Attempt> handOvers = new HashMap<>();
+    private long credit = BURST;
+    private long creditedNs;
+
+    Mover(final int nodeId, final Replicas replicas)
+    {
+        this.nodeId = nodeId;
+        this.replicas = replicas;
+    }
+
+    void forgetOld(final long nowNs)
+    {
+        changes.values().removeIf(attempt -> nowNs - attempt.timeNs() >= FORGET_NS);
+        handOvers.values().removeIf(attempt -> nowNs - attempt.timeNs() >= FORGET_NS);
+    }
+
+    /** Takes the next step for a log that this node leads. Returns whether the log needs another look soon. */
+    boolean move(
+        final CatalogEntry entry,
+        final Replicas.Local local,
+        final long steadyNodes,
+        final List<Update> updates,
+        final long nowNs)
+    {
+        if (local.roll().epoch() != entry.actual().epoch())
+        {
+            if (local.roll().epoch() > entry.actual().epoch())
+            {
+                updates.add(new Update.Report(entry.id(), local.roll()));
+            }
+            return true;
+        }
+        if (!entry.isSettled())
+        {
+            change(entry, local, nowNs);
+            return true;
+        }
+        final int leader = entry.wanted().leader();
+        if (leader == nodeId || !MemberSet.contains(steadyNodes & local.heard(), leader))
+        {
+            return false;
+        }
+        if (mayTry(handOvers, entry.id(), leader, FIRST_HAND_OVER_RETRY_NS, nowNs))
+        {
+            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));
+        }
+        return true;
+    }
+
+    /** Tries every change that leads towards the placement. The first one that the log accepts ends the epoch. */
+    private void change(final CatalogEntry entry, final Replicas.Local local, final long nowNs)
+    {
+        final Placement wanted = entry.wanted();
+        final Roll actual = entry.actual();
+        final long admitted = entry.applicants() & wanted.members();
+        final long promoted = wanted.voters() & actual.learners() & ~entry.absent();
+        // A voter goes only when all voters that stay have the log.
+        final boolean isComplete =
+            wanted.voters() != MemberSet.EMPTY && (wanted.voters() & ~(actual.voters() & ~entry.absent())) == 0;
+        final long leaving = isComplete ? actual.voters() & ~wanted.voters() : MemberSet.EMPTY;
+        final long removed = (leaving | actual.learners()) & ~wanted.members();
+        if ((admitted | promoted | leaving | removed) == MemberSet.EMPTY ||
+            !mayTry(changes, entry.id(), entry.revision(), FIRST_RETRY_NS, nowNs))
+        {
+            return;
+        }
+        order(entry, MemberChange.ADMIT_LEARNER, admitted);
+        order(entry, MemberChange.PROMOTE, promoted);
+        if (MemberSet.contains(leaving, nodeId))
+        {
+            final long successors = wanted.voters() & local.heard();
+            order(entry, MemberChange.TRANSFER, MemberSet.contains(successors, wanted.leader()) ?
+                MemberSet.of(wanted.leader()) : Long.lowestOneBit(successors));
+            return;
+        }
+        order(entry, MemberChange.REMOVE, removed);
+        order(entry, MemberChange.DEMOTE, leaving & wanted.learners());
+    }
+
+    private void order(final CatalogEntry entry, final MemberChange change, final long nodes)
+    {
+        for (int node = MemberSet.first(nodes); node != MemberSet.NOBODY; node = MemberSet.next(nodes, node))
+        {
+            replicas.change(entry.id(), entry.actual().epoch(), new MemberOrder(change, node));
+        }
+    }
+
+    /** Doubles the wait after each attempt at the same goal, and paces the attempts of all logs. */
+    private boolean mayTry(
+        final Map<Integer, Attempt> attempts, final int id, final long goal, final long firstWaitNs, final long nowNs)
+    {
+        final Attempt last = attempts.get(id);
+        final int count = last == null || last.goal() != goal ? 0 : last.count();
+        if (count > 0 && nowNs - last.timeNs() < firstWaitNs << (count - 1))
+        {
+            return false;
+        }
+        final long earned = Math.abs(nowNs - creditedNs) / PACE_NS;
+        if (earned > 0)
+        {
+            credit = Math.min(BURST, credit + earned);
+            creditedNs = nowNs;
+        }
+        if (credit == 0)
+        {
+            return false;
+        }
+        credit--;
+        attempts.put(id, new Attempt(goal, Math.min(count, MAX_DOUBLINGS) + 1, nowNs));
+        return true;
+    }
+}

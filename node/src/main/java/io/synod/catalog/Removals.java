@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.synod.protocol.MemberSet;
+
+/**
+ * Holds back the removal of a node from log 0 until its replicas have moved. Each request for the removal renews a
+ * mark in the catalog, which expires if the operator gives up.
+ */
+final class Removals
+{
+    /** How long a node keeps draining after the last request to remove it. */
+    static final long EXPIRY_NS = 600_000_000_000L;
+
+    private static final long RENEWAL_NS = 5_000_000_000L;
+
+    private final AtomicLong asked = new AtomicLong();
+    private volatile long removable;
+    /** The nodes whose marks this node has renewed lately, and those whose renewal is in flight. */
+    private long renewed;
+    private long renewing;
+    private final long[] renewedNs = new long[Long.SIZE];
+    private final long[] seenRevisions = new long[Long.SIZE];
+    private final long[] seenNs = new long[Long.SIZE];
+
+    /** For any thread; does not block. */
+    boolean mayRemove(final int node)
+    {
+        if (MemberSet.contains(removable, node))
+        {
+            return true;
+        }
+        asked.accumulateAndGet(MemberSet.of(node), (nodes, added) -> nodes | added);
+        return false;
+    }
+
+    /** Allows the removal of some nodes without asking the catalog. */
+    void allow(final long nodes)
+    {
+        removable = nodes;
+    }
+
+    /** Call this only when the local catalog has applied all updates that succeeded. */
+    void work(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
+    {
+        final long draining = catalog.draining();
+        renewed = (renewed | renewing) & draining;
+        long drained = MemberSet.EMPTY;
+        for (int node = MemberSet.first(renewed); node != MemberSet.NOBODY; node = MemberSet.next(renewed, node))
+        {
+            if (nowNs - renewedNs[node] >= RENEWAL_NS)
+            {
+                renewed = MemberSet.without(renewed, node);
+            }
+            else if (isDrained(catalog, node))
+            {
+                drained = MemberSet.with(drained, node);
+            }
+        }
+        // Log 0 itself refuses to remove its last voter.
+        removable = drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : MemberSet.EMPTY);
+        renewing = asked.getAndSet(MemberSet.EMPTY) & nodes.members() & ~renewed & ~removable;
+        for (int node = MemberSet.first(renewing); node != MemberSet.NOBODY; node = MemberSet.next(renewing, node))
+        {
+            renewedNs[node] = nowNs;
+            updates.add(new Update.Drain(node, true));
+        }
+    }
+
+    /** The last updates may not have reached the catalog. */
+    void onFailed()
+    {
+        renewing = MemberSet.EMPTY;
+    }
+
+    /** A learner of the catalog can go at any time. */
+    private static boolean isDrained(final Catalog catalog, final int node)
+    {
+        return catalog.entries().stream().noneMatch(entry -> MemberSet.contains(
+            entry.id() == Catalog.ID ? entry.wanted().voters() | entry.actual().voters() : entry.nodes(), node));
+    }
+
+    /** On the catalog's leader: clears the marks of nodes that are gone, or that are no longer being removed. */
+    void expire(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
+    {
+        final long draining = catalog.draining();
+        for (int node = MemberSet.first(draining); node != MemberSet.NOBODY; node = MemberSet.next(draining, node))
+        {
+            if (catalog.drainRevision(node) != seenRevisions[node])
+            {
+                seenRevisions[node] = catalog.drainRevision(node);
+                seenNs[node] = nowNs;
+            }
+            final boolean isGone = !MemberSet.contains(nodes.members(), node) && isDrained(catalog, node);
+            if (isGone || nowNs - seenNs[node] >= EXPIRY_NS)
+            {
+                updates.add(new Update.Drain(node, false));
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.synod.protocol.MemberSet;
+
+/** Opens and deletes this node's replicas as the catalog says, and reports those that it lacks. */
+final class ReplicaKeeper
+{
+    /** How many replicas copy their logs at once. */
+    static final int MAX_JOINING = 8;
+
+    /** A replica that is not admitted by then may have no leader, and no longer holds up others. */
+    private static final long ADMISSION_NS = 3_000_000_000L;
+    private static final long COPY_NS = 60_000_000_000L;
+    private static final int MAX_CAUSE_LENGTH = 300;
+
+    private final int nodeId;
+    private final Replicas replicas;
+    /** The replicas that are joining, with the time at which each began. */
+    private final Map<Integer, Long> joining = new HashMap<>();
+
+    ReplicaKeeper(final int nodeId, final Replicas replicas)
+    {
+        this.nodeId = nodeId;
+        this.replicas = replicas;
+    }
+
+    /** Makes way for further replicas to join. Call this once before each series of {@link #keep}. */
+    void release(final long nowNs)
+    {
+        joining.entrySet().removeIf(began ->
+        {
+            final Replicas.Local local = replicas.replica(began.getKey());
+            return local == null || MemberSet.contains(local.roll().voters(), nodeId) || local.fault() != null ||
+                nowNs - began.getValue() >= (local.isAdmitted() ? COPY_NS : ADMISSION_NS);
+        });
+    }
+
+    /**
+     * Takes the next step for one log. The entry must be at least as new as this process.
+     *
+     * @param local null if the log has no directory here.
+     * @return whether the log needs another look soon.
+     */
+    boolean keep(final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
+    {
+        if (entry.id() == Catalog.ID)
+        {
+            return confirm(entry, local, updates);
+        }
+        final boolean isWanted = MemberSet.contains(entry.wanted().members(), nodeId);
+        if (entry.isCreating())
+        {
+            if (isWanted && local == null)
+            {
+                replicas.found(entry, entry.wanted().voters());
+            }
+            else if (isWanted && local.fault() != null)
+            {
+                updates.add(new Update.Fail(entry.id(),
+                    LogNames.printable("member " + nodeId + ": " + local.fault(), MAX_CAUSE_LENGTH)));
+            }
+            return isWanted;
+        }
+        if (local != null && hasMovedAway(entry, local, isWanted))
+        {
+            replicas.delete(entry.id());
+            return true;
+        }
+        if (local != null && local.isAdmitted())
+        {
+            return confirm(entry, local, updates);
+        }
+        if (isWanted)
+        {
+            join(entry, local, updates, nowNs);
+        }
+        return isWanted;
+    }
+
+    /** If the log is to return to this node, a replica from before its removal must make way for an empty one. */
+    private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
+    {
+        return !MemberSet.contains(entry.actual().members(), nodeId) &&
+            (!isWanted || (local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch()));
+    }
+
+    /** The log exists, so this node only joins it: a founder could form an empty log in its place. */
+    private void join(
+        final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
+    {
+        final boolean isMember = MemberSet.contains(entry.actual().members(), nodeId);
+        // A founder that has missed the formation asks only the other founders, and stops if they do not know it.
+        final boolean isStranded = local != null && !local.isJoining() &&
+            (local.fault() != null || entry.actual().epoch() > 1);
+        if (isStranded || (local == null && joining.size() < MAX_JOINING))
+        {
+            joining.put(entry.id(), nowNs);
+            replicas.join(entry);
+            return;
+        }
+        final boolean isApplying = local != null && local.isJoining() && local.fault() == null;
+        final boolean isUnreported = isApplying ? !MemberSet.contains(entry.applicants(), nodeId) :
+            isMember && local == null && !MemberSet.contains(entry.absent(), nodeId);
+        if (isUnreported)
+        {
+            updates.add(new Update.Apply(entry.id(), nodeId, true, isApplying));
+        }
+    }
+
+    /** Reports that the replica is admitted, once the catalog knows the membership that says so. */
+    private boolean confirm(final CatalogEntry entry, final Replicas.Local local, final List<Update> updates)
+    {
+        final boolean isAbsent = MemberSet.contains(entry.absent(), nodeId);
+        if (isAbsent && local != null && local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch())
+        {
+            updates.add(new Update.Apply(entry.id(), nodeId, false, false));
+        }
+        return isAbsent;
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.Collection;
+
+import io.synod.transport.client.MemberOrder;
+
+/** The replicas of named logs on one node, as its {@link CatalogAgent} sees and changes them. No method blocks. */
+public interface Replicas
+{
+    /**
+     * The state of a replica that has a directory.
+     *
+     * @param isBusy    whether it is being opened or deleted. The other components then mean nothing.
+     * @param isJoining whether it was opened to join its log, and not to found it.
+     * @param founders  means nothing if it is joining.
+     * @param roll      the newest membership that it would still know after a crash; {@link Roll#NONE} until it has
+     *                  founded the log or was admitted.
+     * @param heard     the members that it hears, itself included.
+     * @param fault     why it has stopped; null while it runs.
+     * @param isRemoved whether it has stopped because the log's membership no longer includes it.
+     */
+    record Local(
+        boolean isBusy,
+        boolean isJoining,
+        long founders,
+        Roll roll,
+        boolean isLeader,
+        long heard,
+        String fault,
+        boolean isRemoved)
+    {
+        /** A replica that is being opened or deleted. */
+        public static final Local BUSY = new Local(true, false, 0, Roll.NONE, false, 0, null, false);
+
+        boolean isAdmitted()
+        {
+            return roll.epoch() > 0;
+        }
+    }
+
+    /** Returns log 0's replica, whose membership is the list of nodes. */
+    Local nodes();
+
+    /** Returns the ids of the logs that have a directory here. */
+    Collection<Integer> ids();
+
+    /** Returns null if the log has no directory here. */
+    Local replica(int id);
+
+    /** Opens a replica that forms its log together with all other founders. An existing directory is kept. */
+    void found(CatalogEntry entry, long founders);
+
+    /** Opens a replica that asks all nodes for admission. An existing directory is kept. */
+    void join(CatalogEntry entry);
+
+    /** Closes a replica and deletes its directory. */
+    void delete(int id);
+
+    /**
+     * Proposes a change if the replica leads and its membership still has the given epoch. Leadership goes only to a
+     * voter that has caught up. There is no result: the caller repeats the change until it sees its effect.
+     */
+    void change(int id, int epoch, MemberOrder order);
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.List;
+
+import io.synod.LogOptions;
+
+/** A command or a query of the catalog. */
+sealed interface Request
+{
+    /** A command. A repeat with the same token succeeds again. */
+    record Create(String name, LogOptions options, long token) implements Request
+    {
+    }
+
+    /** A command. The token keeps a repeat from dropping a later log of the same name. */
+    record Drop(String name, long token) implements Request
+    {
+    }
+
+    /** A command that only members may submit. */
+    record Updates(List<Update> updates) implements Request
+    {
+    }
+
+    /** A query for one entry. It may ask to be deferred while the log is being created. */
+    record Find(String name, boolean awaitsCreation) implements Request
+    {
+    }
+
+    /** A query for the next entries whose names have a prefix and follow another name. */
+    record Page(String prefix, String after) implements Request
+    {
+    }
+
+    /** A query for those of some logs that have been dropped. Without ids, it only returns the revision. */
+    record Dropped(List<Integer> ids) implements Request
+    {
+    }
+
+    /** Takes the place of a command or query that the client's credentials do not allow. */
+    record Refused(String cause) implements Request
+    {
+    }
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import io.synod.protocol.MemberSet;
+
+/**
+ * One membership of a log. The sets are {@link MemberSet}s of node ids.
+ *
+ * @param epoch grows with each change; 0 before the log is formed.
+ */
+public record Roll(int epoch, long voters, long learners)
+{
+    /** The membership of a log that is not formed, or of a replica that is not admitted. */
+    public static final Roll NONE = new Roll(0, MemberSet.EMPTY, MemberSet.EMPTY);
+
+    /** Returns the voters and the learners. */
+    public long members()
+    {
+        return voters | learners;
+    }
+}

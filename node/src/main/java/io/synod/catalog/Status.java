@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+/** The outcome of a request to the catalog. The ordinal is the wire encoding. */
+enum Status
+{
+    OK,
+    EXISTS,
+    MISSING,
+    TOO_MANY,
+    /** The creation of the log has failed. */
+    FAILED,
+    NOT_PERMITTED,
+    /** The request is invalid, or from a later release. */
+    MALFORMED
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+/** What a node tells the catalog. An update that is repeated or out of date does no harm. */
+sealed interface Update
+{
+    /** The planner places a log, provided that its entry still has the revision that the planner saw. */
+    record Place(int id, long revision, Placement placement) implements Update
+    {
+    }
+
+    /** The leader of a log reports its durable membership. */
+    record Report(int id, Roll roll) implements Update
+    {
+    }
+
+    /** A node reports whether it lacks a replica, and if so, whether an empty one waits to be admitted. */
+    record Apply(int id, int node, boolean isAbsent, boolean isApplying) implements Update
+    {
+    }
+
+    /** A founder cannot start its replica, so the creation fails. */
+    record Fail(int id, String cause) implements Update
+    {
+    }
+
+    /** A node is about to be removed and must give up its replicas, or that is no longer so. */
+    record Drain(int node, boolean isDraining) implements Update
+    {
+    }
+}

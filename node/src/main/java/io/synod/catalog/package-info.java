@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The catalog of named logs, and the decisions that nodes derive from it ({@code docs/internals/catalog.md}). No
+ * threads, sockets or clocks, so the simulator runs it.
+ *
+ * <pre>
+ *   CatalogClient --- create, drop ---&gt; CatalogMachine &lt;--- placements, reports --- CatalogAgent, on each node
+ *                                            |                                       Planner  ReplicaKeeper  Mover
+ *                                            \--- Catalog, the local copy ----------&gt;            |
+ *                                                                                            Replicas
+ * </pre>
+ *
+ * May import: io.synod's interfaces, transport, and the core.
+ */
+package io.synod.catalog;

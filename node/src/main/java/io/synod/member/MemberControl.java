@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntPredicate;
+
+import io.synod.quorum.Membership;
+import io.synod.transport.client.MemberOrder;
+
+/** Lets other threads of the node read and change a replica's membership. No method blocks. */
+public final class MemberControl
+{
+    /** A change that is valid only for one membership. */
+    record Order(int epoch, MemberOrder change)
+    {
+    }
+
+    final Queue<Order> orders = new ConcurrentLinkedQueue<>();
+    volatile Membership durable;
+    volatile IntPredicate removable = memberId -> true;
+    volatile boolean leadsFirst;
+
+    /** Returns the membership that the replica would restart with; null until it takes part. */
+    public Membership membership()
+    {
+        return durable;
+    }
+
+    /**
+     * Has the replica propose a change at its next step, if it leads and its membership has this epoch. Leadership is
+     * transferred only to a voter that has caught up.
+     */
+    public void change(final int epoch, final MemberOrder order)
+    {
+        orders.add(new Order(epoch, order));
+    }
+
+    /** Makes the replica campaign without the usual random wait, unless it finds a leader first. */
+    public void leadFirst()
+    {
+        leadsFirst = true;
+    }
+
+    /**
+     * Sets a condition for the removal of a member. The replica thread tests it for each request, and tells the client
+     * to ask again while it is false.
+     */
+    public void removeOnlyIf(final IntPredicate condition)
+    {
+        removable = condition;
+    }
+}

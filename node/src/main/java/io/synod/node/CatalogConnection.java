@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+import io.synod.Consistency;
+import io.synod.SynodException;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogLink;
+import io.synod.client.AdminRequests;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.LogRoute;
+import io.synod.client.futures.LogFutures;
+import io.synod.failure.Reason;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.RequestOutbox;
+
+/** Connects a client or node to the catalog, which is on every node. */
+final class CatalogConnection implements CatalogLink
+{
+    private static final long SEARCH_NS = 200_000_000L;
+
+    private final LogConnector connector;
+    private final AtomicBoolean isSearching = new AtomicBoolean();
+    private long nodes;
+    /** Null before the first request. */
+    private NamedLog log;
+
+    CatalogConnection(final LogConnector connector, final long nodes)
+    {
+        this.connector = connector;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> submit(final byte[] command)
+    {
+        return send(futures -> futures.submitAsync(command));
+    }
+
+    @Override
+    public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
+    {
+        return send(futures -> futures.queryAsync(query, consistency));
+    }
+
+    /** The rights to append and to read do not apply: the catalog checks each request itself. */
+    private CompletableFuture<byte[]> send(final Function<LogFutures, CompletableFuture<byte[]>> request)
+    {
+        try
+        {
+            connector.owner.refuseIfEnded().run();
+            return request.apply(log().futures());
+        }
+        catch (final SynodException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    private synchronized NamedLog log()
+    {
+        if (log == null || log.route().hasFailed())
+        {
+            final LogRoute route = new LogRoute(Catalog.NAME, this::search);
+            route.update(Catalog.ID, nodes);
+            log = connector.open(route);
+        }
+        return log;
+    }
+
+    /** The catalog has no leader that this process knows: asks log 0 who the nodes are, and how they are configured. */
+    private void search()
+    {
+        if (!isSearching.compareAndSet(false, true))
+        {
+            return;
+        }
+        final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();
+        final long startNs = System.nanoTime();
+        try
+        {
+            final CompletableFuture<Void> unused = connector.futures.call(new AdminCall(
+                requests -> requests.ask(AdminRequests.ALL, SEARCH_NS, RequestOutbox::sendAskStatus,
+                    MemberStatus.class, (memberId, status) ->
+                    {
+                        statuses.put(memberId, status);
+                        return true;
+                    }),
+                client -> !client.core().admin().isWaiting() || System.nanoTime() - startNs >= SEARCH_NS))
+                .whenComplete((nothing, failure) -> onStatuses(statuses));
+        }
+        catch (final SynodException ex)
+        {
+            // The client is closing, which ends its requests.
+        }
+    }
+
+    private synchronized void onStatuses(final Map<Integer, MemberStatus> statuses)
+    {
+        isSearching.set(false);
+        final MemberStatus newest =
+            statuses.values().stream().max(Comparator.comparingInt(status -> status.epoch)).orElse(null);
+        if (newest == null)
+        {
+            return;
+        }
+        nodes = newest.voters | newest.learners();
+        log.route().update(Catalog.ID, nodes);
+        final List<Integer> without = statuses.keySet().stream()
+            .filter(id -> statuses.get(id).namedLogs == null && MemberSet.contains(newest.voters, id)).toList();
+        final boolean hasLogs =
+            statuses.values().stream().anyMatch(status -> status.namedLogs != null && status.namedLogs.logs() > 0);
+        if (!without.isEmpty() && !hasLogs)
+        {
+            log.route().fail(Reason.NAMED_LOGS_DISABLED, "named logs are not enabled: set namedLogs=true on every " +
+                "member, which needs release 0.1.0 or later, and restart the members " + without);
+        }
+    }
+}

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.catalog.CatalogClient;
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.LogNames;
+import io.synod.client.aeron.LogRoute;
+import io.synod.failure.Reason;
+
+/** The named logs as one client or node uses them. A log is looked up again whenever it seems to have no leader. */
+final class ClusterLogs implements NamedLogs
+{
+    private static final long LOOKUP_TIMEOUT_S = 30;
+
+    final CatalogConnection connection;
+    private final LogConnector connector;
+    private final CatalogClient catalog;
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+    /** {@code nodes} is the set of configured members. */
+    ClusterLogs(final LogConnector connector, final long nodes)
+    {
+        this.connector = connector;
+        connection = new CatalogConnection(connector, nodes);
+        catalog = new CatalogClient(connection, () -> Tokens.RANDOM.nextLong());
+    }
+
+    @Override
+    public OrderedLog log(final String name)
+    {
+        final NamedLog cached = cached(name);
+        if (cached != null)
+        {
+            return cached;
+        }
+        final CompletableFuture<CatalogEntry> lookup = catalog.awaitCreation(name);
+        try
+        {
+            return open(lookup.get(LOOKUP_TIMEOUT_S, TimeUnit.SECONDS));
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new SynodException(Reason.INTERRUPTED, "interrupted while looking up the log '" + name + "'", ex);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw new SynodException(Reason.TIMED_OUT, "the log '" + name + "' was not found within " +
+                LOOKUP_TIMEOUT_S + " s: run 'synod doctor' to check that a majority of the members is running", ex);
+        }
+        catch (final ExecutionException ex)
+        {
+            final Reason reason = SynodException.failureOf(ex).map(failure -> failure.reason()).orElse(Reason.FAULTED);
+            throw new SynodException(reason, ex.getCause().getMessage(), ex.getCause());
+        }
+        finally
+        {
+            lookup.cancel(false);
+        }
+    }
+
+    @Override
+    public CompletableFuture<OrderedLog> logAsync(final String name)
+    {
+        final NamedLog cached = cached(name);
+        return cached != null ?
+            CompletableFuture.completedFuture(cached) : catalog.awaitCreation(name).thenApply(this::open);
+    }
+
+    private NamedLog cached(final String name)
+    {
+        final Known log = name == null ? null : known.get(name);
+        if (log == null)
+        {
+            LogNames.check(name);
+        }
+        return log == null || log.route.hasFailed() || connector.handles.isClosed() ? null : log.log;
+    }
+
+    private OrderedLog open(final CatalogEntry entry)
+    {
+        return known.compute(entry.name(), (name, old) ->
+            old == null || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> create(final String name, final LogOptions options)
+    {
+        return catalog.create(name, options, false).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> createIfAbsent(final String name, final LogOptions options)
+    {
+        return catalog.create(name, options, true).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<Void> drop(final String name)
+    {
+        return catalog.drop(name).thenAccept(entry -> forgetBefore(name, entry.id() + 1));
+    }
+
+    @Override
+    public CompletableFuture<Optional<LogInfo>> find(final String name)
+    {
+        final Known before = name == null ? null : known.get(name);
+        return catalog.find(name).thenApply(found ->
+        {
+            if (found.isEmpty() && before != null)
+            {
+                forgetBefore(name, before.route.id() + 1);
+            }
+            return found.map(this::seen);
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<LogInfo>> list(final String prefix)
+    {
+        return catalog.list(prefix).thenApply(entries -> entries.stream().map(this::seen).toList());
+    }
+
+    private LogInfo seen(final CatalogEntry entry)
+    {
+        forgetBefore(entry.name(), entry.id());
+        return entry.info();
+    }
+
+    /** Ids grow, so a log of this name with a lower id has been dropped. */
+    private void forgetBefore(final String name, final int id)
+    {
+        known.computeIfPresent(name, (key, log) -> log.forgetIfBefore(id) ? null : log);
+    }
+
+    /** A log that this process has used. */
+    private final class Known
+    {
+        private final LogRoute route;
+        private final NamedLog log;
+        private final AtomicBoolean isLookingUp = new AtomicBoolean();
+
+        Known(final CatalogEntry entry)
+        {
+            route = new LogRoute(entry.name(), this::lookUp);
+            route.update(entry.id(), entry.nodes());
+            log = connector.open(route);
+        }
+
+        boolean forgetIfBefore(final int id)
+        {
+            if (route.id() < id)
+            {
+                route.fail(Reason.NO_SUCH_LOG, "the log '" + route.name() + "' was dropped");
+            }
+            return route.id() < id;
+        }
+
+        private void lookUp()
+        {
+            if (!isLookingUp.compareAndSet(false, true))
+            {
+                return;
+            }
+            final CompletableFuture<?> unused = catalog.find(route.name()).whenComplete((found, failure) ->
+            {
+                isLookingUp.set(false);
+                if (failure == null && found.isPresent() && found.get().id() == route.id())
+                {
+                    route.update(route.id(), found.get().nodes());
+                }
+                else if (failure == null)
+                {
+                    forgetBefore(route.name(), route.id() + 1);
+                }
+            });
+        }
+    }
+
+    /** Loaded by the first creation, because seeding takes time. */
+    private static final class Tokens
+    {
+        static final SecureRandom RANDOM = new SecureRandom();
+    }
+}

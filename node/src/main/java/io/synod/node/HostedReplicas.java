@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.Replicas;
+import io.synod.catalog.Roll;
+import io.synod.logs.HostedLog;
+import io.synod.logs.LogHost;
+import io.synod.logs.LogPlan;
+import io.synod.member.MemberMetrics;
+import io.synod.member.Metric;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
+import io.synod.transport.client.MemberOrder;
+
+/** Shows the logs of a {@link LogHost} to the catalog's agent. */
+final class HostedReplicas implements Replicas
+{
+    private final int memberId;
+    private final LogHost host;
+    private final Runnable wake;
+    /** The logs that are being opened or deleted. */
+    private final Map<Integer, CompletableFuture<Void>> busy = new ConcurrentHashMap<>();
+
+    HostedReplicas(final int memberId, final LogHost host, final Runnable wake)
+    {
+        this.memberId = memberId;
+        this.host = host;
+        this.wake = wake;
+    }
+
+    @Override
+    public Local nodes()
+    {
+        return new Local(false, false, MemberSet.EMPTY, rollOf(host.nodes()), false, host.nodes().get(Metric.HEARS),
+            null, false);
+    }
+
+    private static Roll rollOf(final MemberMetrics metrics)
+    {
+        final Membership members = metrics.control().membership();
+        return members == null ? Roll.NONE : new Roll(members.epoch(), members.voters(), members.learners());
+    }
+
+    @Override
+    public Collection<Integer> ids()
+    {
+        return host.logs().stream().map(log -> log.plan().id()).toList();
+    }
+
+    @Override
+    public Local replica(final int id)
+    {
+        if (busy.containsKey(id))
+        {
+            return Local.BUSY;
+        }
+        final HostedLog log = host.log(id);
+        if (log == null)
+        {
+            return null;
+        }
+        final Throwable fault = log.fault();
+        if (fault == null && log.isRecovering())
+        {
+            return Local.BUSY;
+        }
+        final String cause = fault == null ? null : fault.getMessage() == null ? fault.toString() : fault.getMessage();
+        return new Local(false, log.plan().isJoining(), log.plan().founders(), rollOf(log.metrics()), log.isLeader(),
+            log.metrics().get(Metric.HEARS), cause, log.isRemoved());
+    }
+
+    @Override
+    public void found(final CatalogEntry entry, final long founders)
+    {
+        await(entry.id(), host.reopen(new LogPlan(entry.id(), entry.name(), founders, false, entry.options())));
+        final HostedLog log = host.log(entry.id());
+        if (log != null && entry.wanted().leader() == memberId)
+        {
+            log.metrics().control().leadFirst();
+        }
+    }
+
+    @Override
+    public void join(final CatalogEntry entry)
+    {
+        await(entry.id(), host.reopen(new LogPlan(entry.id(), entry.name(), MemberSet.EMPTY, true, entry.options())));
+    }
+
+    @Override
+    public void delete(final int id)
+    {
+        await(id, host.delete(id));
+    }
+
+    /** The host reports failures, and the replica's state shows them. */
+    private void await(final int id, final CompletableFuture<Void> change)
+    {
+        busy.put(id, change);
+        final CompletableFuture<Void> unused = change.whenComplete((done, failure) ->
+        {
+            busy.remove(id, change);
+            if (failure == null)
+            {
+                wake.run();
+            }
+        });
+    }
+
+    @Override
+    public void change(final int id, final int epoch, final MemberOrder order)
+    {
+        final HostedLog log = host.log(id);
+        if (log != null)
+        {
+            log.change(epoch, order);
+        }
+    }
+}

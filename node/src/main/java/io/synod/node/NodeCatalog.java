@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.util.Collection;
+import java.util.concurrent.locks.LockSupport;
+
+import io.synod.MachineKind;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogAgent;
+import io.synod.logs.LogHost;
+import io.synod.logs.LogSurvey;
+import io.synod.transport.aeron.Daemon;
+
+/** Starts the named logs of a node, and runs its {@link CatalogAgent} on a thread. */
+final class NodeCatalog implements AutoCloseable
+{
+    private static final long UPKEEP_NS = 100_000_000L;
+
+    private final LogHost host;
+    private final NamedMachines machines;
+    private final CatalogAgent agent;
+    private final Thread thread;
+    private volatile boolean isClosed;
+
+    NodeCatalog(final int memberId, final LogHost host, final ClusterLogs logs, final Collection<MachineKind> kinds)
+    {
+        this.host = host;
+        machines = new NamedMachines(memberId, logs, kinds);
+        final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
+        final Runnable wake = () -> LockSupport.unpark(runner);
+        thread = runner;
+        agent = new CatalogAgent(
+            memberId, new HostedReplicas(memberId, host, wake), logs.connection, wake, System.nanoTime());
+    }
+
+    void start()
+    {
+        host.nodes().control().removeOnlyIf(agent::mayRemove);
+        host.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
+        thread.start();
+    }
+
+    /** This node's copy of the catalog, which may be out of date. */
+    Catalog catalog()
+    {
+        return agent.catalog();
+    }
+
+    LogSurvey newSurvey()
+    {
+        return new LogSurvey(host, () -> catalog().entries().stream().skip(1)
+            .map(entry -> new LogSurvey.Listed(entry.name(), entry.actual().voters(), entry.isSettled())).toList());
+    }
+
+    private void run()
+    {
+        try
+        {
+            long upkeptNs = System.nanoTime();
+            while (!isClosed)
+            {
+                final long nowNs = System.nanoTime();
+                final long waitNs = agent.work(nowNs);
+                if (nowNs - upkeptNs >= UPKEEP_NS)
+                {
+                    upkeptNs = nowNs;
+                    machines.upkeep();
+                }
+                // An interrupt means nothing to this thread, and would keep it from sleeping.
+                Thread.interrupted();
+                LockSupport.parkNanos(waitNs);
+            }
+        }
+        catch (final Throwable ex)
+        {
+            host.stopNode(ex);
+        }
+    }
+
+    /** Ends the thread after its current step. The host rejects what that step asks once the node is closing. */
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        LockSupport.unpark(thread);
+    }
+}

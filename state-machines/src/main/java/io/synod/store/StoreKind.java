@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.store;
+
+import io.synod.MachineContext;
+import io.synod.MachineKind;
+import io.synod.ReplicatedStateMachine;
+
+/**
+ * Runs a {@link StoreMachine} in each named log that was created with {@code withMachine("store")}. Nodes find this
+ * kind on the class path, so it need not be registered.
+ */
+public final class StoreKind implements MachineKind
+{
+    /** The name of this kind: {@code store}. */
+    public static final String NAME = "store";
+
+    @Override
+    public String name()
+    {
+        return NAME;
+    }
+
+    @Override
+    public ReplicatedStateMachine create(final MachineContext context)
+    {
+        return new StoreMachine();
+    }
+}
