@@ -12,4 +12,7 @@
  *
  * May import: io.synod's interfaces, transport, and the core.
  */
+@Internal
 package io.synod.catalog;
+
+import io.synod.annotation.Internal;

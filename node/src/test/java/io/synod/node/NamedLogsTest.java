@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
@@ -37,6 +35,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.transport.client.MemberChange;
 
+import static io.synod.node.TestCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -89,15 +88,6 @@ final class NamedLogsTest
     private static <T> T get(final CompletableFuture<T> future)
     {
         return future.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-    }
-
-    private static void await(final String what, final BooleanSupplier condition)
-    {
-        TestCluster.await(what, () ->
-        {
-            LockSupport.parkNanos(5_000_000);
-            return condition.getAsBoolean();
-        });
     }
 
     private static String failure(final Reason reason, final Executable call)
