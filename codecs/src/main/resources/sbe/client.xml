@@ -4,7 +4,7 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids 1 to 20, answers 21 to 40 and from 44 on; the data of subscriptions has ids 41 to 43 and a separate
+    Requests have ids 1 to 20 and 45, answers 21 to 40 and 44; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -372,5 +372,10 @@
         <field name="nonce" id="1" type="int64" description="Of the request"/>
         <field name="sequence" id="2" type="Sequence" description="Where to start; none while the member is still looking"/>
         <field name="savedSequence" id="3" type="Sequence" description="The saved position of the name; may be none"/>
+    </sbe:message>
+
+    <sbe:message name="Credit" id="45" description="A request: lets a subscription to a named log send more">
+        <field name="subscriptionId" id="1" type="int64" description="Which"/>
+        <field name="byteLimit" id="2" type="int64" description="Bytes since the subscription began, as SubscriptionCredit counts them"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -360,8 +360,9 @@ public final class ClientCore extends MemberCore
 
     private void done(final long requestId, final long sequence, final Acknowledged durability)
     {
+        final int length = window.length(requestId);
         window.removeFirst();
-        sender.onAnswered(nowNs);
+        sender.onAnswered(length, nowNs);
         outcomes.put(requestId, sequence);
         handler.onAck(requestId, sequence, durability);
     }

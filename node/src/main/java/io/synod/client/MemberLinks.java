@@ -42,6 +42,12 @@ public interface MemberLinks
         return false;
     }
 
+    /** Bytes that a subscription may have in flight and waiting; 0 if it has its own stream, and needs no credit. */
+    default int creditWindow()
+    {
+        return 0;
+    }
+
     /**
      * The longest command that fits into a frame, in bytes.
      *

@@ -10,6 +10,9 @@ import io.synod.transport.client.RequestOutbox;
  */
 final class RequestSender
 {
+    /** One frame of commands. */
+    private static final int MIN_BYTE_LIMIT = 32 << 10;
+
     private final RequestWindow window;
     private final Members members;
     private final MemberLinks links;
@@ -27,6 +30,12 @@ final class RequestSender
     private long answeredThrough = Long.MAX_VALUE - 1;
     /** The most requests that may be without an answer. */
     private int maxUnanswered = Integer.MAX_VALUE;
+
+    /**
+     * No frame is sent while so many bytes are in flight. A named log drops what it has no capacity for, so its limit
+     * shrinks at each loss and grows with each acknowledgement, as TCP's window does. Log 0 has none.
+     */
+    private long byteLimit = Integer.MAX_VALUE;
 
     RequestSender(
         final RequestWindow window, final Members members, final MemberLinks links, final long retryIntervalNs)
@@ -94,9 +103,10 @@ final class RequestSender
         return sentThrough > sessionBase;
     }
 
-    /** Called when the oldest request was acknowledged and removed. */
-    void onAnswered(final long nowNs)
+    /** Called when the oldest request, of this length, was acknowledged and removed. */
+    void onAnswered(final int length, final long nowNs)
     {
+        byteLimit = Math.min(Integer.MAX_VALUE, byteLimit + 1 + length / 4);
         allowance.onAcknowledged(window.firstRequestId() - 1, nowNs);
         nextToSend = Math.max(nextToSend, window.firstRequestId());
         progressNs = nowNs;
@@ -133,8 +143,17 @@ final class RequestSender
             if (isStreamLost || nowNs - progressNs - retryIntervalNs >= allowance.allowanceNs(bytes))
             {
                 allowance.onTimeout(isStreamLost ? 0 : bytes);
+                limitTo(0);
                 rewind(window.firstRequestId(), nowNs);
             }
+        }
+    }
+
+    private void limitTo(final int bytes)
+    {
+        if (links.isNamedLog())
+        {
+            byteLimit = Math.max(MIN_BYTE_LIMIT, bytes);
         }
     }
 
@@ -149,6 +168,7 @@ final class RequestSender
         final long expected = Math.max(requestId(numberInSession), window.firstRequestId());
         if (nextToSend > expected)
         {
+            limitTo(bytesInFlight() / 2);
             rewind(expected, nowNs);
         }
     }
@@ -198,6 +218,10 @@ final class RequestSender
         final long limit = Math.min(
             window.nextRequestId(), oldest + Math.min(members.maxInFlight(), maxUnanswered));
         if (nextToSend >= limit || window.length(nextToSend) > maxCommandLength)
+        {
+            return false;
+        }
+        if (byteLimit < Integer.MAX_VALUE && nextToSend > window.firstRequestId() && bytesInFlight() >= byteLimit)
         {
             return false;
         }

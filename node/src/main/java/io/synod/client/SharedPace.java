@@ -16,10 +16,14 @@ final class SharedPace
     /** Of a hash of the time (Knuth, "The Art of Computer Programming", 6.4). */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
+    /** The same for named logs, where each keep-alive makes the member visit another log. */
+    private static final long NAMED_INTERVAL_NS = 4_000_000L;
+
     private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
 
     private final MemberLinks links;
     private final ClientTimes times;
+    private final long sharedIntervalNs;
     /** As a member has said; 0 before. */
     private long sessionTimeoutNs;
 
@@ -27,6 +31,7 @@ final class SharedPace
     {
         this.links = links;
         this.times = times;
+        sharedIntervalNs = links.isNamedLog() ? NAMED_INTERVAL_NS : SHARED_INTERVAL_NS;
     }
 
     void sessionTimeoutNs(final long timeoutNs)
@@ -37,7 +42,7 @@ final class SharedPace
     /** Added to the interval of keep-alives: up to a quarter of the session timeout. */
     private long addedNs()
     {
-        return Math.max(0, Math.min(links.sharers() * SHARED_INTERVAL_NS, sessionTimeoutNs / 4) -
+        return Math.max(0, Math.min(links.sharers() * sharedIntervalNs, sessionTimeoutNs / 4) -
             times.keepAliveIntervalNs());
     }
 

@@ -10,6 +10,7 @@ import io.synod.feed.BatchCursor;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.SubscriptionCredit;
 
 /**
  * The subscription of a client. It reads the log from one member. If that is silent or falls behind, it goes on with
@@ -34,6 +35,9 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long heardNs;
     private long movedNs;
     private int room;
+    /** Of the present attempt, as {@link SubscriptionCredit} counts: what was handled, and what the member may send. */
+    private long spent;
+    private long byteLimit;
     /** 0 unless the next command is truncated on all members. */
     private long firstSequence;
     /** The member that still serves an earlier subscription, which must be closed there. */
@@ -92,7 +96,20 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         {
             giveUp();
         }
-        return isSubscribed || isTruncated() || isReplaced() ? workCount : workCount + subscribe();
+        workCount += isSubscribed || isTruncated() || isReplaced() ? 0 : subscribe();
+        return isSubscribed ? workCount + grantCredit() : workCount;
+    }
+
+    private int grantCredit()
+    {
+        final int window = links.creditWindow();
+        if (window == 0 || spent + window - byteLimit < window / 4 ||
+            !links.outbox(serving).sendCredit(subscriptionId, spent + window))
+        {
+            return 0;
+        }
+        byteLimit = spent + window;
+        return 1;
     }
 
     /**
@@ -166,6 +183,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         // A new id for each attempt, so that commands sent for an earlier one are recognised.
         subscriptionId++;
         isSubscribed = true;
+        spent = 0;
+        byteLimit = SubscriptionCredit.INITIAL;
         assembledLength = 0;
         assembledSequence = 0;
         heardNs = nowNs;
@@ -202,11 +221,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             isSubscribed = false;
             return true;
         }
-        if (part.totalLength() == part.length())
-        {
-            return deliver(part.buffer(), part.offset(), part.length(), part);
-        }
-        return assemble(part);
+        final boolean isTaken = part.totalLength() == part.length() ?
+            deliver(part.buffer(), part.offset(), part.length(), part) : assemble(part);
+        spent += isTaken ? SubscriptionCredit.costOf(part.length()) : 0;
+        return isTaken;
     }
 
     /** Whether a message belongs to the present attempt. If not, the member is told to close the earlier one. */

@@ -4,6 +4,7 @@ package io.synod.feed;
 import io.synod.protocol.Entry;
 import io.synod.transport.client.CommandsOutbox;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.SubscriptionCredit;
 
 /**
  * A subscription of a client, on the member that serves it. Sends decided commands in parts, as far as there is room.
@@ -17,10 +18,20 @@ final class Feed
     private final Entry entry = new Entry();
     private int partOffset;
     private long toldNs;
+    private final boolean hasCredit;
+    /** As {@link SubscriptionCredit} counts. */
+    private long spent;
+    private long byteLimit;
 
     Feed(
-        final long subscriptionId, final LogCursor cursor, final CommandsOutbox outbox, final int maxPartLength)
+        final long subscriptionId,
+        final LogCursor cursor,
+        final CommandsOutbox outbox,
+        final int maxPartLength,
+        final boolean hasCredit)
     {
+        this.hasCredit = hasCredit;
+        byteLimit = hasCredit ? SubscriptionCredit.INITIAL : Long.MAX_VALUE;
         this.subscriptionId = subscriptionId;
         this.cursor = cursor;
         this.outbox = outbox;
@@ -33,11 +44,16 @@ final class Feed
         partOffset = 0;
     }
 
+    void onCredit(final long newByteLimit)
+    {
+        byteLimit = Math.max(byteLimit, newByteLimit);
+    }
+
     /** Sends up to {@code partLimit} parts. After {@code heartbeatNs} without commands it sends a sign of life. */
     int work(final long decidedThrough, final int partLimit, final long nowNs, final long heartbeatNs)
     {
         int sent = 0;
-        while (sent < partLimit && cursor.read(decidedThrough, entry))
+        while (sent < partLimit && spent < byteLimit && cursor.read(decidedThrough, entry))
         {
             final int length = Math.min(maxPartLength, entry.length() - partOffset);
             if (!outbox.sendCommands(subscriptionId, entry, partOffset, length))
@@ -46,6 +62,7 @@ final class Feed
             }
             toldNs = nowNs;
             sent++;
+            spent += SubscriptionCredit.costOf(length);
             partOffset += length;
             if (partOffset == entry.length())
             {
@@ -53,10 +70,13 @@ final class Feed
                 cursor.moveTo(entry.nextSequence());
             }
         }
-        if (sent == 0 && !isTruncated() && nowNs - toldNs >= heartbeatNs &&
+        // Silence without credit makes a client whose Credit was lost subscribe again.
+        if (sent == 0 && spent < byteLimit && !isTruncated() && nowNs - toldNs >= heartbeatNs &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
             toldNs = nowNs;
+            // The feeder of a named log is visited often only while it reports work.
+            return hasCredit ? 1 : 0;
         }
         return sent;
     }

@@ -27,6 +27,7 @@ public final class FeedTable
     private final EntryReader reader;
     private final int maxPartLength;
     private final long heartbeatNs;
+    private final boolean hasCredit;
     private final List<OfClient> clients = new ArrayList<>();
     private int feedCount;
     private long refused;
@@ -52,6 +53,13 @@ public final class FeedTable
      */
     public FeedTable(final EntryReader reader, final int maxPartLength, final long heartbeatNs)
     {
+        this(reader, maxPartLength, heartbeatNs, false);
+    }
+
+    /** With {@code hasCredit}, each subscription sends only as much as {@link #credit} allows. */
+    public FeedTable(final EntryReader reader, final int maxPartLength, final long heartbeatNs, final boolean hasCredit)
+    {
+        this.hasCredit = hasCredit;
         this.reader = reader;
         this.maxPartLength = maxPartLength;
         this.heartbeatNs = heartbeatNs;
@@ -70,6 +78,12 @@ public final class FeedTable
             client = new OfClient(connectionId, outbox);
             clients.add(client);
         }
+        if (hasCredit)
+        {
+            // An earlier subscription without credit is silent, so its client would never be reminded to close it.
+            feedCount -= client.feeds.size();
+            client.feeds.clear();
+        }
         Feed feed = null;
         for (final Feed known : client.feeds)
         {
@@ -87,11 +101,24 @@ public final class FeedTable
         }
         if (feed == null)
         {
-            feed = new Feed(subscriptionId, new LogCursor(reader), client.outbox, maxPartLength);
+            feed = new Feed(subscriptionId, new LogCursor(reader), client.outbox, maxPartLength, hasCredit);
             client.feeds.add(feed);
             feedCount++;
         }
         feed.seek(fromSequence);
+    }
+
+    /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
+    public void credit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        final OfClient client = find(connectionId);
+        for (int i = 0; client != null && i < client.feeds.size(); i++)
+        {
+            if (client.feeds.get(i).subscriptionId == subscriptionId)
+            {
+                client.feeds.get(i).onCredit(byteLimit);
+            }
+        }
     }
 
     public void unsubscribe(final long connectionId, final long subscriptionId)

@@ -30,6 +30,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.Role;
+import io.synod.server.LogScope;
 import io.synod.transport.client.MemberOrder;
 
 /**
@@ -74,7 +75,8 @@ public final class HostedLog
         final NanoClock clock = SystemNanoClock.INSTANCE;
         journal = Member.openJournal(config);
         member = new Member(config, journal, metrics,
-            new MemberWiring(context.streams(), replica, syncer, feeder, this::report));
+            new MemberWiring(context.streams(), replica, syncer, feeder, this::report,
+            plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name())));
         final ApplierMailbox mailbox =
             machine == null ? null : ApplierMailbox.small(this::report, replica, applier);
         if (machine != null && machine.limit() != null)

@@ -7,20 +7,20 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongUnaryOperator;
 
-import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.feed.TimeSearch;
 import io.synod.server.Feeds;
+import io.synod.server.LogScope;
+import io.synod.server.NodeClients;
 import io.synod.server.ResponseLinks;
 import io.synod.server.RightsCheck;
 import io.synod.server.Sender;
 import io.synod.server.Senders;
 import io.synod.session.Claimant;
 import io.synod.transport.aeron.ClientIngress;
-import io.synod.transport.aeron.ResponseLink;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
@@ -39,7 +39,8 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
      * A message to the feeder's thread.
      *
      * @param outbox   to the client; null if nothing is to be sent.
-     * @param from     first sequence of a subscription; for a backup the slot that must be decided.
+     * @param from     first sequence of a subscription; for a backup the slot that must be decided; for
+     *                 {@link Kind#CREDIT} the limit.
      * @param commands the stream that the feeder must give back, with {@link Kind#FORGET}.
      */
     record Order(
@@ -49,14 +50,14 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         long id,
         long from,
         long bytesPerSecond,
-        ResponseLink commands)
+        ReplyStreams.Shared commands)
     {
     }
 
     /** What the feeder must do. */
     enum Kind
     {
-        SUBSCRIBE, UNSUBSCRIBE, BACK_UP, FORGET
+        SUBSCRIBE, CREDIT, UNSUBSCRIBE, BACK_UP, FORGET
     }
 
     /** The streams of one connection. */
@@ -67,7 +68,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         private final int commandsStreamId;
         /** The credentials that opened the connection, as in {@link Sender#owner}. */
         private final long owner;
-        private ResponseLink commands;
+        private ReplyStreams.Shared commands;
         private CommandsEncoder commandsOutbox;
 
         private Link(
@@ -89,9 +90,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     private final int memberId;
     private final Long2ObjectHashMap<Link> links = new Long2ObjectHashMap<>();
     private final ReplyStreams replies;
-    private final Senders senders = new Senders();
+    private final ReplyStreams commands;
+    private final Senders senders;
+    private final NodeClients clients;
+    private final LogScope scope;
+    private Runnable onClose = () -> {};
     private final NanoClock clock = SystemNanoClock.INSTANCE;
-    private final List<ResponseLink> leaving = new ArrayList<>();
+    private final List<ReplyStreams.Shared> leaving = new ArrayList<>();
     /** Messages to the feeder's thread, which alone polls them. */
     final Queue<Order> orders = new ConcurrentLinkedQueue<>();
     /** Searches for the feeder's thread; a connection has one at a time. */
@@ -99,13 +104,17 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /** The feeder's thread, which sleeps while it has nothing to send and no order. */
     final Sleeper feeder;
     /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
-    final Queue<ResponseLink> forgotten = new ConcurrentLinkedQueue<>();
+    final Queue<ReplyStreams.Shared> forgotten = new ConcurrentLinkedQueue<>();
     final Audit audit;
 
     AeronResponseLinks(final MemberWiring wiring, final MemberConfig member)
     {
         ingress = wiring.streams().ingress();
         replies = wiring.streams().replies;
+        commands = wiring.streams().commands;
+        senders = wiring.streams().senders;
+        clients = wiring.streams().clients;
+        scope = wiring.scope();
         audit = wiring.streams().audit;
         feeder = wiring.feeder();
         config = member.transport();
@@ -117,7 +126,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     RequestInbox checked(
         final RequestInbox inbox, final LongUnaryOperator sessionOwners, final RightsCheck.Authorizer authorizer)
     {
-        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, this::sender,
+        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, scope, this::sender,
             new RightsCheck.Owners(this::ownerOf, sessionOwners), authorizer,
             line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
     }
@@ -157,7 +166,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /** Whether the sender of the current request may see everything that is stored. */
     boolean mayReadLog()
     {
-        return ingress.sender().mayReadLog();
+        return scope.mayReadLog(ingress.sender());
+    }
+
+    /** Whether the credentials of the current request apply to a named log. */
+    boolean reaches(final String logName)
+    {
+        return ingress.sender().reaches(logName);
     }
 
     /** The name that the keys give to the sender of the current request; empty for members, and without keys. */
@@ -183,6 +198,24 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         }
         links.put(connectionId, new Link(answers, channel, commandsStreamId, owner()));
         return new ReplyEncoder(identity, memberId, connectionId, answers.stream);
+    }
+
+    @Override
+    public boolean isNamedLog()
+    {
+        return identity.groupId() != 0;
+    }
+
+    @Override
+    public NodeClients clients()
+    {
+        return clients;
+    }
+
+    @Override
+    public void onClose(final Runnable action)
+    {
+        onClose = action;
     }
 
     @Override
@@ -224,6 +257,15 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     }
 
     @Override
+    public void credit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        if (isNamedLog())
+        {
+            order(new Order(Kind.CREDIT, connectionId, null, subscriptionId, byteLimit, 0, null));
+        }
+    }
+
+    @Override
     public void search(final TimeSearch search)
     {
         searches.add(search);
@@ -248,18 +290,19 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         {
             return null;
         }
-        if (link.commands != null && link.commands.isFailed())
+        if (link.commands != null && link.commands.stream.isFailed())
         {
             takeFromFeeder(connectionId, link);
         }
         if (link.commands == null)
         {
-            link.commands = ingress.openCommands(link.channel, link.commandsStreamId, config.commandsTermLength());
+            link.commands = isNamedLog() ? commands.join(link.owner, link.channel, link.commandsStreamId) :
+                commands.openAlone(link.channel, link.commandsStreamId);
             if (link.commands == null)
             {
                 return null;
             }
-            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId, link.commands);
+            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId, link.commands.stream);
         }
         return link.commandsOutbox;
     }
@@ -274,10 +317,10 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     int work()
     {
         int workCount = 0;
-        for (ResponseLink gone = forgotten.poll(); gone != null; gone = forgotten.poll())
+        for (ReplyStreams.Shared gone = forgotten.poll(); gone != null; gone = forgotten.poll())
         {
             leaving.remove(gone);
-            gone.close();
+            commands.leave(gone);
             workCount++;
         }
         return workCount;
@@ -293,12 +336,17 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     @Override
     public void close()
     {
+        onClose.run();
+        onClose = () -> {};
         links.forEach((final Long connectionId, final Link link) ->
         {
             replies.leave(link.answers);
-            CloseHelper.close(link.commands);
+            if (link.commands != null)
+            {
+                commands.leave(link.commands);
+            }
         });
-        leaving.forEach(ResponseLink::close);
+        leaving.forEach(commands::leave);
         links.clear();
         leaving.clear();
     }

@@ -42,7 +42,7 @@ final class FeederAgent implements Agent
         final Runnable onWork)
     {
         this.reader = reader;
-        this.feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS);
+        this.feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS, links.isNamedLog());
         this.links = links;
         this.metrics = metrics;
         this.courier = courier;
@@ -88,6 +88,7 @@ final class FeederAgent implements Agent
         {
             case SUBSCRIBE -> feeds.subscribe(
                 order.connectionId(), order.outbox(), order.id(), order.from());
+            case CREDIT -> feeds.credit(order.connectionId(), order.id(), order.from());
             case UNSUBSCRIBE -> feeds.unsubscribe(order.connectionId(), order.id());
             case BACK_UP -> backups.start(
                 order.connectionId(), order.outbox(), order.id(), order.from(), order.bytesPerSecond());

@@ -3,6 +3,7 @@ package io.synod.member;
 
 import java.util.function.Consumer;
 
+import io.synod.server.LogScope;
 import io.synod.transport.FrameSink;
 import io.synod.transport.aeron.Sleeper;
 
@@ -13,8 +14,9 @@ import io.synod.transport.aeron.Sleeper;
  * @param syncer  woken when there are records to sync.
  * @param feeder  woken when there is something to send to subscribers or peers.
  * @param reports takes errors that do not stop the member.
+ * @param scope   determines which credentials reach the log.
  */
 public record MemberWiring(
-    NodeStreams streams, FrameSink peers, Sleeper syncer, Sleeper feeder, Consumer<Throwable> reports)
+    NodeStreams streams, FrameSink peers, Sleeper syncer, Sleeper feeder, Consumer<Throwable> reports, LogScope scope)
 {
 }

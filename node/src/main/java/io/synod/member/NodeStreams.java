@@ -3,6 +3,8 @@ package io.synod.member;
 
 import org.agrona.CloseHelper;
 
+import io.synod.server.NodeClients;
+import io.synod.server.Senders;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.TransportConfig;
@@ -12,6 +14,10 @@ import io.synod.transport.aeron.TransportDriver;
 public final class NodeStreams implements AutoCloseable
 {
     final ReplyStreams replies;
+    /** Only the feeder thread of the named logs sends on those that are shared. */
+    final ReplyStreams commands;
+    final Senders senders = new Senders();
+    final NodeClients clients = new NodeClients();
     final Audit audit = new Audit();
     private final PeerChannels peers;
     private final ClientIngress ingress;
@@ -20,7 +26,8 @@ public final class NodeStreams implements AutoCloseable
     {
         this.peers = peers;
         this.ingress = ingress;
-        replies = new ReplyStreams(ingress, transport.answersTermLength());
+        replies = new ReplyStreams(ingress::openResponse, transport.answersTermLength());
+        commands = new ReplyStreams(ingress::openCommands, transport.commandsTermLength());
     }
 
     /** Binds the address in the configuration of log 0. */

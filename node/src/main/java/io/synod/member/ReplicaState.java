@@ -328,7 +328,7 @@ final class ReplicaState
         {
             publish();
             metrics.copyTo(status);
-            status.namedLogs = metrics.namedLogs(name -> links.mayReadLog());
+            status.namedLogs = metrics.namedLogs(links::reaches);
             status.release = Release.NAME;
             status.voters = group.voters();
             status.epoch = group.epoch();

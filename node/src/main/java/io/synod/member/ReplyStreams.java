@@ -7,10 +7,12 @@ import java.util.Map;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.ResponseLink;
 
-/** A node's response streams: one to each client process, shared by its connections to all logs. */
+/**
+ * A node's streams of one kind, responses or subscription data: one to each client process, shared by its connections
+ * to all logs.
+ */
 final class ReplyStreams
 {
     /** A failed stream is opened again at most once a second: each attempt may do a DNS lookup. */
@@ -32,14 +34,21 @@ final class ReplyStreams
         }
     }
 
-    private final ClientIngress ingress;
+    /** Opens a stream; returns null if it is rejected. */
+    @FunctionalInterface
+    interface Opener
+    {
+        ResponseLink open(String channel, int streamId, int termLength);
+    }
+
+    private final Opener opener;
     private final int termLength;
     private final Map<String, Shared> byKey = new HashMap<>();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
 
-    ReplyStreams(final ClientIngress ingress, final int termLength)
+    ReplyStreams(final Opener opener, final int termLength)
     {
-        this.ingress = ingress;
+        this.opener = opener;
         this.termLength = termLength;
     }
 
@@ -51,7 +60,7 @@ final class ReplyStreams
         final long nowNs = clock.nanoTime();
         if (shared == null || shared.stream.isFailed() && nowNs - shared.openedNs >= REOPEN_AFTER_NS)
         {
-            final ResponseLink stream = ingress.openResponse(channel, streamId, termLength);
+            final ResponseLink stream = opener.open(channel, streamId, termLength);
             if (stream == null)
             {
                 return null;
@@ -62,6 +71,19 @@ final class ReplyStreams
         }
         shared.connections++;
         return shared;
+    }
+
+    /** Opens a stream that no other connection joins. Returns null if the stream is rejected. */
+    Shared openAlone(final String channel, final int streamId)
+    {
+        final ResponseLink stream = opener.open(channel, streamId, termLength);
+        if (stream == null)
+        {
+            return null;
+        }
+        final Shared alone = new Shared("", stream, clock.nanoTime());
+        alone.connections++;
+        return alone;
     }
 
     /** Removes a connection. The last one closes the stream. */

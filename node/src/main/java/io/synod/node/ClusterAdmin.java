@@ -83,12 +83,15 @@ public final class ClusterAdmin implements AutoCloseable
     {
     }
 
+    /** The rights on the log that this administers, and on the cluster. */
     private final Party party;
+    private final Party clusterParty;
     private final AdminCalls calls;
 
     private ClusterAdmin(final ClientConfig config)
     {
         party = KeyFile.partyOf(config.transport().keys());
+        clusterParty = party;
         calls = new AdminCalls(config);
     }
 
@@ -97,8 +100,14 @@ public final class ClusterAdmin implements AutoCloseable
         this(config, futures, KeyFile.partyOf(config.transport().keys()));
     }
 
-    ClusterAdmin(final ClientConfig config, final LogFutures futures, final Party party)
+    private ClusterAdmin(final ClientConfig config, final LogFutures futures, final Party party)
     {
+        this(config, futures, party, party);
+    }
+
+    ClusterAdmin(final ClientConfig config, final LogFutures futures, final Party party, final Party clusterParty)
+    {
+        this.clusterParty = clusterParty;
         this.party = party;
         calls = new AdminCalls(config, new AdminPoller.Shared(futures));
     }
@@ -188,7 +197,7 @@ public final class ClusterAdmin implements AutoCloseable
         throws InterruptedException
     {
         Objects.requireNonNull(order.change(), "change must not be null");
-        party.require(Right.ADMINISTER);
+        clusterParty.require(Right.ADMINISTER);
         return new PendingChange(calls, order).run(nanosOf(timeout));
     }
 

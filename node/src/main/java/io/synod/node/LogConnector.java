@@ -17,7 +17,12 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.keys.Party;
 
-/** Opens named logs over the channels and threads of one client or node. Thread-safe. */
+/**
+ * Opens named logs over the channels and threads of one client or node. Thread-safe.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
 @Internal
 public final class LogConnector
 {

@@ -21,12 +21,17 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.futures.LogFutures;
+import io.synod.logs.LogPlan;
+import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
  * A named log, as a client or node uses it. It has no thread, and no connection while it is not in use. Its appenders
  * and subscriptions are closed with the client or node. Subscriptions read from any replica, also on a node.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
 @Internal
 public final class NamedLog extends FutureLog
 {
@@ -35,6 +40,8 @@ public final class NamedLog extends FutureLog
     private final LogHandles handles;
     private final LogRoute route;
     private final LogFutures futures;
+    /** Null until it is needed. */
+    private volatile Party party;
 
     NamedLog(final LogConnector connector, final LogRoute route, final long lingerNs)
     {
@@ -55,12 +62,37 @@ public final class NamedLog extends FutureLog
     void require(final Right right)
     {
         owner.refuseIfEnded().run();
-        owner.party().require(right);
+        if (isCatalog())
+        {
+            // Its state machine checks the rights of each request.
+            owner.party().requireNamedLogs();
+        }
+        else
+        {
+            party().require(right);
+        }
+    }
+
+    private boolean isCatalog()
+    {
+        return route.id() == LogPlan.CATALOG;
+    }
+
+    /** The client's rights on this log. Throws if it has none. */
+    private Party party()
+    {
+        if (party == null)
+        {
+            owner.party().requireNamedLogs();
+            party = isCatalog() ? owner.party() : owner.party().on(route.name());
+        }
+        return party;
     }
 
     private ClientConnection connect()
     {
         owner.refuseIfEnded().run();
+        party();
         route.refuseIfFailed();
         return connector.channels.newConnection(route);
     }
@@ -102,7 +134,7 @@ public final class NamedLog extends FutureLog
     @Override
     Starts starts()
     {
-        require(Right.READ);
+        party().requireLog(Right.READ);
         return new Starts(this, () -> newClient(connectHandle()), AdminRequests.ALL, Starts.TIMEOUT);
     }
 
@@ -110,7 +142,7 @@ public final class NamedLog extends FutureLog
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);
-        require(Right.READ);
+        party().requireLog(Right.READ);
         return handles.keep(
             new RemoteSubscription(connectHandle(), owner.times(), fromSequence, handler, handles::remove));
     }
@@ -119,7 +151,7 @@ public final class NamedLog extends FutureLog
     public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(name, fromSequence);
-        require(Right.READ);
+        party().requireLog(Right.READ);
         return handles.keep(new NamedSubscription(connectHandle(), owner.times(), name, fromSequence,
             from -> subscribe(from, handler), null, handles::remove, owner.fault()));
     }
@@ -145,7 +177,7 @@ public final class NamedLog extends FutureLog
     public ClusterAdmin admin()
     {
         owner.refuseIfEnded().run();
-        return new ClusterAdmin(owner.config().get(), futures, owner.party());
+        return new ClusterAdmin(owner.config().get(), futures, party(), owner.party());
     }
 
     /** Runs a request on the client's I/O thread, and does not wait. Cancelling the future ends the request. */
@@ -158,8 +190,8 @@ public final class NamedLog extends FutureLog
     /** Opens a connection for backups, which the caller must close. */
     public BackupClient newBackupClient(final long bytesPerSecond)
     {
-        require(Right.ADMINISTER);
-        require(Right.READ);
+        party().require(Right.ADMINISTER);
+        party().require(Right.READ);
         return new BackupClient(connectHandle(), bytesPerSecond);
     }
 

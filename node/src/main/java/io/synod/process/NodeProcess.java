@@ -48,6 +48,7 @@ import io.synod.member.Metric;
 import io.synod.member.NodeStreams;
 import io.synod.member.StartRules;
 import io.synod.protocol.MemberSet;
+import io.synod.server.LogScope;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;
@@ -273,7 +274,8 @@ public final class NodeProcess implements AutoCloseable
             streams = NodeStreams.open(memberConfig, driver);
             member = new Member(memberConfig, journal,
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
-                new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(), errorLog::record));
+                new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(), errorLog::record,
+                LogScope.DEFAULT));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine);
             process.startThreads();
             isStarted = true;

@@ -16,7 +16,6 @@ final class ClientPaces
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long TELL_AFTER_NS = 60 * SECOND_NS;
 
-    private final Consumer<String> log;
     private final Map<String, Pace> byName = new HashMap<>();
     private ClientLimits limits = ClientLimits.NONE;
 
@@ -48,12 +47,6 @@ final class ClientPaces
         }
     }
 
-    /** Takes what gets a line about each client that is held back, once a minute. */
-    ClientPaces(final Consumer<String> log)
-    {
-        this.log = log;
-    }
-
     /** All may begin anew with these limits. */
     void use(final ClientLimits newLimits)
     {
@@ -78,8 +71,12 @@ final class ClientPaces
         return pace;
     }
 
-    /** Whether a client may append now. A long command may exceed the limit; it is waited for afterwards. */
-    boolean mayAppend(final String client, final long nowNs)
+    /**
+     * Whether a client may append now. A long command may exceed the limit; it is waited for afterwards.
+     *
+     * @param log gets a line about each client that is held back, once a minute.
+     */
+    boolean mayAppend(final String client, final long nowNs, final Consumer<String> log)
     {
         final Pace pace = of(client, nowNs);
         final boolean isByCommands = pace.commandsDueNs - nowNs > 0;

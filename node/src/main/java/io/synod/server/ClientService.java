@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
@@ -40,6 +41,8 @@ public final class ClientService implements RequestInbox
     private final StartLookups starts;
     private final LeaderNews leaderNews;
     private final ClientPaces paces;
+    private final Consumer<String> heldBack;
+    private final boolean isNamedLog;
     private long nowNs;
     private long commands;
 
@@ -59,13 +62,20 @@ public final class ClientService implements RequestInbox
         this.config = config;
         this.feeds = feeds;
         this.services = services;
-        connections = new ConnectionTable(links, config.sessionTimeoutNs());
+        final NodeClients clients = links.clients();
+        connections = new ConnectionTable(links, clients, config.sessionTimeoutNs());
         watch = new SessionWatch(replica, config.sessionTimeoutNs());
         leaderNews = new LeaderNews(replica, services);
         replies = new DueReplies(replica, config, services);
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
-        paces = new ClientPaces(services::onHeldBack);
+        paces = clients.paces;
+        heldBack = services::onHeldBack;
+        isNamedLog = links.isNamedLog();
+        if (isNamedLog)
+        {
+            links.onClose(() -> connections.dismissAll(replies::tellClosing));
+        }
     }
 
     /**
@@ -89,10 +99,13 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    /** Sets how much clients may append from now on. */
+    /** Sets how much clients may append to all logs together from now on. Only log 0 determines that. */
     public void limits(final ClientLimits limits)
     {
-        paces.use(limits);
+        if (!isNamedLog)
+        {
+            paces.use(limits);
+        }
     }
 
     /** Number of clients that had to wait in the last second, because they append more than they may. */
@@ -298,12 +311,16 @@ public final class ClientService implements RequestInbox
         }
         use(connection, sessionId);
         connection.lead(replica.leaderBallot(), requestId);
+        if (connection.dropped.drops(requestId, nowNs))
+        {
+            return true;
+        }
         // What comes again was counted before.
         final boolean isPaced =
             !paces.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
-        if (isPaced && !paces.mayAppend(services.client(), nowNs))
+        if (isPaced && !paces.mayAppend(services.client(), nowNs, heldBack))
         {
-            return onNotTaken(connection, sessionId, Proposal.WINDOW_FULL);
+            return onNoCapacity(connection, requestId);
         }
         final long result = requestId > connection.ackedThrough + config.maxInFlight() ?
             replies.tooMany(connection, sessionId) : offer(sessionId, requestId, buffer, offset, length);
@@ -314,6 +331,10 @@ public final class ClientService implements RequestInbox
             {
                 paces.onAppended(services.client(), length, nowNs);
             }
+            if (requestId > connection.takenThrough)
+            {
+                connection.dropped.clear();
+            }
             connection.takenThrough = Math.max(connection.takenThrough, requestId);
             // If an acknowledged request comes again, the acknowledgement was lost: send it again.
             connection.ackedThrough = Math.min(connection.ackedThrough, requestId - 1);
@@ -321,7 +342,20 @@ public final class ClientService implements RequestInbox
             watch.onHeard(sessionId, nowNs);
             return true;
         }
-        return onNotTaken(connection, sessionId, result);
+        return result == Proposal.WINDOW_FULL ?
+            onNoCapacity(connection, requestId) : onNotTaken(connection, sessionId, result);
+    }
+
+    /** Returns false if the command stays in its stream. */
+    private boolean onNoCapacity(final Connection connection, final long requestId)
+    {
+        watch.onHeard(connection.sessionId, nowNs);
+        if (isNamedLog)
+        {
+            connection.dropped.begin(Math.max(requestId, connection.takenThrough + 1), replica.decidedThrough(), nowNs);
+            connections.wake(connection);
+        }
+        return isNamedLog;
     }
 
     /** A refusal takes the place of the command in the log, so that a later leader does not do what was refused. */
@@ -336,11 +370,6 @@ public final class ClientService implements RequestInbox
 
     private boolean onNotTaken(final Connection connection, final long sessionId, final long result)
     {
-        if (result == Proposal.WINDOW_FULL)
-        {
-            watch.onHeard(sessionId, nowNs);
-            return false;
-        }
         if (result == Proposal.NOT_LEADER || result == Proposal.HANDING_OVER || result == Proposal.TOO_LONG)
         {
             // The state tells the client who leads and how long commands may be.
@@ -440,6 +469,15 @@ public final class ClientService implements RequestInbox
         if (connection != null)
         {
             feeds.subscribe(connectionId, subscriptionId, fromSequence);
+        }
+    }
+
+    @Override
+    public void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        if (served(connectionId) != null)
+        {
+            feeds.credit(connectionId, subscriptionId, byteLimit);
         }
     }
 

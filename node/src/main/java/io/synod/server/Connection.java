@@ -18,6 +18,7 @@ final class Connection
     final String client;
     final ReplyOutbox answers;
     final WaitingReplies results;
+    final DroppedCommands dropped = new DroppedCommands();
     final int refusal;
     /** Of the schema that the client speaks. */
     final int version;
@@ -145,6 +146,7 @@ final class Connection
             takenBallot = Ballot.NONE;
             takenThrough = 0;
             ackedThrough = 0;
+            dropped.clear();
             isExpectedDue = false;
             isClosedDue = false;
             isCloseWanted = false;
@@ -162,6 +164,7 @@ final class Connection
             takenBallot = ballot;
             takenThrough = 0;
             ackedThrough = requestId - 1;
+            dropped.clear();
         }
     }
 
@@ -173,6 +176,6 @@ final class Connection
     boolean isAnythingDue()
     {
         return isStateDue || isAckDue() || !results.isEmpty() || isExpectedDue || isClosedDue || isCloseWanted ||
-            isProposalDue();
+            isProposalDue() || dropped.isPending();
     }
 }

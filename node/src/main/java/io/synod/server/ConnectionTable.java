@@ -3,11 +3,10 @@ package io.synod.server;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.collections.MutableInteger;
-import org.agrona.collections.Object2ObjectHashMap;
 
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.ReplyOutbox;
@@ -21,18 +20,6 @@ final class ConnectionTable
     /** How often it looks for dead clients while others are refused. */
     private static final long MAKE_ROOM_AFTER_NS = 100_000_000L;
 
-    /** Number of connections above the limit that get a refusal; further ones get no answer. */
-    private static final int REFUSED_ROOM = 16;
-
-    /**
-     * Time for which there are no more refusals than that. A channel that was closed keeps its socket for two seconds,
-     * and refused clients try again at once: together they could take all file descriptors.
-     */
-    private static final long REFUSALS_NS = 3_000_000_000L;
-
-    /** The limit of clients is that of processes, each of which may have many connections. This is one for all. */
-    private static final int MAX_CONNECTIONS = 1 << 16;
-
     /** Connections that are looked after in one step, so that a new leader with thousands of them keeps up. */
     private static final int TOLD_PER_STEP = 256;
 
@@ -41,8 +28,7 @@ final class ConnectionTable
     private final Long2ObjectHashMap<Connection> byId = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
     private final List<Connection> busy = new ArrayList<>();
-    /** For each client that is served, the number of its connections. */
-    private final Object2ObjectHashMap<String, MutableInteger> clients = new Object2ObjectHashMap<>();
+    private final NodeClients clients;
     private int served;
     /** Where the next step goes on in the list of busy ones, downwards. */
     private int nextBusy;
@@ -52,11 +38,10 @@ final class ConnectionTable
     private long roomMadeNs = Long.MIN_VALUE / 2;
     /** Number of attempts to connect while as many clients as the limit allows were connected. */
     private long refusedClients;
-    private long refusalsNs = Long.MIN_VALUE / 2;
-    private int refusals;
 
-    ConnectionTable(final ResponseLinks links, final long timeoutNs)
+    ConnectionTable(final ResponseLinks links, final NodeClients clients, final long timeoutNs)
     {
+        this.clients = clients;
         this.links = links;
         this.timeoutNs = timeoutNs;
     }
@@ -117,7 +102,7 @@ final class ConnectionTable
             forget(known);
         }
         refusedClients += hasRoom ? 0 : 1;
-        if (!hasRoom && (byId.size() >= served + REFUSED_ROOM || !countRefusal()))
+        if (!hasRoom && (byId.size() >= served + NodeClients.REFUSED_ROOM || !clients.countRefusal(nowNs)))
         {
             return;
         }
@@ -129,18 +114,6 @@ final class ConnectionTable
         }
         final int refusal = hasRoom ? Refusals.NONE : Refusals.CONNECTION_LIMIT;
         add(new Connection(connectionId, client, outbox, refusal, version));
-    }
-
-    /** Whether one more client can be told that there is no room. */
-    private boolean countRefusal()
-    {
-        if (nowNs - refusalsNs >= REFUSALS_NS)
-        {
-            refusalsNs = nowNs;
-            refusals = 0;
-        }
-        refusals++;
-        return refusals <= REFUSED_ROOM;
     }
 
     /**
@@ -203,7 +176,7 @@ final class ConnectionTable
         if (connection.refusal == Refusals.NONE)
         {
             served++;
-            clients.computeIfAbsent(connection.client, key -> new MutableInteger()).increment();
+            clients.add(connection.client);
         }
         wake(connection);
     }
@@ -234,7 +207,7 @@ final class ConnectionTable
         {
             nextBusy = nextBusy == 0 ? busy.size() - 1 : Math.min(nextBusy, busy.size()) - 1;
             final Connection connection = busy.get(nextBusy);
-            workCount += replies.work(connection, isJournalFull);
+            workCount += replies.work(connection, isJournalFull, nowNs);
             if (!connection.isAnythingDue())
             {
                 connection.isBusy = false;
@@ -283,17 +256,12 @@ final class ConnectionTable
     private boolean makeRoom(final String client, final int maxClients)
     {
         // Not for each of the thousands of appenders that a process may have: that would cost the leader its time.
-        if (!hasRoom(client, maxClients) && nowNs - roomMadeNs >= MAKE_ROOM_AFTER_NS)
+        if (!clients.hasRoom(client, maxClients) && nowNs - roomMadeNs >= MAKE_ROOM_AFTER_NS)
         {
             roomMadeNs = nowNs;
             sweep(timeoutNs / 2);
         }
-        return hasRoom(client, maxClients);
-    }
-
-    private boolean hasRoom(final String client, final int maxClients)
-    {
-        return served < MAX_CONNECTIONS && (clients.size() < maxClients || clients.containsKey(client));
+        return clients.hasRoom(client, maxClients);
     }
 
     private void sweep(final long silentNs)
@@ -315,6 +283,16 @@ final class ConnectionTable
         return nowNs - connection.openedNs >= REOPEN_AFTER_NS && links.isFailed(connection.connectionId);
     }
 
+    /** Drops all connections, after a last message to each. */
+    void dismissAll(final Consumer<Connection> farewell)
+    {
+        for (final Connection connection : byId.values().toArray(new Connection[0]))
+        {
+            farewell.accept(connection);
+            forget(connection);
+        }
+    }
+
     void forget(final Connection connection)
     {
         byId.remove(connection.connectionId);
@@ -322,10 +300,7 @@ final class ConnectionTable
         if (connection.refusal == Refusals.NONE)
         {
             served--;
-            if (clients.get(connection.client).decrementAndGet() == 0)
-            {
-                clients.remove(connection.client);
-            }
+            clients.remove(connection.client);
         }
         if (connection.isBusy)
         {

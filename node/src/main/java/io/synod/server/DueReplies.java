@@ -4,6 +4,7 @@ package io.synod.server;
 import java.util.Objects;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
@@ -12,6 +13,7 @@ import io.synod.session.SessionTable;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberState;
+import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SessionEnd;
 
 /** Sends a client what is due to it, all computed from the decided log. What finds no room is sent in a later step. */
@@ -30,7 +32,7 @@ final class DueReplies
         this.services = services;
     }
 
-    int work(final Connection connection, final boolean isJournalFull)
+    int work(final Connection connection, final boolean isJournalFull, final long nowNs)
     {
         int workCount = 0;
         if (connection.isStateDue && tellState(connection, isJournalFull))
@@ -62,6 +64,10 @@ final class DueReplies
         {
             connection.isExpectedDue = false;
             workCount++;
+        }
+        if (connection.dropped.isPending())
+        {
+            workCount += connection.dropped.askIfDue(connection, replica.decidedThrough(), nowNs);
         }
         if (connection.isClosedDue)
         {
@@ -117,6 +123,16 @@ final class DueReplies
             connection.toldMembers = members;
         }
         return connection.answers.sendMemberState(state);
+    }
+
+    /** Tells a client that this replica is closing, so that it need not wait for a timeout. */
+    void tellClosing(final Connection connection)
+    {
+        connection.answers.sendMemberState(state
+            .leader(Ballot.NONE, false)
+            .limits(config.sessionTimeoutNs(), config.maxCommandLength(), config.maxInFlight())
+            .log(config.durability(), 0, false)
+            .refusal(Refusals.CLOSING));
     }
 
     private int workClose(final Connection connection)

@@ -13,6 +13,12 @@ public interface Feeds
      */
     void subscribe(long connectionId, long subscriptionId, long fromSequence);
 
+    /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
+    default void credit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        // Only named logs count credit.
+    }
+
     /** Runs a search soon, on a thread that may wait for the disk. */
     void search(TimeSearch search);
 

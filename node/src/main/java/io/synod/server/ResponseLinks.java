@@ -26,4 +26,22 @@ public interface ResponseLinks
 
     /** Closes the response channel of a client. */
     void close(long connectionId);
+
+    /** Whether this is a named log. Its clients send their commands for all named logs in one stream. */
+    default boolean isNamedLog()
+    {
+        return false;
+    }
+
+    /** What all logs of the node count together. Called once. */
+    default NodeClients clients()
+    {
+        return new NodeClients();
+    }
+
+    /** Sets what runs when the log closes, just before all its response channels do. */
+    default void onClose(final Runnable action)
+    {
+        // These links outlive their log.
+    }
 }

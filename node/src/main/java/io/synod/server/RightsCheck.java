@@ -43,6 +43,7 @@ public final class RightsCheck implements RequestInbox
     }
 
     private final RequestInbox next;
+    private final LogScope scope;
     private final Supplier<Sender> senders;
     private final Owners owners;
     private final Authorizer authorizer;
@@ -62,6 +63,7 @@ public final class RightsCheck implements RequestInbox
      */
     public RightsCheck(
         final RequestInbox next,
+        final LogScope scope,
         final Supplier<Sender> senders,
         final Owners owners,
         final Authorizer authorizer,
@@ -69,6 +71,7 @@ public final class RightsCheck implements RequestInbox
         final Consumer<String> refusals)
     {
         this.next = next;
+        this.scope = scope;
         this.senders = senders;
         this.owners = owners;
         this.authorizer = authorizer;
@@ -78,8 +81,13 @@ public final class RightsCheck implements RequestInbox
 
     private boolean refuse(final String why)
     {
-        refusals.accept("refused to " + sender.party() + ": " + why);
+        refusals.accept("refused to " + sender.party() + where() + ": " + why);
         return false;
+    }
+
+    private String where()
+    {
+        return scope == LogScope.DEFAULT ? "" : " on " + scope;
     }
 
     /** Begins the check of a request: whether it came with the credentials that opened its connection. */
@@ -88,12 +96,20 @@ public final class RightsCheck implements RequestInbox
         sender = senders.get();
         // Frames that were still queued when their sender's handshake expired have no rights, and open nothing.
         return !sender.party().rights().isEmpty() &&
+            (scope.admits(sender.party()) || refuse("its credentials do not reach this log")) &&
             (sender.owns(owners.ofConnection.applyAsLong(connectionId)) || refuse("the connection is not its own"));
     }
 
     private boolean may(final Right right)
     {
-        return sender.party().may(right) || refuse("it has no right to " + right.word());
+        return scope.allows(sender.party(), right) || lacks(right);
+    }
+
+    private boolean lacks(final Right right)
+    {
+        return refuse(sender.party().may(right) ?
+            "its right to " + right.word() + " applies only to the logs with its prefix" :
+            "it has no right to " + right.word());
     }
 
     /** Session ids can be guessed, and the replies to commands go to whichever connection used their session last. */
@@ -106,7 +122,7 @@ public final class RightsCheck implements RequestInbox
 
     private boolean mayReadLog()
     {
-        return sender.party().prefix().isEmpty() ? may(Right.READ) :
+        return sender.party().prefix().isEmpty() ? scope.mayReadLog(sender.party()) || lacks(Right.READ) :
             refuse("credentials with a prefix cannot read the log");
     }
 
@@ -114,7 +130,7 @@ public final class RightsCheck implements RequestInbox
     private DirectBuffer authorized(final DirectBuffer request, final int offset, final int length)
     {
         return sender.party().isMember() ? request :
-            authorizer.authorize(sender.caller(), request, offset, length, reasons);
+            authorizer.authorize(scope.callerOf(sender), request, offset, length, reasons);
     }
 
     private boolean mayAdminister(final String what)
@@ -122,7 +138,7 @@ public final class RightsCheck implements RequestInbox
         final boolean may = may(Right.ADMINISTER);
         if (may)
         {
-            orders.accept(what + ", asked for by " + sender.party());
+            orders.accept(what + where() + ", asked for by " + sender.party());
         }
         return may;
     }
@@ -210,6 +226,15 @@ public final class RightsCheck implements RequestInbox
         if (begin(connectionId) && mayReadLog())
         {
             next.onSubscribe(connectionId, subscriptionId, fromSequence);
+        }
+    }
+
+    @Override
+    public void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        if (begin(connectionId) && mayReadLog())
+        {
+            next.onCredit(connectionId, subscriptionId, byteLimit);
         }
     }
 
@@ -310,7 +335,9 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onChangeMember(final long connectionId, final long nonce, final MemberOrder order)
     {
-        if (begin(connectionId) && mayAdminister("change of members: " + order))
+        // Where a log's replicas are concerns the whole cluster.
+        if (begin(connectionId) && (!sender.party().isLimitedToLogs() || refuse("it may not change members")) &&
+            mayAdminister("change of members: " + order))
         {
             next.onChangeMember(connectionId, nonce, order);
         }

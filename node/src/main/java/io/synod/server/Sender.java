@@ -20,15 +20,22 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
  *               half is a hash of the name, which is all that release 0.0.3 records and compares. The upper half is a
  *               hash of name, rights and prefix.
  * @param caller what a state machine is told.
+ * @param catalogCaller what the catalog is told: its keys are the names of logs, so the prefix is that of log names.
  */
-public record Sender(Party party, long owner, Caller caller)
+public record Sender(Party party, long owner, Caller caller, Caller catalogCaller)
 {
     private static final long LOWER_HALF = 0xFFFF_FFFFL;
 
     public static Sender of(final Party party)
     {
-        return new Sender(party, hashOfAll(party) << Integer.SIZE | hashOfName(party.name()), new Caller(
-            party.name(), party.prefix(), party.may(Right.APPEND), party.may(Right.READ), party.may(Right.ADMINISTER)));
+        return new Sender(party, hashOfAll(party) << Integer.SIZE | hashOfName(party.name()),
+            callerOf(party, party.prefix()), callerOf(party, party.isLimitedToLogs() ? party.logs() : ""));
+    }
+
+    private static Caller callerOf(final Party party, final String prefix)
+    {
+        return new Caller(
+            party.name(), prefix, party.may(Right.APPEND), party.may(Right.READ), party.may(Right.ADMINISTER));
     }
 
     /** FNV-1a. */

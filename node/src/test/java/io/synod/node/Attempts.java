@@ -248,6 +248,13 @@ final class Attempts
         return gets(target, "onCommands", 1L);
     }
 
+    BooleanSupplier credit()
+    {
+        final Line own = ownLine();
+        own.send(to -> to.sendCredit(1, Long.MAX_VALUE));
+        return gets(own, "onCommands", 1L);
+    }
+
     /** The reader has a second subscription, which shows when the first one would have received more commands. */
     BooleanSupplier unsubscribe(final Line reader)
     {

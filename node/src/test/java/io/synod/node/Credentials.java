@@ -34,12 +34,17 @@ final class Credentials
     /** Makes credentials from the cluster's file as it is now. */
     ClientConfig config(final TestCluster cluster, final Party party)
     {
+        return config(cluster.members(), party);
+    }
+
+    ClientConfig config(final String members, final Party party)
+    {
         final Path file = party.isMember() ? clusterFile : directory.resolve("client" + files++ + ".keys");
         if (!party.isMember())
         {
             KeyFile.write(file, KeyFile.read(clusterFile).forClient(party));
         }
-        final ClientConfig config = ClientConfig.defaults(cluster.members());
+        final ClientConfig config = ClientConfig.defaults(members);
         return config.withTransport(config.transport().withKeys(file.toString()));
     }
 }

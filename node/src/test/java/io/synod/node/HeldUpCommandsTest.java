@@ -8,6 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.LogRoute;
+import io.synod.client.aeron.PollingThreads;
+import io.synod.client.aeron.SharedChannels;
+import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.FrameTaker;
 import io.synod.transport.aeron.ListenAddress;
@@ -30,8 +34,14 @@ final class HeldUpCommandsTest
     private final MemberAddresses members = MemberAddresses.parse(TestCluster.membersOn(TestCluster.freePorts(1)));
     private final ListenAddress own = ListenAddress.of(members.address(0), "");
     private int taken;
+    private int namedTaken;
     private final FrameTaker taker = (buffer, offset, length) ->
     {
+        if (FrameGroups.of(buffer, offset, length) != 0)
+        {
+            namedTaken++;
+            return true;
+        }
         final boolean isTaken = !RequestOrder.isKept(buffer, offset);
         taken += isTaken ? 1 : 0;
         return isTaken;
@@ -43,13 +53,17 @@ final class HeldUpCommandsTest
     }
 
     @Test
-    void keepAlivesAndQueriesDoNotWaitBehindCommands()
+    void keepAlivesQueriesAndNamedLogsDoNotWaitBehindCommands()
     {
+        final SharedChannels channels = new SharedChannels(CONFIG, members,
+            ClientConfig.defaults("0=127.0.0.1:1").clientIdentity(), "127.0.0.1", PollingThreads.ofClient(CONFIG));
+        final LogRoute route = new LogRoute("other", () -> {});
+        route.update(2, 1);
         try (TransportDriver driver = TransportDriver.launch(CONFIG, HeldUpCommandsTest::fail);
             PeerChannels peers = new PeerChannels(driver, CONFIG, members, own);
             ClientIngress ingress = new ClientIngress(driver, CONFIG, members, own, peers);
-            ClientConnection line = ClientConnection.open(
-                CONFIG, members, ClientConfig.defaults("0=127.0.0.1:1").clientIdentity(), "127.0.0.1"))
+            ClientConnection line = channels.newConnection();
+            ClientConnection named = channels.newConnection(route))
         {
             final Runnable turn = () ->
             {
@@ -78,6 +92,12 @@ final class HeldUpCommandsTest
                 line.links().outbox(0).sendAskMachine(1, 0, COMMAND, 0, 8);
                 turn.run();
                 return taken >= 2;
+            });
+            TestCluster.await("the named log's commands are taken", () ->
+            {
+                named.links().outbox(0).sendAppend(7, 1, COMMAND, 0, 4000);
+                turn.run();
+                return namedTaken >= 100;
             });
             assertFalse(line.links().outbox(0).sendAppend(7, 1, COMMAND, 0, 4000));
         }

@@ -68,6 +68,7 @@ final class RightsTable
         new Row("AskMachine", "on another client's connection", NOBODY, a -> a.query(a.othersLine(), "app/get")),
         new Row("Subscribe", "the log", READ_LOG, a -> a.subscribe(a.ownLine())),
         new Row("Subscribe", "on another client's connection", NOBODY, a -> a.subscribe(a.othersLine())),
+        new Row("Credit", "which log 0 does not count", NOBODY, Attempts::credit),
         new Row("Unsubscribe", "its own subscription", READ_LOG, a -> a.unsubscribe(a.ownReader())),
         new Row("Unsubscribe", "another client's subscription", NOBODY, a -> a.unsubscribe(a.othersLine())),
 

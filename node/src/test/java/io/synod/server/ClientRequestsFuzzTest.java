@@ -64,6 +64,7 @@ class ClientRequestsFuzzTest extends FuzzTarget
             script(client -> client.sendCloseSession(SESSION)),
             script(client -> client.sendSubscribe(1, 1)),
             script(client -> client.sendUnsubscribe(1)),
+            script(client -> client.sendCredit(1, 1 << 20)),
             script(client -> client.sendAskStatus(1)),
             script(client -> client.sendTakeSnapshot(1)),
             script(client -> client.sendAskBackup(1, 1, 1 << 20)),

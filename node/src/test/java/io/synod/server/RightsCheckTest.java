@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
@@ -37,12 +38,13 @@ final class RightsCheckTest
             .forEach(name -> NEEDED.put(name, null));
         Stream.of("onOpenSession", "onAppend", "onCloseSession", "onAskAnswers")
             .forEach(name -> NEEDED.put(name, Right.APPEND));
-        Stream.of("onSubscribe", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
+        Stream.of("onSubscribe", "onCredit", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
         Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));
     }
 
+    private static final String ALL = "append,read,administer";
     private static final long BILLING_IN_RELEASE_3 = 0x40055703L;
 
     private final List<String> passed = new ArrayList<>();
@@ -53,26 +55,105 @@ final class RightsCheckTest
     private long owner;
     private long connectionOwner;
     private Object[] passedWith;
-    private final RequestInbox checked = new RightsCheck(
-        (RequestInbox)Proxy.newProxyInstance(
+    private final List<String> prefixes = new ArrayList<>();
+    private RequestInbox checked = checkOf(LogScope.DEFAULT);
+
+    private RequestInbox checkOf(final LogScope scope)
+    {
+        final RequestInbox next = (RequestInbox)Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[]{RequestInbox.class}, (proxy, method, arguments) ->
             {
                 passedWith = arguments;
                 final boolean isReplaced = instead != null && Stream.of(arguments).anyMatch(instead::equals);
                 passed.add(method.getName() + (isReplaced ? " of " + arguments[arguments.length - 1] : ""));
                 return method.getReturnType() == boolean.class ? true : null;
-            }),
-        () -> Sender.of(party), new RightsCheck.Owners(connection -> connectionOwner, session -> owner),
-        (caller, request, offset, length, refusals) ->
-        {
-            if (caller.prefix().isEmpty())
+            });
+        return new RightsCheck(next, scope,
+            () -> Sender.of(party), new RightsCheck.Owners(connection -> connectionOwner, session -> owner),
+            (caller, request, offset, length, refusals) ->
             {
-                return request;
-            }
-            refusals.accept("not below " + caller.prefix());
-            return instead;
-        },
-        audit::add, audit::add);
+                prefixes.add(caller.prefix());
+                if (caller.prefix().isEmpty() || scope == LogScope.CATALOG)
+                {
+                    return request;
+                }
+                refusals.accept("not below " + caller.prefix());
+                return instead;
+            },
+            audit::add, audit::add);
+    }
+
+    /** Tries every request, and returns those that are passed on. */
+    private Set<String> allowed(final LogScope scope, final String rights, final String logs) throws Exception
+    {
+        party = Party.client("billing", Right.parse(rights));
+        party = logs.isEmpty() ? party : party.withLogs(logs);
+        checked = checkOf(scope);
+        passed.clear();
+        prefixes.clear();
+        for (final Method method : RequestInbox.class.getMethods())
+        {
+            call(method);
+        }
+        return new TreeSet<>(passed);
+    }
+
+    private static Set<String> needing(final Right right, final String... more)
+    {
+        final Set<String> names = new TreeSet<>(List.of(more));
+        NEEDED.keySet().stream().filter(name -> NEEDED.get(name) == null || NEEDED.get(name) == right)
+            .forEach(names::add);
+        return names;
+    }
+
+    @Test
+    void aNamedLogIgnoresCredentialsThatDoNotReachIt() throws Exception
+    {
+        final LogScope log = LogScope.named("billing/eu");
+
+        assertEquals(Set.of(), allowed(log, ALL, ""));
+        assertEquals(Set.of(), allowed(log, ALL, "orders/"));
+        assertEquals(Set.of(), allowed(log, ALL, "billing/eu/"));
+        assertEquals(Set.of(), allowed(LogScope.CATALOG, ALL, ""));
+        assertTrue(audit.contains("refused to billing append,read,administer,logs=orders/ on log 'billing/eu': its " +
+            "credentials do not reach this log"), audit::toString);
+    }
+
+    @Test
+    void aNamedLogChecksTheRightsOfCredentialsThatReachIt() throws Exception
+    {
+        final LogScope log = LogScope.named("billing/eu");
+
+        assertEquals(needing(Right.APPEND), allowed(log, "append", "billing/"));
+        assertEquals(List.of(""), prefixes);
+        assertEquals(needing(Right.READ), allowed(log, "read", "billing/"));
+        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription"), allowed(log, "administer", "billing/"));
+        assertTrue(allowed(log, ALL, "billing/").contains("onAskBackup"));
+    }
+
+    @Test
+    void aPrefixOfLogNamesLeavesOnlyTheStatusOfLogZero() throws Exception
+    {
+        assertEquals(needing(null), allowed(LogScope.DEFAULT, ALL, "billing/"));
+    }
+
+    @Test
+    void credentialsForAllLogsReachEveryLog() throws Exception
+    {
+        for (final LogScope scope : List.of(LogScope.DEFAULT, LogScope.CATALOG, LogScope.named("any")))
+        {
+            assertEquals(NEEDED.keySet(), allowed(scope, ALL, Party.ALL_LOGS), scope::toString);
+            assertEquals(List.of("", ""), prefixes);
+        }
+    }
+
+    @Test
+    void theCatalogServesAPrefixOnlyThroughItsStateMachine() throws Exception
+    {
+        assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, ALL, "billing/"));
+        assertEquals(List.of("billing/", "billing/"), prefixes);
+        assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, "read", "billing/"));
+    }
 
     private void call(final Method method) throws ReflectiveOperationException
     {

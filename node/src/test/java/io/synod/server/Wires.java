@@ -14,6 +14,9 @@ final class Wires implements ResponseLinks, Feeds
     final List<Long> closed = new ArrayList<>();
     int opened;
     boolean areFailed;
+    boolean isNamedLog;
+    NodeClients nodeClients = new NodeClients();
+    Runnable onClose;
     private final LongFunction<ReplyOutbox> clients;
 
     Wires(final LongFunction<ReplyOutbox> clients)
@@ -27,6 +30,24 @@ final class Wires implements ResponseLinks, Feeds
     {
         opened++;
         return clients.apply(connectionId);
+    }
+
+    @Override
+    public boolean isNamedLog()
+    {
+        return isNamedLog;
+    }
+
+    @Override
+    public NodeClients clients()
+    {
+        return nodeClients;
+    }
+
+    @Override
+    public void onClose(final Runnable action)
+    {
+        onClose = action;
     }
 
     @Override

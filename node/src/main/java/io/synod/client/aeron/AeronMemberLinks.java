@@ -58,10 +58,15 @@ public final class AeronMemberLinks implements MemberLinks
         int i = 0;
         for (int member = MemberSet.first(all); member != MemberSet.NOBODY; member = MemberSet.next(all, member))
         {
-            outboxes[member] = new RequestEncoder(identity, member, connectionId, shared.link(member));
+            outboxes[member] = new RequestEncoder(identity, member, connectionId, link(member));
             ids[i++] = member;
         }
         memberIds = ids;
+    }
+
+    private SharedLink link(final int memberId)
+    {
+        return route == null ? shared.link(memberId) : shared.namedLink(memberId);
     }
 
     void settle()
@@ -120,25 +125,31 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public boolean isUp(final int memberId)
     {
-        return !isNew && shared.link(memberId).isConnected();
+        return !isNew && link(memberId).isConnected();
     }
 
     @Override
     public int maxWholeLength(final int memberId)
     {
-        return shared.link(memberId).maxWholeLength();
+        return link(memberId).maxWholeLength();
     }
 
     @Override
     public boolean isDelivered(final int memberId)
     {
-        return shared.link(memberId).isDelivered();
+        return link(memberId).isDelivered();
     }
 
     @Override
     public int sharers()
     {
         return shared.connectionCount();
+    }
+
+    @Override
+    public int creditWindow()
+    {
+        return route == null ? 0 : shared.creditWindow();
     }
 
     @Override

@@ -5,12 +5,14 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
+import io.synod.client.SubscriberCore;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.FrameTaker;
@@ -39,6 +41,9 @@ public final class ClientConnection implements AutoCloseable
     /** What has no room stays in its stream, and the member waits. */
     private static final int MAX_COMMANDS_LENGTH = 256 << 10;
 
+    /** Credit keeps an inbox far below this. What exceeds it is lost, and the subscription asks again. */
+    private static final int MAX_SHARED_COMMANDS_LENGTH = 4 * SharedCommands.MAX_WINDOW;
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final SharedChannels shared;
@@ -56,6 +61,9 @@ public final class ClientConnection implements AutoCloseable
     private CommandsInbox commandsInbox;
     private long openings;
     private boolean isCarried;
+    private volatile boolean sharesCommands;
+    /** The thread that waits for shared commands; null if there is none. */
+    private volatile Thread waiter;
     /** The application polls again by this time, or has last polled then. Read by the caretaker. */
     private final AtomicLong attendedNs = new AtomicLong(System.nanoTime());
     /** Null until the first blocking poll. */
@@ -112,6 +120,40 @@ public final class ClientConnection implements AutoCloseable
             shared.openCommands(this);
         }
         renew();
+    }
+
+    /** Sets the inbox of a subscription. Those to named logs share a stream, and leave most work to others. */
+    void subscribe(final SubscriberCore core)
+    {
+        sharesCommands = route != null;
+        isCarried = sharesCommands;
+        hear(core, core);
+    }
+
+    boolean sharesCommands()
+    {
+        return sharesCommands;
+    }
+
+    /** Does the shared work if it is overdue, so that a subscription does not wait for another thread to wake up. */
+    int help(final long nowNs)
+    {
+        return shared.workForSubscriber(this, nowNs);
+    }
+
+    /** Sends what a carried connection has offered, or wakes a thread that does. */
+    void flush()
+    {
+        if (shared.isDrivenByPolls() && (shared.isWorking() || shared.work(this) == 0))
+        {
+            shared.pollers().wakeAll();
+        }
+    }
+
+    /** Sets the thread that shared commands unpark; null for none. */
+    void unparkOnArrival(final Thread thread)
+    {
+        waiter = thread;
     }
 
     /** Uses the present connection id and channels. */
@@ -336,6 +378,7 @@ public final class ClientConnection implements AutoCloseable
     private synchronized void endSleeps()
     {
         isClosed = true;
+        LockSupport.unpark(waiter);
         if (sleeper != null)
         {
             shared.pollers().remove(sleeper);
@@ -375,6 +418,15 @@ public final class ClientConnection implements AutoCloseable
         answers.add(buffer, offset, length);
     }
 
+    /** Takes a frame of the shared stream of commands. */
+    void onSharedCommands(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (sharesCommands && commands != null && commands.add(buffer, offset, length))
+        {
+            LockSupport.unpark(waiter);
+        }
+    }
+
     /**
      * The channels were opened again. Members know the old ones under the old id, so this connection needs a new one.
      */
@@ -395,11 +447,15 @@ public final class ClientConnection implements AutoCloseable
     {
         if (commands == null)
         {
-            final FrameInbox inbox = new FrameInbox(MAX_COMMANDS_LENGTH);
+            final FrameInbox inbox = new FrameInbox(sharesCommands ? MAX_SHARED_COMMANDS_LENGTH : MAX_COMMANDS_LENGTH);
             commandsReceiver = inbox::add;
             commands = inbox;
         }
-        if (channels.isOpen())
+        if (channels.isOpen() && sharesCommands)
+        {
+            commandsStreamId = shared.sharedCommands().open(channels);
+        }
+        else if (channels.isOpen())
         {
             commandsStream = channels.openCommands();
             commandsStreamId = commandsStream.streamId();

@@ -40,6 +40,10 @@ final class OpenChannels
     private final PollingThreads threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
+    /** Those for named logs are opened with the first connection to one. */
+    private final SharedLink[] namedLinks = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
+    private boolean areNamedWanted;
+    private boolean areNamedOpen;
     /** Both null while it is closed. */
     private TransportDriver driver;
     private ClientChannels channels;
@@ -53,6 +57,7 @@ final class OpenChannels
         for (int i = 0; i < links.length; i++)
         {
             links[i] = new SharedLink(sending, threads);
+            namedLinks[i] = new SharedLink(sending, threads);
         }
     }
 
@@ -121,10 +126,12 @@ final class OpenChannels
         sending.lock();
         try
         {
-            for (final SharedLink link : links)
+            for (int i = 0; i < links.length; i++)
             {
-                link.use(null, null);
+                links[i].use(null, null);
+                namedLinks[i].use(null, null);
             }
+            areNamedOpen = false;
             CloseHelper.closeAll(openChannels, openDriver);
         }
         finally
@@ -173,6 +180,10 @@ final class OpenChannels
         try
         {
             final int more = driver.workForClient();
+            if (areNamedWanted && !areNamedOpen)
+            {
+                openNamedLinks(members);
+            }
             channels.advance();
             tellStates(members.members());
             return workCount + more;
@@ -183,11 +194,28 @@ final class OpenChannels
         }
     }
 
+    /** The next {@link #work} begins to open the links for named logs. */
+    void wantNamedLinks()
+    {
+        areNamedWanted = true;
+    }
+
+    private void openNamedLinks(final MemberAddresses members)
+    {
+        members.forEach(member -> namedLinks[member.memberId()].use(
+            channels.namedLink(member.memberId()), channels.promptLink(member.memberId())));
+        areNamedOpen = true;
+    }
+
     private void tellStates(final long members)
     {
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
             links[id].tell(channels.isConnected(id) ? channels.maxWholeLength(id) : 0);
+            if (areNamedOpen)
+            {
+                namedLinks[id].tell(channels.namedWholeLength(id));
+            }
             final String channel = channels.responseChannel(id);
             if (!Objects.equals(channel, links[id].responseChannel()))
             {
@@ -211,9 +239,25 @@ final class OpenChannels
         return count;
     }
 
+    /** Takes and returns the number of fragments read from the shared stream of commands. */
+    int onCommands(final int count)
+    {
+        if (count >= MANY_FRAGMENTS)
+        {
+            threads.onRequest();
+        }
+        return count;
+    }
+
     SharedLink link(final int memberId)
     {
         return links[memberId];
+    }
+
+    /** As {@link #link}, for named logs. Only {@link #link} knows the response channel. */
+    SharedLink namedLink(final int memberId)
+    {
+        return namedLinks[memberId];
     }
 
     /** The stream on which all members answer. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
@@ -11,6 +13,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
+import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
@@ -37,12 +40,23 @@ public final class RemoteSubscription extends WaitingSubscription
     /** How often a poll that follows a pause refills the inbox, to use up its limit. */
     private static final int MAX_REFILLS = 256;
 
+    /** The timers of an idle subscription to a named log are checked no more often than this. */
+    private static final long IDLE_STEP_NS = 10_000_000L;
+
     private final ClientConnection connection;
     private final SubscriberCore core;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final Consumer<Handle> onClose;
     private long napNs = FIRST_NAP_NS;
     private boolean wasTended;
+
+    // Only for named logs.
+
+    private final List<Subscription> alone = List.of(this);
+    private long steppedNs;
+    /** Whether the last step has left something for a poll to report. */
+    private volatile boolean hasNews;
+    private volatile boolean isServed;
 
     /**
      * Opens a subscription.
@@ -63,7 +77,7 @@ public final class RemoteSubscription extends WaitingSubscription
         final int preferred = memberIds.length == 0 ? Members.NOBODY :
             memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
-        connection.hear(core, core);
+        connection.subscribe(core);
         connection.tendWith(this::tend);
     }
 
@@ -116,16 +130,53 @@ public final class RemoteSubscription extends WaitingSubscription
 
     private int step(final long nowNs, final int limit)
     {
+        return connection.sharesCommands() ? stepShared(nowNs, limit) : stepAlone(nowNs, limit);
+    }
+
+    /** Costs little without new frames, because one thread may poll hundreds of subscriptions. */
+    private int stepShared(final long nowNs, final int limit)
+    {
+        connection.help(nowNs);
+        if (isServed && !hasNews && nowNs - steppedNs < IDLE_STEP_NS && !connection.hasNewCommands())
+        {
+            return 0;
+        }
+        steppedNs = nowNs;
+        core.onTime(nowNs, limit);
+        // True while the handler runs, because it may throw and leave frames in the inbox.
+        hasNews = true;
+        final int received = connection.work() + connection.pollReplies() + connection.pollCommands();
+        final int sent = core.work();
+        if (sent > 0)
+        {
+            connection.flush();
+        }
+        hasNews = connection.holdsCommands() || core.isTruncated() || core.isReplaced();
+        if (isServed != core.isServed())
+        {
+            isServed = core.isServed();
+        }
+        watchWait(nowNs);
+        return received + sent;
+    }
+
+    private int stepAlone(final long nowNs, final int limit)
+    {
         core.onTime(nowNs, limit);
         final int received = connection.work() + connection.pollReplies();
         // An idle thread is woken for every heartbeat, which needs no second step.
         final boolean isHeartbeat = napNs == IDLE_NAP_NS && received <= HEARTBEAT_WORK;
         final int workCount = (isHeartbeat ? 0 : received) + connection.pollCommands() + core.work();
+        watchWait(nowNs);
+        return workCount;
+    }
+
+    private void watchWait(final long nowNs)
+    {
         if (connection.waits().isDue(nowNs))
         {
             connection.waits().update(nowNs, "a subscription", obstacle(), core.members());
         }
-        return workCount;
     }
 
     /** Delivers what else has arrived during a pause, because the next poll may be far away. */
@@ -146,7 +197,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
         try
         {
-            wasTended = true;
+            wasTended = !connection.sharesCommands();
             return step(clock.nanoTime(), 0);
         }
         finally
@@ -155,9 +206,56 @@ public final class RemoteSubscription extends WaitingSubscription
         }
     }
 
+    /**
+     * Parks until one of several subscriptions to named logs may have something to report. Returns early for their
+     * timers, on an interrupt, and when the thread is unparked. The caller then polls all of them. Other kinds of
+     * subscriptions do not wake the thread, so they limit the wait to a millisecond.
+     */
+    public static void awaitAny(final List<? extends Subscription> all, final long maxNs)
+    {
+        final long nowNs = System.nanoTime();
+        long waitNs = Math.min(maxNs, IDLE_NAP_NS);
+        for (int i = 0; i < all.size(); i++)
+        {
+            waitNs = Math.min(waitNs,
+                all.get(i) instanceof RemoteSubscription remote ? remote.beginWait(nowNs) : FIRST_NAP_NS);
+        }
+        LockSupport.parkNanos(all, waitNs);
+        for (int i = 0; i < all.size(); i++)
+        {
+            if (all.get(i) instanceof RemoteSubscription remote)
+            {
+                remote.connection.unparkOnArrival(null);
+            }
+        }
+    }
+
+    /** Returns how long the thread may park. */
+    private long beginWait(final long nowNs)
+    {
+        if (!connection.sharesCommands())
+        {
+            return FIRST_NAP_NS;
+        }
+        connection.unparkOnArrival(Thread.currentThread());
+        // In this order: the caretaker sets hasNews before it takes the new commands.
+        if (connection.hasNewCommands() || hasNews || connection.hasFailed() || isClosed())
+        {
+            return 0;
+        }
+        final long waitNs = isServed ? IDLE_NAP_NS : SHORT_NAP_NS / 2;
+        connection.attendUntil(nowNs + waitNs);
+        return waitNs;
+    }
+
     @Override
     public void await(final long maxNs)
     {
+        if (connection.sharesCommands())
+        {
+            awaitAny(alone, maxNs);
+            return;
+        }
         final long startNs = clock.nanoTime();
         final Sleeper sleeper = connection.beginWait();
         try

@@ -37,6 +37,8 @@ import io.synod.transport.client.RequestEncoder;
 public final class SharedChannels
 {
     private static final int FRAGMENT_LIMIT = 64;
+    /** Longer than a thread takes to poll hundreds of idle subscriptions. */
+    private static final long SUBSCRIBER_INTERVAL_NS = 30_000L;
 
     private final TransportConfig config;
     private final ClientIdentity identity;
@@ -52,11 +54,14 @@ public final class SharedChannels
     private final OpenChannels channels;
     private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
     private final Subscribers subscribers = new Subscribers();
+    private final SharedCommands sharedCommands = new SharedCommands(connections::get);
     private boolean isFollowing = true;
 
     // Read by all connections.
     private volatile MemberAddresses members;
     private volatile int connectionCount;
+    /** When a subscription to a named log last did the shared work. */
+    private volatile long subscriberWorkedNs = System.nanoTime();
     private volatile Runnable nodeSearch = () -> {};
     /** How often the channels were opened. Written after everything that connections must know of them. */
     private volatile long openings;
@@ -157,6 +162,10 @@ public final class SharedChannels
             {
                 open();
             }
+            if (route != null)
+            {
+                channels.wantNamedLinks();
+            }
             final ClientConnection connection = new ClientConnection(this, identity, route);
             connections.put(connection.connectionId(), connection);
             connectionCount = connections.size();
@@ -204,6 +213,7 @@ public final class SharedChannels
     private void closeAll()
     {
         connections.values().forEach(ClientConnection::closeCommands);
+        sharedCommands.close();
         channels.close();
     }
 
@@ -254,6 +264,17 @@ public final class SharedChannels
         }
     }
 
+    /** As {@link #work}, unless another subscription to a named log has just done it. */
+    int workForSubscriber(final ClientConnection connection, final long nowNs)
+    {
+        if (nowNs - subscriberWorkedNs < SUBSCRIBER_INTERVAL_NS)
+        {
+            return 0;
+        }
+        subscriberWorkedNs = nowNs;
+        return work(connection);
+    }
+
     /** Connects to the new members, too. */
     private void followNews()
     {
@@ -299,8 +320,14 @@ public final class SharedChannels
     private int step(final ClientConnection connection)
     {
         final int moved = runTransport();
-        return moved + channels.pollReplies(answers, FRAGMENT_LIMIT) + subscribers.receive(connection, FRAGMENT_LIMIT) +
+        return moved + channels.pollReplies(answers, FRAGMENT_LIMIT) + receiveShared() +
+            subscribers.receive(connection, FRAGMENT_LIMIT) +
             (moved > 0 ? subscribers.receiveForWaiting(FRAGMENT_LIMIT) : 0);
+    }
+
+    private int receiveShared()
+    {
+        return channels.onCommands(sharedCommands.receive(FRAGMENT_LIMIT));
     }
 
     /** A failure that an interrupt has caused may have lost a stream, so all are opened again. */
@@ -336,7 +363,14 @@ public final class SharedChannels
         boolean isOpen = false;
         try
         {
-            subscribers.add(connection);
+            if (connection.sharesCommands())
+            {
+                sharedCommands.count(1);
+            }
+            else
+            {
+                subscribers.add(connection);
+            }
             if (!tryOpen(connection))
             {
                 // The media driver has dropped this client while nobody polled.
@@ -375,7 +409,10 @@ public final class SharedChannels
         working.lock();
         try
         {
-            connections.remove(connection.connectionId());
+            if (connections.remove(connection.connectionId()) != null && connection.sharesCommands())
+            {
+                sharedCommands.count(-1);
+            }
             subscribers.remove(connection);
             connectionCount = connections.size();
             if (!connections.isEmpty())
@@ -458,6 +495,22 @@ public final class SharedChannels
     SharedLink link(final int memberId)
     {
         return channels.link(memberId);
+    }
+
+    SharedLink namedLink(final int memberId)
+    {
+        return channels.namedLink(memberId);
+    }
+
+    int creditWindow()
+    {
+        return sharedCommands.window();
+    }
+
+    /** For the thread that works for all connections. */
+    SharedCommands sharedCommands()
+    {
+        return sharedCommands;
     }
 
     MemberAddresses members()

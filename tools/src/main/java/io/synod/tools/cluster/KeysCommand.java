@@ -65,11 +65,18 @@ public final class KeysCommand extends CommandGroup
             paramLabel = "PREFIX",
             description = "Limits the client to store keys with this prefix. It cannot use the log directly.")
         final String prefix,
+        @Option(
+            names = "--logs",
+            paramLabel = "PREFIX",
+            description = "Applies the rights to the named logs with this prefix, instead of the default log. " +
+                "'*' applies them to all logs, including the default log.")
+        final String logs,
         @Parameters(
             index = "1", paramLabel = "FILE", description = "File to create, with mode 600.") final Path file)
     {
         final Party party = Party.client(name, Party.Right.parse(rights), prefix);
-        return write(file, "give it only to " + name, KeyFile.read(cluster).forClient(party));
+        return write(file, "give it only to " + name,
+            KeyFile.read(cluster).forClient(logs == null ? party : party.withLogs(logs)));
     }
 
     /** Shows what people may know of a file. */

@@ -32,6 +32,9 @@ public final class ClientChannels implements AutoCloseable
     private static final int MAX_PROMPT_TERM_LENGTH = 512 << 10;
 
     private final ElasticStream[] streams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
+    /** Opened on demand. */
+    private final ElasticStream[] namedStreams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
+    private final TransportConfig config;
     private final OutgoingStream[] promptStreams = new OutgoingStream[Ballot.MAX_MEMBER_ID + 1];
     private final LinkSink[] promptLinks = new LinkSink[Ballot.MAX_MEMBER_ID + 1];
     private final int[] memberIds;
@@ -107,6 +110,7 @@ public final class ClientChannels implements AutoCloseable
         final int... ipcMemberIds)
     {
         this.responseHost = responseHost;
+        this.config = config;
         this.driver = driver;
         this.names = names;
         this.addresses = addresses;
@@ -168,12 +172,17 @@ public final class ClientChannels implements AutoCloseable
     private void addStreams(final HostNames names, final TransportConfig config, final MemberAddress member)
     {
         final int id = member.memberId();
-        final int termLength = Channels.shortTermLength(config.requestTermLength(), config);
-        streams[id] = new ElasticStream(newStream(names, member, target(config, member, termLength)),
-            aeron.context().nanoClock(), config.requestTermLength());
+        streams[id] = newElasticStream(member);
         promptStreams[id] = newStream(names, member, Channels.whole(
             target(config, member, Math.min(config.requestTermLength(), MAX_PROMPT_TERM_LENGTH))));
         promptLinks[id] = promptStreams[id]::offer;
+    }
+
+    private ElasticStream newElasticStream(final MemberAddress member)
+    {
+        final int termLength = Channels.shortTermLength(config.requestTermLength(), config);
+        return new ElasticStream(newStream(names, member, target(config, member, termLength)),
+            aeron.context().nanoClock(), config.requestTermLength());
     }
 
     private StreamTarget target(final TransportConfig config, final MemberAddress member, final int termLength)
@@ -212,6 +221,27 @@ public final class ClientChannels implements AutoCloseable
     {
         stream(memberId);
         return streams[memberId];
+    }
+
+    /**
+     * The sink for commands to named logs, which do not wait behind those to log 0. The first call begins to open the
+     * stream, and must be made by the thread of the driver.
+     */
+    public LinkSink namedLink(final int memberId)
+    {
+        stream(memberId);
+        if (namedStreams[memberId] == null)
+        {
+            namedStreams[memberId] = newElasticStream(addresses.address(memberId));
+        }
+        return namedStreams[memberId];
+    }
+
+    /** As {@link #maxWholeLength}, for an open {@link #namedLink}; 0 while the member does not receive it. */
+    public int namedWholeLength(final int memberId)
+    {
+        final OutgoingStream stream = namedStreams[memberId].current();
+        return stream.isConnected() && promptStreams[memberId].isConnected() ? stream.maxWholeLength() : 0;
     }
 
     /** The sink for all other requests to a member, which do not wait behind commands. Always the same object. */
@@ -289,6 +319,10 @@ public final class ClientChannels implements AutoCloseable
         for (final int id : memberIds)
         {
             streams[id].advance();
+            if (namedStreams[id] != null)
+            {
+                namedStreams[id].advance();
+            }
             final OutgoingStream prompt = promptStreams[id];
             prompt.advance();
             if (routes != null && !isIpc(id) && !routes.path(id).isDirect())
@@ -316,6 +350,7 @@ public final class ClientChannels implements AutoCloseable
     {
         CloseHelper.close(routes);
         CloseHelper.closeAll(streams);
+        CloseHelper.closeAll(namedStreams);
         CloseHelper.closeAll(promptStreams);
         answers.close();
     }

@@ -21,6 +21,7 @@ import io.synod.codecs.client.CloseSessionDecoder;
 import io.synod.codecs.client.ClusterMembersDecoder;
 import io.synod.codecs.client.CommandsDecoder;
 import io.synod.codecs.client.ConnectDecoder;
+import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.DisconnectDecoder;
 import io.synod.codecs.client.ExpectedDecoder;
 import io.synod.codecs.client.FeedStateDecoder;
@@ -59,6 +60,7 @@ final class ClientFormats
         .with(CloseSessionDecoder.TEMPLATE_ID, CloseSessionDecoder.BLOCK_LENGTH)
         .with(SubscribeDecoder.TEMPLATE_ID, SubscribeDecoder.BLOCK_LENGTH)
         .with(UnsubscribeDecoder.TEMPLATE_ID, UnsubscribeDecoder.BLOCK_LENGTH)
+        .with(CreditDecoder.TEMPLATE_ID, CreditDecoder.BLOCK_LENGTH)
         .with(AskStatusDecoder.TEMPLATE_ID, AskStatusDecoder.BLOCK_LENGTH)
         .withBody(AppendBatchDecoder.TEMPLATE_ID, AppendBatchDecoder.BLOCK_LENGTH)
         .withBody(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.BLOCK_LENGTH)

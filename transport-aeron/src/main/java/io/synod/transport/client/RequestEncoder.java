@@ -20,6 +20,7 @@ import io.synod.codecs.client.AssignSubscriptionEncoder;
 import io.synod.codecs.client.ChangeMemberEncoder;
 import io.synod.codecs.client.CloseSessionEncoder;
 import io.synod.codecs.client.ConnectEncoder;
+import io.synod.codecs.client.CreditEncoder;
 import io.synod.codecs.client.DisconnectEncoder;
 import io.synod.codecs.client.KeepAliveEncoder;
 import io.synod.codecs.client.OpenSessionEncoder;
@@ -51,6 +52,7 @@ public final class RequestEncoder implements RequestOutbox
     private final AskMachineEncoder askMachine = new AskMachineEncoder();
     private final SubscribeEncoder subscribe = new SubscribeEncoder();
     private final UnsubscribeEncoder unsubscribe = new UnsubscribeEncoder();
+    private final CreditEncoder credit = new CreditEncoder();
     private final AskStatusEncoder askStatus = new AskStatusEncoder();
     private final TakeSnapshotEncoder takeSnapshot = new TakeSnapshotEncoder();
     private final ChangeMemberEncoder changeMember = new ChangeMemberEncoder();
@@ -184,6 +186,15 @@ public final class RequestEncoder implements RequestOutbox
         unsubscribe.wrap(buffer, ClientHead.BLOCK)
             .subscriptionId(subscriptionId);
         return head.send(UnsubscribeEncoder.TEMPLATE_ID, UnsubscribeEncoder.BLOCK_LENGTH, unsubscribe.limit());
+    }
+
+    @Override
+    public boolean sendCredit(final long subscriptionId, final long byteLimit)
+    {
+        credit.wrap(buffer, ClientHead.BLOCK)
+            .subscriptionId(subscriptionId)
+            .byteLimit(byteLimit);
+        return head.send(CreditEncoder.TEMPLATE_ID, CreditEncoder.BLOCK_LENGTH, credit.limit());
     }
 
     @Override

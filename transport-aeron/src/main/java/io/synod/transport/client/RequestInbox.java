@@ -42,6 +42,11 @@ public interface RequestInbox
 
     void onUnsubscribe(long connectionId, long subscriptionId);
 
+    default void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        // Only named logs count credit.
+    }
+
     void onAskStatus(long connectionId, long nonce);
 
     void onTakeSnapshot(long connectionId, long nonce);

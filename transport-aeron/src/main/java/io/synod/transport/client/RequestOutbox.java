@@ -54,6 +54,12 @@ public interface RequestOutbox
     /** Ends a subscription. */
     boolean sendUnsubscribe(long subscriptionId);
 
+    /** Raises the limit of a subscription to a named log: see {@link SubscriptionCredit}. */
+    default boolean sendCredit(final long subscriptionId, final long byteLimit)
+    {
+        return true;
+    }
+
     /** Asks for the status of the member. */
     boolean sendAskStatus(long nonce);
 

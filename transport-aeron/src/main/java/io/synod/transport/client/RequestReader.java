@@ -13,6 +13,7 @@ import io.synod.codecs.client.AssignSubscriptionDecoder;
 import io.synod.codecs.client.ChangeMemberDecoder;
 import io.synod.codecs.client.CloseSessionDecoder;
 import io.synod.codecs.client.ConnectDecoder;
+import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.DisconnectDecoder;
 import io.synod.codecs.client.KeepAliveDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
@@ -40,6 +41,7 @@ final class RequestReader
     private final AskMachineDecoder askMachine = new AskMachineDecoder();
     private final SubscribeDecoder subscribe = new SubscribeDecoder();
     private final UnsubscribeDecoder unsubscribe = new UnsubscribeDecoder();
+    private final CreditDecoder credit = new CreditDecoder();
     private final AskStatusDecoder askStatus = new AskStatusDecoder();
     private final TakeSnapshotDecoder takeSnapshot = new TakeSnapshotDecoder();
     private final ChangeMemberDecoder changeMember = new ChangeMemberDecoder();
@@ -70,6 +72,7 @@ final class RequestReader
             case AskMachineDecoder.TEMPLATE_ID -> onAskMachine(buffer, offset, layout, connectionId);
             case SubscribeDecoder.TEMPLATE_ID -> onSubscribe(buffer, block, layout, connectionId);
             case UnsubscribeDecoder.TEMPLATE_ID -> onUnsubscribe(buffer, block, layout, connectionId);
+            case CreditDecoder.TEMPLATE_ID -> onCredit(buffer, block, layout, connectionId);
             case AskStatusDecoder.TEMPLATE_ID -> onAskStatus(buffer, block, layout, connectionId);
             case AskBackupDecoder.TEMPLATE_ID -> onAskBackup(buffer, block, layout, connectionId);
             case TakeSnapshotDecoder.TEMPLATE_ID -> onTakeSnapshot(buffer, block, layout, connectionId);
@@ -223,6 +226,22 @@ final class RequestReader
             return FrameError.SUBSCRIPTION;
         }
         inbox.onUnsubscribe(connectionId, subscriptionId);
+        return FrameError.NONE;
+    }
+
+    private FrameError onCredit(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    {
+        credit.wrap(buffer, block, layout.blockLength(), layout.version());
+        if (!ClientRules.isId(credit.subscriptionId()))
+        {
+            return FrameError.SUBSCRIPTION;
+        }
+        if (credit.byteLimit() < 0)
+        {
+            return FrameError.RANGE;
+        }
+        inbox.onCredit(connectionId, credit.subscriptionId(), credit.byteLimit());
         return FrameError.NONE;
     }
 

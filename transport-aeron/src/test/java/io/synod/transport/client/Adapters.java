@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.client.CreditDecoder;
 import io.synod.transport.FrameError;
 
 /** Both sides of a link as one: a frame goes to the adapter of the stream that its template id flows on. */
@@ -34,7 +35,7 @@ final class Adapters
             final long accepted = commands.count(FrameError.NONE);
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;
         }
-        if (templateId >= FIRST_ANSWER)
+        if (templateId >= FIRST_ANSWER && templateId != CreditDecoder.TEMPLATE_ID)
         {
             return answers.onFrame(buffer, offset, length);
         }

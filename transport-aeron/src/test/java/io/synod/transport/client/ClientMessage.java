@@ -26,6 +26,7 @@ enum ClientMessage
     ASK_ANSWERS,
     ASK_MACHINE,
     SUBSCRIBE,
+    CREDIT,
     UNSUBSCRIBE,
     ASK_STATUS,
     TAKE_SNAPSHOT,
@@ -97,6 +98,7 @@ enum ClientMessage
             case ASK_ANSWERS -> to.requests().sendAskAnswers(SESSION, 43);
             case ASK_MACHINE -> to.requests().sendAskMachine(NONCE, -1, new UnsafeBuffer(BYTES), 2, 5);
             case SUBSCRIBE -> to.requests().sendSubscribe(3, 1001);
+            case CREDIT -> to.requests().sendCredit(3, 1 << 20);
             case UNSUBSCRIBE -> to.requests().sendUnsubscribe(3);
             case ASK_STATUS -> to.requests().sendAskStatus(-NONCE);
             case SAVE_POSITION -> to.requests().sendSavePosition(NONCE, "billing", 1003);

@@ -194,6 +194,8 @@ class ClientRefusalTest
             request(FrameError.REQUEST_ID, "appends past the last", to -> to.sendAppend(SESSION, ABOVE, NOTHING, 0, 0)),
             withInt(FrameError.MALFORMED_BODY, "a command longer than its batch", ClientMessage.APPEND_BATCH, 73, 4),
             request(FrameError.SUBSCRIPTION, "subscribes none", to -> to.sendSubscribe(0, 1)),
+            request(FrameError.SUBSCRIPTION, "credit for none", to -> to.sendCredit(0, 1)),
+            request(FrameError.RANGE, "negative credit", to -> to.sendCredit(1, -1)),
             request(FrameError.SUBSCRIPTION, "unsubscribes none", to -> to.sendUnsubscribe(-1)),
             request(FrameError.SUBSCRIPTION, "a backup without id", to -> to.sendAskBackup(0, 1, 1 << 20)),
             request(FrameError.SLOT, "a backup up to below none", to -> to.sendAskBackup(1, -1, 1 << 20)),

@@ -147,6 +147,14 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        from(connectionId);
+        isId(subscriptionId);
+        that(byteLimit >= 0);
+    }
+
+    @Override
     public void onUnsubscribe(final long connectionId, final long subscriptionId)
     {
         from(connectionId);

@@ -4,7 +4,9 @@ package io.synod.transport.keys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +79,40 @@ final class KeyFileTest
             assertThrows(ConfigException.class, () -> Party.client("a", EnumSet.of(Right.READ), wrong));
         }
         assertThrows(ConfigException.class, () -> Party.client("a", EnumSet.allOf(Right.class), "a/"));
+    }
+
+    @Test
+    void aPrefixOfLogNamesIsPartOfTheKey()
+    {
+        final String longest = "p".repeat(56);
+        final Party plain = Party.client("c".repeat(40), EnumSet.allOf(Right.class));
+        final Party limited = plain.withLogs(longest);
+        KeyFile.write(file("limited.keys"), cluster.forClient(limited));
+
+        assertEquals(limited, KeyFile.read(file("limited.keys")).party());
+        assertEquals(limited, Party.decode(limited.encode()));
+        assertTrue(limited.encode().length < Byte.MAX_VALUE, "its length is a byte");
+        final int secret = cluster.secretId(0);
+        assertEquals(3, Stream.of(plain, limited, plain.withLogs(Party.ALL_LOGS))
+            .map(party -> Arrays.toString(cluster.keyOf(secret, party))).distinct().count());
+        for (final String wrong : new String[]{"", longest + "p", "a b", "a*", "/a", "a,read", "\u00e4"})
+        {
+            assertThrows(ConfigException.class, () -> plain.withLogs(wrong), wrong);
+        }
+        assertThrows(ConfigException.class, () -> Party.client("a", EnumSet.of(Right.READ), "k/").withLogs("a/"));
+    }
+
+    /** Released versions issued credentials with any such prefix of keys. */
+    @Test
+    void aPrefixOfKeysNeverReachesANamedLog()
+    {
+        for (final String prefix : new String[]{"", "*", "logs=*", ",logs=*"})
+        {
+            final Party party = Party.client("billing", EnumSet.of(Right.READ), prefix);
+
+            assertEquals(party, Party.decode(party.encode()));
+            assertEquals("", Party.decode(party.encode()).logs());
+        }
     }
 
     @Test

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.function.LongFunction;
+
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+import io.synod.transport.aeron.CommandsStream;
+import io.synod.transport.aeron.FrameTaker;
+import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.SubscriptionCredit;
+
+/**
+ * The one stream on which members send commands to all subscriptions of this process to named logs. Each frame moves to
+ * its connection's inbox at once, so that a slow subscriber delays no other; credit bounds each inbox. For the thread
+ * that works for all connections.
+ */
+final class SharedCommands
+{
+    static final int MAX_WINDOW = 1 << 20;
+
+    /** What the windows of all subscriptions have together, unless there are more than 512. */
+    private static final int ALL_WINDOWS = 16 << 20;
+    /** A poll reads the stream of one member. */
+    private static final int MAX_POLLS = 16;
+
+    private final LongFunction<ClientConnection> connections;
+    private final FrameTaker taker = this::onFrame;
+    /** Null until the first subscription, and while the channels are closed. */
+    private CommandsStream stream;
+    private int subscriptions;
+    private volatile int window = MAX_WINDOW;
+
+    /** Takes what finds a connection by its id, or returns null. */
+    SharedCommands(final LongFunction<ClientConnection> connections)
+    {
+        this.connections = connections;
+    }
+
+    /** Counts the subscriptions: 1 for a new one, -1 for one that is closed. */
+    void count(final int change)
+    {
+        subscriptions += change;
+        window = Math.max(SubscriptionCredit.INITIAL, Math.min(MAX_WINDOW, ALL_WINDOWS / Math.max(1, subscriptions)));
+    }
+
+    /** The credit that each subscription gives its member. Any thread may call this. */
+    int window()
+    {
+        return window;
+    }
+
+    /** Opens the stream unless it is open, and returns its id. */
+    int open(final OpenChannels channels)
+    {
+        if (stream == null)
+        {
+            stream = channels.openCommands();
+        }
+        return stream.streamId();
+    }
+
+    int receive(final int fragmentLimit)
+    {
+        int received = 0;
+        for (int i = 0; stream != null && i < MAX_POLLS; i++)
+        {
+            final int count = stream.poll(taker, fragmentLimit);
+            if (count == 0)
+            {
+                break;
+            }
+            received += count;
+        }
+        return received;
+    }
+
+    private boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final ClientConnection connection = connections.apply(ReplyAdapter.connectionId(buffer, offset, length));
+        if (connection != null)
+        {
+            connection.onSharedCommands(buffer, offset, length);
+        }
+        return true;
+    }
+
+    void close()
+    {
+        final CommandsStream open = stream;
+        stream = null;
+        CloseHelper.close(open);
+    }
+}

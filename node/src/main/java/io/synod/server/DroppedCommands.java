@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.server;
+
+/**
+ * The commands of one connection that a named log had no capacity for. Log 0 leaves such commands in their stream. A
+ * named log shares that stream with other logs, so it drops them, and asks for them again when it may have capacity.
+ */
+final class DroppedCommands
+{
+    private static final long FIRST_DELAY_NS = 1_000_000L;
+    private static final long MAX_DELAY_NS = 256_000_000L;
+    /** The client may have got an earlier leader's acknowledgement, and then never resends the first one. */
+    private static final long PATIENCE_NS = 500_000_000L;
+
+    /** The id of the first one; 0 if there are none. */
+    private long first;
+    private boolean wasAskedFor;
+    private long decidedThrough;
+    private long sinceNs;
+    private long delayNs;
+
+    /** A command was dropped. Those after it are dropped too, because a session has no gaps. */
+    void begin(final long requestId, final long presentDecidedThrough, final long nowNs)
+    {
+        first = requestId;
+        wasAskedFor = false;
+        decidedThrough = presentDecidedThrough;
+        sinceNs = nowNs;
+        delayNs = Math.min(Math.max(FIRST_DELAY_NS, 2 * delayNs), MAX_DELAY_NS);
+    }
+
+    /** Whether a command that has arrived follows a dropped one, and must be dropped without a response. */
+    boolean drops(final long requestId, final long nowNs)
+    {
+        if (first == 0 || requestId < first)
+        {
+            return false;
+        }
+        if (requestId == first || wasAskedFor && nowNs - sinceNs >= PATIENCE_NS)
+        {
+            first = 0;
+        }
+        return first != 0;
+    }
+
+    /** A new command was taken, or the session or the leader has changed. */
+    void clear()
+    {
+        first = 0;
+        delayNs = 0;
+    }
+
+    /** Whether the client has yet to be asked for them. */
+    boolean isPending()
+    {
+        return first != 0 && !wasAskedFor;
+    }
+
+    /** Asks for them once a decision has freed some of the window, or after a delay for any other obstacle. */
+    int askIfDue(final Connection connection, final long presentDecidedThrough, final long nowNs)
+    {
+        final boolean isDue = presentDecidedThrough != decidedThrough || nowNs - sinceNs >= delayNs;
+        if (!isDue || !connection.answers.sendExpected(connection.sessionId, first))
+        {
+            return 0;
+        }
+        wasAskedFor = true;
+        sinceNs = nowNs;
+        return 1;
+    }
+}

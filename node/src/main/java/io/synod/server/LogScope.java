@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.server;
+
+import io.synod.Caller;
+import io.synod.transport.keys.Party;
+import io.synod.transport.keys.Party.Right;
+
+/** Which log a {@link RightsCheck} guards, and what a client's credentials allow there. */
+public final class LogScope
+{
+    /** Log 0. Every client may connect to it and ask for its status, because it holds the list of nodes. */
+    public static final LogScope DEFAULT = new LogScope("");
+
+    /**
+     * Every client of named logs may send queries and commands to the catalog, whose state machine checks its rights
+     * and its prefix of log names. Only clients that reach all logs may read or administer the catalog's log itself.
+     */
+    public static final LogScope CATALOG = new LogScope("");
+
+    private final String name;
+
+    private LogScope(final String name)
+    {
+        this.name = name;
+    }
+
+    /** Any named log except the catalog. */
+    public static LogScope named(final String name)
+    {
+        return new LogScope(name);
+    }
+
+    /** Whether a client may connect. */
+    boolean admits(final Party party)
+    {
+        return this == DEFAULT || (this == CATALOG ? !party.logs().isEmpty() : party.reaches(name));
+    }
+
+    /** Whether a client that is admitted may send commands, send queries, or administer. */
+    boolean allows(final Party party, final Right right)
+    {
+        return this == CATALOG && right != Right.ADMINISTER || hasFull(party, right);
+    }
+
+    /** Whether a client that is admitted may see everything that is stored. */
+    public boolean mayReadLog(final Party party)
+    {
+        return hasFull(party, Right.READ) && party.prefix().isEmpty();
+    }
+
+    private boolean hasFull(final Party party, final Right right)
+    {
+        return party.may(right) && !((this == DEFAULT || this == CATALOG) && party.isLimitedToLogs());
+    }
+
+    /** What the state machine is told. */
+    Caller callerOf(final Sender sender)
+    {
+        return this == CATALOG ? sender.catalogCaller() : sender.caller();
+    }
+
+    @Override
+    public String toString()
+    {
+        return this == DEFAULT ? "the default log" : this == CATALOG ? "the catalog" : "log '" + name + "'";
+    }
+}

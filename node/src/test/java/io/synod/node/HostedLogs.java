@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.CommandHandler;
+import io.synod.LogOptions;
+import io.synod.ReplicatedStateMachine;
+import io.synod.client.aeron.LogRoute;
+import io.synod.journal.Durability;
+import io.synod.logs.LogPlan;
+import io.synod.member.Metric;
+import io.synod.process.NodeProcess;
+import io.synod.protocol.MemberSet;
+
+/** Real nodes that host named logs without a catalog, so that a test decides where each log is. */
+final class HostedLogs implements AutoCloseable
+{
+    final String members;
+    private final NodeProcess[] nodes;
+
+    /** Answers commands and queries with the number of commands so far. */
+    private static final class Counter implements ReplicatedStateMachine
+    {
+        private long count;
+
+        @Override
+        public void onCommand(final Command command, final Reply reply)
+        {
+            count++;
+            onQuery(null, reply);
+        }
+
+        @Override
+        public void onQuery(final Query query, final Reply reply)
+        {
+            reply.reply(new UnsafeBuffer(command(count, Long.BYTES)), 0, Long.BYTES);
+        }
+    }
+
+    /** Collects the numbers with which commands start. */
+    static final class Numbers implements CommandHandler
+    {
+        final List<Long> all = new ArrayList<>();
+
+        @Override
+        public void onCommand(
+            final long sequence,
+            final long timeNs,
+            final long sessionId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length)
+        {
+            all.add(buffer.getLong(offset, ByteOrder.BIG_ENDIAN));
+        }
+    }
+
+    HostedLogs(final Path directory, final int count, final Function<NodeConfig, NodeSetup> setups)
+    {
+        members = TestCluster.membersOn(TestCluster.freePorts(count));
+        nodes = new NodeProcess[count];
+        for (int id = 0; id < count; id++)
+        {
+            final NodeSetup setup = setups.apply(NodeConfig.defaults(id, members, directory.resolve("member" + id))
+                .withSegmentLength(4 << 20).withDurability(Durability.WRITTEN)).with(NodeOptions.NAMED_LOGS, true);
+            nodes[id] = NodeProcess.start(setup.config().processConfig(setup), null);
+            nodes[id].logHost().start(log -> log.plan().options().machine().isEmpty() ? null : new Counter());
+        }
+    }
+
+    static byte[] command(final long number, final int length)
+    {
+        return ByteBuffer.allocate(length).putLong(number).array();
+    }
+
+    static <T> T resultOf(final CompletableFuture<T> future) throws Exception
+    {
+        return future.get(TestCluster.DEADLINE_NS, TimeUnit.NANOSECONDS);
+    }
+
+    /** Creates a log, and returns a route to it. */
+    LogRoute create(final int id, final String name, final long replicas, final LogOptions options)
+    {
+        for (int node = MemberSet.first(replicas); node != MemberSet.NOBODY; node = MemberSet.next(replicas, node))
+        {
+            nodes[node].logHost().open(new LogPlan(id, name, replicas, false, options)).join();
+        }
+        final LogRoute route = new LogRoute(name, () -> {});
+        route.update(id, replicas);
+        return route;
+    }
+
+    LogRoute create(final int id, final long replicas)
+    {
+        return create(id, "log-" + id, replicas, LogOptions.defaults());
+    }
+
+    void delete(final int node, final int id)
+    {
+        nodes[node].logHost().delete(id).join();
+    }
+
+    long metric(final int node, final int id, final Metric metric)
+    {
+        return nodes[node].logHost().log(id).metrics().get(metric);
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(nodes);
+    }
+}

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.LogOptions;
+import io.synod.Start;
+import io.synod.client.aeron.LogRoute;
+import io.synod.failure.Reason;
+import io.synod.member.Metric;
+import io.synod.node.HostedLogs.Numbers;
+import io.synod.protocol.ConfigException;
+import io.synod.transport.client.MemberChange;
+import io.synod.transport.keys.Party;
+
+import static io.synod.node.HostedLogs.command;
+import static io.synod.node.HostedLogs.resultOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Clients with credentials for some logs, at a real node. {@code RightsCheckTest} has every request. */
+@Tag("slow")
+@Tag("once")
+final class NamedLogCredentialsTest
+{
+    private static final String ALL_RIGHTS = "append,read,administer";
+    private static final Duration PATIENCE = Duration.ofNanos(TestCluster.DEADLINE_NS);
+
+    @TempDir
+    private static Path directory;
+    private static Credentials credentials;
+    private static HostedLogs nodes;
+    private static LogRoute billing;
+    private static LogRoute orders;
+
+    @BeforeAll
+    static void start()
+    {
+        credentials = new Credentials(directory);
+        nodes = new HostedLogs(directory, 1, credentials::setup);
+        billing = nodes.create(2, "billing/eu", 1, LogOptions.defaults());
+        orders = nodes.create(3, "orders", 1, LogOptions.defaults());
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        CloseHelper.close(nodes);
+    }
+
+    private static SynodClient client(final String rights, final String logs)
+    {
+        final Party party = Credentials.party("app", rights, "");
+        return SynodClient.connect(credentials.config(nodes.members, logs.isEmpty() ? party : party.withLogs(logs)));
+    }
+
+    private static NamedLog open(final SynodClient client, final LogRoute route)
+    {
+        return LogConnector.of(client).open(route);
+    }
+
+    private static void assertRefused(final String text, final Executable use)
+    {
+        final ConfigException refusal = assertThrows(ConfigException.class, use);
+        assertEquals(Reason.NOT_PERMITTED, refusal.reason());
+        assertTrue(refusal.getMessage().contains(text), refusal::getMessage);
+    }
+
+    @Test
+    void aPrefixReachesItsLogsOnly() throws Exception
+    {
+        try (SynodClient client = client(ALL_RIGHTS, "billing/"))
+        {
+            final NamedLog log = open(client, billing);
+            final long sequence = resultOf(log.append(command(1, 8)));
+            assertEquals(1, log.subscribe(sequence, new Numbers()).poll(1, PATIENCE));
+            assertTrue(log.admin().subscriptions(PATIENCE).isPresent());
+            assertEquals(1, client.admin().status(PATIENCE).size());
+
+            assertRefused("not 'orders'", () -> open(client, orders).append(command(1, 8)));
+            assertRefused("not 'orders'", () -> open(client, orders).subscribe(1, new Numbers()));
+            assertRefused("not 'orders'", () -> open(client, orders).admin());
+            assertRefused("not the default log", () -> client.append(command(1, 8)));
+            assertRefused("not the default log", () -> client.subscribe(1, new Numbers()));
+            assertRefused("or the cluster", () -> log.admin().change(MemberChange.REMOVE, 0, PATIENCE));
+        }
+    }
+
+    @Test
+    void rightsApplyToNamedLogs() throws Exception
+    {
+        try (SynodClient reader = client("read", "billing/"); SynodClient writer = client("append", Party.ALL_LOGS))
+        {
+            assertTrue(resultOf(writer.append(command(1, 8))) > 0);
+            assertTrue(resultOf(open(writer, billing).append(command(1, 8))) > 0);
+
+            assertRefused("no right to append", () -> open(reader, billing).newAppender());
+            assertRefused("no right to administer", () -> open(reader, billing).newBackupClient(1 << 20));
+            assertRefused("no right to read", () -> open(writer, billing).subscribe(Start.now(), new Numbers()));
+        }
+    }
+
+    @Test
+    void credentialsWithoutLogsReachTheDefaultLogOnly() throws Exception
+    {
+        try (SynodClient client = client(ALL_RIGHTS, ""))
+        {
+            assertTrue(resultOf(client.append(command(1, 8))) > 0);
+
+            assertRefused("only the default log", () -> open(client, billing).append(command(1, 8)));
+        }
+    }
+
+    /** A route with a wrong name passes the client's own check. */
+    @Test
+    void theMemberChecksTheNameThatItKnows() throws Exception
+    {
+        final LogRoute misnamed = new LogRoute("billing/other", () -> {});
+        misnamed.update(orders.id(), orders.replicas());
+        try (SynodClient client = client(ALL_RIGHTS, "billing/"))
+        {
+            final CompletableFuture<Long> refused = open(client, misnamed).append(command(1, 8));
+
+            // Its Connect precedes these commands in the same stream.
+            final NamedLog allowed = open(client, billing);
+            for (int i = 0; i < 20; i++)
+            {
+                resultOf(allowed.append(command(1, 8)));
+            }
+
+            assertFalse(refused.isDone());
+            assertEquals(0, nodes.metric(0, orders.id(), Metric.CONNECTIONS));
+        }
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.client;
+
+import io.synod.annotation.Internal;
+
+/**
+ * How members and clients count the credit of a subscription to a named log. Those of one process share a stream, so a
+ * member sends a part only while the subscription's earlier parts have cost less than the client's limit.
+ */
+@Internal
+public final class SubscriptionCredit
+{
+    /** The limit until the client sends one. */
+    public static final int INITIAL = 32 << 10;
+
+    /** About what a frame takes in the client's memory beside its part. */
+    private static final int FRAME_COST = 96;
+
+    private SubscriptionCredit()
+    {
+    }
+
+    /** What a part of this length costs. */
+    public static int costOf(final int partLength)
+    {
+        return FRAME_COST + partLength;
+    }
+}
