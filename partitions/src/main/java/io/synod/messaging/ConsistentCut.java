@@ -9,9 +9,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 
 /**
  * Finds a point in each of several logs such that the logs, restored to those points, neither lose nor repeat a
@@ -25,6 +29,21 @@ public final class ConsistentCut
 {
     private ConsistentCut()
     {
+    }
+
+    /**
+     * Returns whether a log's state machine is hosted by {@link Messaging}. It sends one query, which a state machine
+     * of any other kind rejects or misunderstands.
+     *
+     * @param log a named log that has a state machine.
+     */
+    public static CompletableFuture<Boolean> takesPart(final OrderedLog log)
+    {
+        return log.queryAsync(Envelope.begin(Envelope.RECEIVED).putInt(0).toBytes(), Consistency.LINEARIZABLE)
+            .thenApply(reply -> Envelope.isOne(new UnsafeBuffer(reply), 0, reply.length))
+            .exceptionallyCompose(thrown -> SynodException.failureOf(thrown).map(SynodFailure::reason)
+                .filter(reason -> reason == Reason.QUERY_FAILED || reason == Reason.NO_STATE_MACHINE).isPresent() ?
+                CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown));
     }
 
     /**

@@ -110,7 +110,11 @@ class MessagingTest
             {
                 assertEquals(0, host.lastSequence("b"));
                 assertTrue(alarms().get(0).contains("hosts no state machine"), alarms().toString());
-            }));
+            })
+            .thenCompose(checked -> ConsistentCut.takesPart(host.logs().log("a")))
+            .thenAccept(takesPart -> assertTrue(takesPart))
+            .thenCompose(checked -> ConsistentCut.takesPart(host.logs().log("b")))
+            .thenAccept(takesPart -> assertFalse(takesPart)));
     }
 
     @Test

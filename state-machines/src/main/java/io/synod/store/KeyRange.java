@@ -82,6 +82,18 @@ public final class KeyRange
         return ALL;
     }
 
+    /** The first key of the range. Do not change the array. */
+    public byte[] fromKey()
+    {
+        return from;
+    }
+
+    /** The first key after the range; null if the range has no end. Do not change the array. */
+    public byte[] limitKey()
+    {
+        return limit;
+    }
+
     /** The smallest range that covers the given ones, of which there is at least one. */
     static KeyRange covering(final Collection<KeyRange> ranges)
     {

@@ -4,6 +4,7 @@ package io.synod.store;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+import io.synod.annotation.Internal;
 import io.synod.store.engine.Version;
 
 /** A key and its value, as of some revision. */
@@ -81,6 +82,14 @@ public final class KeyValue
     public long lease()
     {
         return lease;
+    }
+
+    /** Creates one without a lease, for clients of state machines that wrap a store. */
+    @Internal
+    public static KeyValue of(
+        final byte[] key, final byte[] value, final long revision, final long created, final long version)
+    {
+        return new KeyValue(key, value, revision, created, version, 0);
     }
 
     static boolean isLong(final Version version)

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
+import io.synod.annotation.Internal;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.KeyspaceView;
 import io.synod.store.engine.Lease;
@@ -520,8 +521,17 @@ public final class StoreMachine implements ReplicatedStateMachine
         limit.onRestored(keyspace);
     }
 
-    /** For tests of the state itself. */
-    Keyspace keyspace()
+    /** Replies to a command as the store does when it refuses one. For state machines that wrap a store. */
+    @Internal
+    public void refuse(final String why, final Reply reply)
+    {
+        refuse(Refusal.MALFORMED, keyspace.revision(), why);
+        reply.reply(answer.buffer, 0, answer.length());
+    }
+
+    /** Returns the state itself, for state machines that wrap a store and for tests. */
+    @Internal
+    public Keyspace keyspace()
     {
         return keyspace;
     }

@@ -334,13 +334,7 @@ public final class Keyspace
     public void leap(final long timeNs)
     {
         final long now = timeNs / NS_FOR_A_CHANGE;
-        revision = now > revision ? now : revision + RESTORED_GAP;
-        firstRevision = revision;
-        oldest = revision;
-        kept = changes.size();
-        told = kept;
-        historyBytes = 0;
-        compactedBytes = 0;
+        skipTo(now > revision ? now : revision + RESTORED_GAP);
         leases.advance(timeNs);
         leases.expireAll();
         if (users.length > 0)
@@ -348,6 +342,18 @@ public final class Keyspace
             // Gateways that stayed up know versions that are not in the backup.
             restoreUsers(ByteBuffer.wrap(users.clone()).putLong(0, revision).array());
         }
+    }
+
+    /** Jumps to a higher revision and gives up the history, which ends all watches. */
+    public void skipTo(final long newRevision)
+    {
+        revision = newRevision;
+        firstRevision = revision;
+        oldest = revision;
+        kept = changes.size();
+        told = kept;
+        historyBytes = 0;
+        compactedBytes = 0;
     }
 
     /** Removes versions that can no longer be read. */
