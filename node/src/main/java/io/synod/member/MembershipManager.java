@@ -410,7 +410,8 @@ final class MembershipManager implements Admissions, Greetings
             return Proposal.NO_CHANGE;
         }
         table.remove(id);
-        return control.removable.test(id) ? propose(table, MemberSet.NOBODY) : Proposal.WINDOW_FULL;
+        // Clients of all releases repeat the request after this code.
+        return control.removable.test(id) ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }
 
     private long admit(final int id, final MemberTable table, final boolean isNextVoter)

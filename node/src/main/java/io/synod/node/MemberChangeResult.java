@@ -12,7 +12,7 @@ public enum MemberChangeResult
     /** There is no leader, or it did not respond in time. The change may still take effect. */
     NO_LEADER(Proposal.NOT_LEADER),
 
-    /** The leader is busy with another change. */
+    /** The leader is busy with another change, or a member that is to be removed still has named logs. */
     BUSY(Proposal.WINDOW_FULL),
 
     /** The leader's disk is full. */

@@ -321,6 +321,17 @@ public final class SynodNode extends FutureLog
         return logs.log(name);
     }
 
+    /**
+     * Returns an administration interface for a named log: its replicas' status, its snapshots and its named
+     * subscriptions. Do not change the log's membership with it, because the cluster manages that.
+     *
+     * @param logName the log's name, which is looked up as by {@link NamedLogs#log}.
+     */
+    public ClusterAdmin admin(final String logName)
+    {
+        return ((NamedLog)logs.log(logName)).admin();
+    }
+
     LogConnector connector()
     {
         return connector;

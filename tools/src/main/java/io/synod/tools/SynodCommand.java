@@ -17,6 +17,7 @@ import io.synod.tools.cluster.CommandGroup;
 import io.synod.tools.cluster.DoctorCommand;
 import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
+import io.synod.tools.cluster.LogCommand;
 import io.synod.tools.cluster.MemberCommand;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.NodeCommand;
@@ -41,7 +42,7 @@ import io.synod.tools.demo.DemoCommand;
 public final class SynodCommand extends CommandGroup
 {
     private static final List<String> NAMES = List.of(
-        "demo", "node", "append", "tail", "status", "doctor", "top", "subscriptions", "backup", "restore",
+        "demo", "node", "append", "tail", "log", "status", "doctor", "top", "subscriptions", "backup", "restore",
         "recover", "journal", "snapshot", "member", "keys", "simulate", "etcd", "zookeeper", "bench", "warm-up",
         "help");
 
@@ -139,6 +140,7 @@ public final class SynodCommand extends CommandGroup
             case "node" -> new NodeCommand();
             case "append" -> new AppendCommand();
             case "tail" -> new TailCommand();
+            case "log" -> new LogCommand();
             case "status" -> new StatusCommand();
             case "doctor" -> new DoctorCommand();
             case "top" -> new TopCommand();

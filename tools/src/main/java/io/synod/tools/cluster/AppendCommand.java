@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import io.synod.Appender;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
@@ -40,6 +41,9 @@ public final class AppendCommand extends ToolCommand implements Callable<Integer
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
+    @Mixin
+    private LogChoice log = new LogChoice();
+
     @Option(names = "--file", paramLabel = "FILE", description = "Reads this file. Default: standard input.")
     private Path file;
 
@@ -62,7 +66,7 @@ public final class AppendCommand extends ToolCommand implements Callable<Integer
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
     @Override
-    public Integer call()
+    public Integer call() throws InterruptedException
     {
         final Pacer pacer = new Pacer(rate == null ? 0 : Pacer.rateOf(rate));
         final ClientConfig config = cluster.toConfig();
@@ -72,7 +76,8 @@ public final class AppendCommand extends ToolCommand implements Callable<Integer
             LinePrinter printer = new LinePrinter(Output.buffered(out()), stop::isAsked);
             SynodClient client = SynodClient.connect(config))
         {
-            final AppendRun run = new AppendRun(client.newAppender(), lines, pacer, isQuiet ? null : printer, err,
+            final Appender appender = log.of(client, config, timeoutNs).newAppender();
+            final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
                 timeoutNs, stop::isAsked, () -> Silence.probe(config));
             final int exitCode = run.run();
             if (lines.problem() != null)

@@ -8,6 +8,7 @@ import java.util.Optional;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.MemberChangeResult;
+import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
@@ -35,12 +36,27 @@ final class MemberChanges implements AutoCloseable
     {
         final MemberChangeResult result = admin.change(order, Duration.ofNanos(limitNs - System.nanoTime()));
         final Optional<MemberStatus> leader = admin.leader(ANSWER);
+        final boolean hasLogs = leader.map(status -> status.namedLogs).filter(logs -> logs.logs() > 0).isPresent();
         if (result == MemberChangeResult.DONE)
         {
             out.println("member " + order.memberId() + " " + done +
                 leader.map(status -> "; " + MemberWords.survives(status.voters)).orElse(""));
+            if (hasLogs && order.change() == MemberChange.PROMOTE)
+            {
+                out.println("named logs move in the background: wait until 'synod status' shows none as moving " +
+                    "before you stop or replace another member");
+            }
             out.flush();
             return Exit.OK;
+        }
+        if (leader.isPresent() && leader.get().namedLogs != null && order.change() == MemberChange.REMOVE &&
+            result == MemberChangeResult.BUSY)
+        {
+            err.println("synod member: member " + order.memberId() + " is not removed yet, because its replicas of " +
+                "named logs move first: run this again. 'synod log list' shows the logs that it still has; one " +
+                "that has lost its majority cannot move, and must get its members back or be dropped");
+            err.flush();
+            return Exit.FINDING;
         }
         final String problem = leader.isEmpty() && result == MemberChangeResult.NO_LEADER ?
             "there is no leader, or no member responds; run 'synod doctor' to find the cause" :

@@ -13,6 +13,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.journal.StorageFault;
 import io.synod.protocol.ConfigException;
 
@@ -96,6 +98,14 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
      */
     public static int exitCodeOf(final Throwable problem, final CommandLine commandLine)
     {
+        if (problem instanceof CommandFailure failure)
+        {
+            return failure.exitCode;
+        }
+        if (isDropped(problem))
+        {
+            return Exit.FINDING;
+        }
         if (problem instanceof ConfigException mistake)
         {
             return switch (mistake.prospect())
@@ -143,9 +153,15 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
             (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage());
     }
 
+    private static boolean isDropped(final Throwable problem)
+    {
+        return problem instanceof SynodException failure && failure.reason() == Reason.NO_SUCH_LOG;
+    }
+
     private static boolean isPlain(final Throwable problem)
     {
-        return problem instanceof ConfigException || problem instanceof StorageFault ||
+        return problem instanceof CommandFailure || isDropped(problem) ||
+            problem instanceof ConfigException || problem instanceof StorageFault ||
             problem instanceof UncheckedIOException || problem instanceof OutOfMemoryError ||
             problem instanceof InternalError;
     }

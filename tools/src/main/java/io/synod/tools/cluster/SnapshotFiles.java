@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import io.synod.logs.LogDirectories;
 import io.synod.protocol.ConfigException;
 import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotDamage;
@@ -21,6 +24,13 @@ final class SnapshotFiles
     @Parameters(paramLabel = "DIR", description = "A member's data directory or its snapshots directory.")
     private Path directory;
 
+    @Option(
+        names = "--log",
+        paramLabel = "NAME",
+        converter = LogNameOption.class,
+        description = "Uses this member's replica of a named log. Default: the cluster's main log.")
+    private String log;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -28,7 +38,7 @@ final class SnapshotFiles
 
     SnapshotStore open()
     {
-        final Path whole = directory.toAbsolutePath().normalize();
+        final Path whole = (log == null ? directory : replicaDirectory()).toAbsolutePath().normalize();
         final boolean isMember = Files.isDirectory(whole.resolve("journal")) ||
             Files.isDirectory(whole.resolve(DiskSnapshotStorage.DIRECTORY_NAME));
         if (!isMember && !whole.endsWith(DiskSnapshotStorage.DIRECTORY_NAME) || !Files.isDirectory(whole))
@@ -46,6 +56,29 @@ final class SnapshotFiles
         {
             throw new ConfigException("DIR=" + directory + StatusCommand.problemOf(ex));
         }
+    }
+
+    /** A dropped log of the same name may not be deleted yet. It has a lower id. */
+    private Path replicaDirectory()
+    {
+        final LogDirectories logs = new LogDirectories(directory);
+        try
+        {
+            final List<Integer> ids = logs.ids();
+            for (int i = ids.size() - 1; i >= 0; i--)
+            {
+                if (logs.read(ids.get(i)).name().equals(log))
+                {
+                    return logs.of(ids.get(i));
+                }
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new ConfigException("DIR=" + directory + StatusCommand.problemOf(ex));
+        }
+        throw new ConfigException(
+            "DIR=" + directory + " has no replica of the log '" + log + "': 'synod log list' shows its members");
     }
 
     PrintWriter out()

@@ -44,6 +44,9 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
+    @Mixin
+    private LogChoice log = new LogChoice();
+
     @Option(names = "--id", paramLabel = "N", description = "Only this member. Default: all.")
     private Integer memberId;
 
@@ -64,8 +67,9 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         int silent = 0;
         final List<Answer> members;
         final ClientConfig config = cluster.toConfig();
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
+            final ClusterAdmin admin = open.admin();
             members = wanted(admin.status(timeout));
             for (final Answer member : members)
             {

@@ -58,6 +58,9 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
+    @Mixin
+    private LogChoice log = new LogChoice();
+
     @Option(names = "--json", description = "Prints a JSON object for each subscription.")
     private boolean isJsonWanted;
 
@@ -79,8 +82,9 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         }
         final ClientConfig config = cluster.toConfig();
         final Duration timeout = Duration.ofNanos(timeoutNs);
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
+            final ClusterAdmin admin = open.admin();
             if (isAction("assign", 2))
             {
                 return assign(admin, words.get(1), words.get(2));

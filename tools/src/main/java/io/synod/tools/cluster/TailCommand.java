@@ -46,6 +46,9 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
+    @Mixin
+    private LogChoice log = new LogChoice();
+
     @Option(
         names = "--from",
         paramLabel = "N",
@@ -147,8 +150,9 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
     /** The greatest decided sequence that a member reports; -1 if none answers. */
     private long endOfOrder(final ClientConfig config, final StopSignal stop) throws InterruptedException
     {
-        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
+            final ClusterAdmin admin = open.admin();
             // Wait a second for all members, and longer only until one has answered: a dead member must not delay the
             // output.
             List<ClusterAdmin.Answer> answers = admin.status(SECOND);
@@ -172,7 +176,8 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
         try (SynodClient client = SynodClient.connect(config))
         {
             final TailRun run =
-                new TailRun(client, printer, out, this::complain, stop::isAsked, timeoutNs, isFollowing);
+                new TailRun(
+                log.of(client, config, timeoutNs), printer, out, this::complain, stop::isAsked, timeoutNs, isFollowing);
             if (name != null)
             {
                 return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);

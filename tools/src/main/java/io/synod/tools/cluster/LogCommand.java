@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.ClientConfig;
+import io.synod.node.Options;
+import io.synod.node.SynodClient;
+
+/** Creates, lists and drops named logs. */
+@Command(
+    name = "log",
+    description = {
+        "Creates, lists and drops named logs.",
+        "Each named log has its own order, leader, replicas and retention. The members must run with namedLogs=true."
+    },
+    subcommands = {LogCommand.Create.class, LogCommand.ListAll.class, LogCommand.Drop.class},
+    footer = {
+        "",
+        "Example:",
+        "  synod log create orders --members $M",
+        "  echo hello | synod append --log orders --members $M",
+        "  synod tail --log orders --members $M"
+    })
+public final class LogCommand extends CommandGroup
+{
+    /** A command that makes one request to the catalog. */
+    @Command(footer = {
+        "",
+        "Exit codes: 0 success; 1 the cluster rejected the request; 2 usage error or a missing right; 3 the cluster " +
+            "does not respond, and a change may still take effect."
+    })
+    abstract static class CatalogTool extends ToolCommand implements Callable<Integer>
+    {
+        @Mixin
+        private ClusterOptions cluster = new ClusterOptions();
+
+        @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
+        private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
+
+        <T> T request(final Function<NamedLogs, CompletableFuture<T>> request) throws InterruptedException
+        {
+            final ClientConfig config = cluster.toConfig();
+            try (SynodClient client = SynodClient.connect(config))
+            {
+                return CommandFailure.await(request.apply(client.logs()), config, timeoutNs);
+            }
+        }
+
+        int print(final String line)
+        {
+            out().println(line);
+            out().flush();
+            return Exit.OK;
+        }
+    }
+
+    @Command(name = "create", description = "Creates a log, and waits until it has a leader.")
+    static final class Create extends CatalogTool
+    {
+        @Parameters(
+            paramLabel = "NAME",
+            converter = LogNameOption.class,
+            description = "Up to 200 letters, digits, '.', '_', '-' and '/', with a letter or digit at the start and " +
+                "after each '/'.")
+        private String name;
+
+        @Option(names = "--replicas", paramLabel = "N", description = "From 1 to 9; at most one on each member. " +
+            "Default: 3.")
+        private int replicas = LogOptions.DEFAULT_REPLICAS;
+
+        @Option(names = "--machine", paramLabel = "KIND", description = "Runs a state machine of this kind, such as " +
+            "store. Default: none.")
+        private String machine;
+
+        @Option(names = "--retention-bytes", paramLabel = "SIZE", description = "Retains at least this much, for " +
+            "example 1g. Without a retention option or a state machine, nothing is deleted.")
+        private String retentionBytes;
+
+        @Option(names = "--retention-age", paramLabel = "TIME", description = "Retains commands at least this long, " +
+            "for example 7d.")
+        private String retentionAge;
+
+        @Option(names = "--snapshot-interval", paramLabel = "SIZE", description = "Log growth between snapshots.")
+        private String snapshotInterval;
+
+        @Option(names = "--if-absent", description = "Succeeds without a change if the log exists.")
+        private boolean mayExist;
+
+        @Override
+        public Integer call() throws InterruptedException
+        {
+            final LogOptions options;
+            try
+            {
+                options = options();
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                throw mistake(ex.getMessage());
+            }
+            final LogInfo log =
+                request(logs -> mayExist ? logs.createIfAbsent(name, options) : logs.create(name, options));
+            return print("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
+        }
+
+        private LogOptions options()
+        {
+            LogOptions options = LogOptions.defaults().withReplicas(replicas);
+            if (machine != null)
+            {
+                options = options.withMachine(machine);
+            }
+            if (retentionBytes != null)
+            {
+                options = options.withRetentionBytes(Options.size("--retention-bytes", retentionBytes));
+            }
+            if (retentionAge != null)
+            {
+                options = options.withRetentionAge(Duration.ofNanos(Options.duration("--retention-age", retentionAge)));
+            }
+            return snapshotInterval == null ?
+                options : options.withSnapshotInterval(Options.size("--snapshot-interval", snapshotInterval));
+        }
+    }
+
+    @Command(name = "list", description = {
+        "Lists the logs by name, with their members.",
+        "A log is 'moving' while it gains or loses a replica. Its files are in logs/ID of each member's directory."
+    })
+    static final class ListAll extends CatalogTool
+    {
+        @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Lists only the names that start with this.")
+        private String prefix = "";
+
+        @Option(names = "--json", description = "Prints a JSON object for each log.")
+        private boolean isJsonWanted;
+
+        @Override
+        public Integer call() throws InterruptedException
+        {
+            final List<LogInfo> all = request(logs -> logs.list(prefix));
+            if (isJsonWanted)
+            {
+                final JsonLines lines = new JsonLines(out());
+                all.forEach(log -> printJson(log, lines));
+                out().flush();
+                return Exit.OK;
+            }
+            if (all.isEmpty())
+            {
+                return print(prefix.isEmpty() ? "there are no named logs" : "no log's name starts with this prefix");
+            }
+            final int width = all.stream().mapToInt(log -> log.name().length()).reduce(4, Math::max);
+            final String row = "%-" + width + "s %6s  %-8s  %-9s  %-9s  %s";
+            out().println(String.format(row, "name", "id", "state", "members", "machine", "retention"));
+            all.forEach(log -> out().println(String.format(row, log.name(), log.id(), stateOf(log), membersOf(log),
+                log.options().machine().orElse("-"), retentionOf(log.options()))));
+            out().flush();
+            return Exit.OK;
+        }
+
+        private static void printJson(final LogInfo log, final JsonLines lines)
+        {
+            lines.print(json ->
+            {
+                json.writeStringField("name", log.name());
+                json.writeNumberField("id", log.id());
+                json.writeStringField("state", stateOf(log));
+                json.writeFieldName("members");
+                json.writeArray(log.replicas().stream().mapToInt(id -> id).toArray(), 0, log.replicas().size());
+                json.writeNumberField("replicas", log.options().replicas());
+                json.writeStringField("machine", log.options().machine().orElse(null));
+                json.writeStringField("options", log.options().toString());
+            });
+        }
+
+        private static String stateOf(final LogInfo log)
+        {
+            return log.state().name().toLowerCase(Locale.ROOT);
+        }
+
+        private static String retentionOf(final LogOptions options)
+        {
+            final StringJoiner limits =
+                new StringJoiner(", ").setEmptyValue(options.machine().isPresent() ? "snapshots" : "unlimited");
+            options.retentionBytes().ifPresent(bytes -> limits.add(StatusWords.bytes(bytes)));
+            options.retentionAge().ifPresent(age -> limits.add(StatusWords.duration(age.toSeconds())));
+            return limits.toString();
+        }
+    }
+
+    @Command(name = "drop", description = "Drops a log, and deletes its data on every member. This cannot be undone.")
+    static final class Drop extends CatalogTool
+    {
+        @Parameters(paramLabel = "NAME", converter = LogNameOption.class, description = "The log's name.")
+        private String name;
+
+        @Override
+        public Integer call() throws InterruptedException
+        {
+            request(logs -> logs.drop(name));
+            return print("dropped " + name);
+        }
+    }
+
+    private static String membersOf(final LogInfo log)
+    {
+        return log.replicas().stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+}
