@@ -58,6 +58,7 @@ final class GrowingSegment
         if (length == segments.segmentLength() || !storage.fill(name, from, length - from, SegmentMaker.PIECE_LENGTH))
         {
             wantedLength = length;
+            segments.wakeSyncer();
             return false;
         }
         segments.filledLimit(basePosition + length);

@@ -30,7 +30,7 @@ public record JournalConfig(
     public static final int DEFAULT_SEGMENT_LENGTH = 64 << 20;
 
     private static final int MIN_SEGMENT_LENGTH = 1 << 12;
-    private static final int MAX_SEGMENT_LENGTH = 1 << 30;
+    static final int MAX_SEGMENT_LENGTH = 1 << 30;
     static final int DEFAULT_INDEX_PAGE_SLOTS = 1 << 16;
 
     public JournalConfig

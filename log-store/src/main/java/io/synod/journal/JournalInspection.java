@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 
 import io.synod.annotation.Internal;
+import io.synod.journal.WriteAheadFile.Piece;
 import io.synod.port.JournalRecords;
 import io.synod.protocol.ConfigException;
 
@@ -28,6 +29,9 @@ public final class JournalInspection implements AutoCloseable
     private static final int FIND_ATTEMPTS = 20;
 
     private static final int MAPPED_SEGMENTS = 2;
+
+    /** The journal of a named log is in {@code logs/<id>/journal}. */
+    private static final String LOGS_FROM_JOURNAL = "../..";
 
     /** A file of the journal, with the positions {@code [position, limit)}. */
     public record SegmentFile(String name, long position, long limit)
@@ -74,7 +78,32 @@ public final class JournalInspection implements AutoCloseable
         final Storage storage = new ReadOnlyDirectory(directory);
         final List<String> names = storage.list();
         refuseWhatIsNoJournal(directory, names);
-        return new JournalInspection(directory, storage, Identity.read(storage));
+        final Identity identity = Identity.read(storage);
+        return new JournalInspection(
+            directory, new ReadOnlyDirectory(directory, writtenAhead(directory, identity.group())), identity);
+    }
+
+    /** What the next start will write back into the journal of a named log. A running member has done that. */
+    private static List<Piece> writtenAhead(final Path directory, final int group)
+    {
+        final Path logs = directory.resolve(LOGS_FROM_JOURNAL);
+        if (group == 0 || !Files.exists(logs.resolve(WriteAheadFile.NAME)) || holderOf(directory).isPresent())
+        {
+            return List.of();
+        }
+        try (WriteAheadFile file = WriteAheadFile.open(new ReadOnlyDirectory(logs)))
+        {
+            return file.read().stream().filter(piece -> piece.group() == group).toList();
+        }
+    }
+
+    /** The journal of a named log has no lock file: the lock of log 0 covers it. */
+    private static OptionalLong holderOf(final Path directory)
+    {
+        final Path own = directory.resolve(DiskStorage.LOCK_NAME);
+        final Path logs = directory.resolve(LOGS_FROM_JOURNAL);
+        final boolean isNamed = Files.exists(logs.resolve(WriteAheadFile.NAME));
+        return LockHolder.of(isNamed ? logs.resolve("../journal").resolve(DiskStorage.LOCK_NAME) : own);
     }
 
     private void findSegments()
@@ -172,7 +201,7 @@ public final class JournalInspection implements AutoCloseable
      */
     public OptionalLong process()
     {
-        return LockHolder.of(directory.resolve(DiskStorage.LOCK_NAME));
+        return holderOf(directory);
     }
 
     /** The segments, ordered by position; none if the member was never started. */

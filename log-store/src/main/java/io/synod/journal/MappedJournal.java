@@ -366,6 +366,15 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return syncer;
     }
 
+    /**
+     * Has the syncer make short runs of records durable in a file that many journals share. Its thread must also call
+     * {@link WriteAhead#work}, which then runs {@code onDurable}. Call this before any thread runs the syncer.
+     */
+    public void shareForces(final WriteAhead file, final Runnable onDurable)
+    {
+        syncer.share(new SharedForce(directory.identity().group(), incarnation().digest(), syncer, file, onDurable));
+    }
+
     public Incarnation incarnation()
     {
         return directory.incarnation();
@@ -399,6 +408,15 @@ public final class MappedJournal extends IndexedRecords implements Journal
             return;
         }
         isClosed = true;
+        // A checkpoint of the write-ahead file may come at any time.
+        synchronized (syncer)
+        {
+            end();
+        }
+    }
+
+    private void end()
+    {
         try
         {
             draft.abandon();

@@ -12,9 +12,16 @@ import java.util.stream.Stream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.journal.WriteAheadFile.Piece;
+
 /** A directory that another process may be using. It is only read: nothing is changed, and no lock is taken. */
-record ReadOnlyDirectory(Path directory) implements Storage
+record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements Storage
 {
+    ReadOnlyDirectory(final Path directory)
+    {
+        this(directory, List.of());
+    }
+
     @Override
     public List<String> list()
     {
@@ -31,7 +38,8 @@ record ReadOnlyDirectory(Path directory) implements Storage
     @Override
     public MappedFile open(final String name)
     {
-        return DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_ONLY);
+        final MappedFile file = DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_ONLY);
+        return SegmentDescriptor.isName(name) ? RestoredView.of(file, writtenAhead) : file;
     }
 
     @Override
@@ -108,7 +116,7 @@ record ReadOnlyDirectory(Path directory) implements Storage
         // Nothing to release.
     }
 
-    private static UnsupportedOperationException readOnly()
+    static UnsupportedOperationException readOnly()
     {
         return new UnsupportedOperationException("this directory is open read-only");
     }

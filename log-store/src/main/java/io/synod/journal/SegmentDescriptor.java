@@ -87,14 +87,26 @@ final class SegmentDescriptor
                 "member.");
         }
         SmallFile.check(name, buffer, MAGIC, GROWING_FORMAT, CHECKSUM_OFFSET);
-        final Incarnation found = new Incarnation(
-            buffer.getLong(INCARNATION_OFFSET, LITTLE_ENDIAN), buffer.getLong(INCARNATION_OFFSET + 8, LITTLE_ENDIAN));
+        final Incarnation found = incarnationOf(buffer);
         final long basePosition = buffer.getLong(BASE_POSITION_OFFSET, LITTLE_ENDIAN);
         if (!found.equals(incarnation) || basePosition != basePositionOf(name))
         {
             throw new StorageFault(name, "is the segment at position " + basePosition + " of incarnation " + found +
                 ", not of this directory's " + incarnation + ": a file was put in the wrong place.");
         }
+    }
+
+    /** Whether a file is the segment of an incarnation at a position, and may extend to an offset. */
+    static boolean holds(final UnsafeBuffer file, final long incarnationDigest, final long basePosition, final int end)
+    {
+        return file.capacity() >= HEADER_LENGTH && incarnationOf(file).digest() == incarnationDigest &&
+            file.getLong(BASE_POSITION_OFFSET, LITTLE_ENDIAN) == basePosition && end <= file.getInt(12, LITTLE_ENDIAN);
+    }
+
+    private static Incarnation incarnationOf(final UnsafeBuffer file)
+    {
+        return new Incarnation(
+            file.getLong(INCARNATION_OFFSET, LITTLE_ENDIAN), file.getLong(INCARNATION_OFFSET + 8, LITTLE_ENDIAN));
     }
 
     private static boolean isGrowing(final UnsafeBuffer file, final int length)

@@ -52,6 +52,10 @@ final class Segments implements AutoCloseable
 
     /** Null unless the file of the first segment was short at the start. */
     private GrowingSegment growing;
+    private Runnable onNeeded = () ->
+    {
+        // A syncer with a thread of its own looks for work by itself.
+    };
 
     Segments(final long firstPosition, final int segmentLength)
     {
@@ -80,6 +84,11 @@ final class Segments implements AutoCloseable
         {
             add(opener.open(SegmentDescriptor.nameOf(nextBasePosition())));
         }
+    }
+
+    void onNeeded(final Runnable wake)
+    {
+        onNeeded = wake;
     }
 
     void growing(final GrowingSegment newGrowing)
@@ -165,7 +174,16 @@ final class Segments implements AutoCloseable
     /** The writer cannot go on without the next segment. */
     void onNextMissed()
     {
-        isNextMissed = true;
+        if (!isNextMissed)
+        {
+            isNextMissed = true;
+            wakeSyncer();
+        }
+    }
+
+    void wakeSyncer()
+    {
+        onNeeded.run();
     }
 
     boolean isNextMissed()

@@ -72,7 +72,7 @@ final class SmallFile
         storage.forceDirectory();
     }
 
-    private static void refuseNoRoom(final Storage storage, final String name, final boolean hasRoom)
+    static void refuseNoRoom(final Storage storage, final String name, final boolean hasRoom)
     {
         if (!hasRoom)
         {

@@ -16,6 +16,8 @@ import io.synod.annotation.Internal;
 @Internal
 public final class Syncer
 {
+    private static final long NOT_SHARED = Long.MAX_VALUE;
+
     private final Segments files;
     private final SegmentView segments;
     private final SegmentMaker maker;
@@ -27,6 +29,13 @@ public final class Syncer
     /** Whether a thread is in here. It hands all other fields over to the next one. */
     private final AtomicBoolean isAtWork = new AtomicBoolean();
     private boolean isFailed;
+    private boolean isClosed;
+
+    /** Null unless short runs of records become durable in a {@link WriteAhead} file. */
+    private SharedForce shared;
+
+    /** From this position on, durable records are in the write-ahead file but perhaps not in the journal's. */
+    private long sharedFrom = NOT_SHARED;
     private long forces;
     private LongConsumer forceTimes = ns ->
     {
@@ -67,13 +76,74 @@ public final class Syncer
         }
         try
         {
-            final boolean wasForced = force();
+            final boolean wasForced = !tryShare() && force();
             return makeSegment(nowNs) + (wasForced ? 1 : 0);
         }
         finally
         {
             isAtWork.set(false);
         }
+    }
+
+    /** Leaves the new records to the write-ahead file, if there is one and they are few and in one segment. */
+    private boolean tryShare()
+    {
+        if (shared == null)
+        {
+            return false;
+        }
+        refuseAfterFailure();
+        shared.file.makeRoom();
+        final long position = tail.getAcquire();
+        final long from = durable.getPlain();
+        if (position <= from || position - from > shared.file.maxPieceLength() ||
+            (Math.min(from, sharedFrom) ^ position - 1) >= files.segmentLength())
+        {
+            return false;
+        }
+        sharedFrom = Math.min(from, sharedFrom);
+        shared.file.add(shared, segments.at(from), from, position);
+        return true;
+    }
+
+    /** The write-ahead file has the records up to a position. */
+    void onShared(final long limit, final long tookNs)
+    {
+        forceTimes.accept(tookNs);
+        durable.setRelease(Math.max(durable.getPlain(), limit));
+    }
+
+    /** Whether the journal depends on the write-ahead file. */
+    synchronized boolean needsCheckpoint()
+    {
+        return sharedFrom != NOT_SHARED;
+    }
+
+    /** Forces what the write-ahead file has of this journal. Another thread may be closing the journal. */
+    synchronized void checkpoint()
+    {
+        if (needsCheckpoint())
+        {
+            // A journal that was closed in order needs no checkpoint.
+            isFailed |= isClosed;
+            refuseAfterFailure();
+            force(sharedFrom, tail.getAcquire());
+            shared.onDurable.run();
+        }
+    }
+
+    void share(final SharedForce newShared)
+    {
+        shared = durability == Durability.WRITTEN ? null : newShared;
+    }
+
+    /**
+     * Has the writer report when it waits for this syncer although it has appended nothing. Call this before any thread
+     * uses the journal.
+     */
+    public void onNeeded(final Runnable wake)
+    {
+        files.onNeeded(wake);
     }
 
     /**
@@ -85,7 +155,7 @@ public final class Syncer
      */
     public boolean tryForce()
     {
-        if (durability == Durability.WRITTEN || !isAtWork.compareAndSet(false, true))
+        if (durability == Durability.WRITTEN || shared != null || !isAtWork.compareAndSet(false, true))
         {
             return false;
         }
@@ -136,7 +206,7 @@ public final class Syncer
         {
             return false;
         }
-        force(from, position);
+        force(Math.min(from, sharedFrom), position);
         return true;
     }
 
@@ -179,7 +249,7 @@ public final class Syncer
     void forceAll()
     {
         refuseAfterFailure();
-        final long from = Math.max(durable.getPlain(), files.firstPosition());
+        final long from = Math.max(Math.min(durable.getPlain(), sharedFrom), files.firstPosition());
         isFailed = true;
         segments.forceHeadersAnew(from);
         isFailed = false;
@@ -189,6 +259,7 @@ public final class Syncer
     /** Removes a segment that is not finished, and unmaps files. The syncer's thread must have stopped. */
     void close()
     {
+        isClosed = true;
         CloseHelper.closeAll(maker, segments);
     }
 
@@ -200,6 +271,7 @@ public final class Syncer
         forceTimes.accept(System.nanoTime() - startNs);
         isFailed = false;
         forces++;
+        sharedFrom = NOT_SHARED;
         durable.setRelease(limit);
         mark.durable(limit);
     }
@@ -208,8 +280,13 @@ public final class Syncer
     {
         if (isFailed)
         {
-            throw new StorageFault(Mark.NAME, "an earlier fsync failed, so the data on disk is unknown, and retrying " +
-                "would not be safe. Restart the member.");
+            throw earlierFailure(Mark.NAME);
         }
+    }
+
+    static StorageFault earlierFailure(final String name)
+    {
+        return new StorageFault(name, "an earlier fsync failed, so the data on disk is unknown, and retrying " +
+            "would not be safe. Restart the member.");
     }
 }

@@ -74,6 +74,8 @@ public final class HostedLog
     {
         final NanoClock clock = SystemNanoClock.INSTANCE;
         journal = Member.openJournal(config);
+        journal.shareForces(threads.writeAhead, replica::wake);
+        journal.syncer().onNeeded(syncer::wake);
         member = new Member(config, journal, metrics,
             new MemberWiring(context.streams(), replica, syncer, feeder, this::report,
             plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name())));

@@ -8,14 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.agrona.IoUtil;
 
 import io.synod.LogOptions;
 import io.synod.journal.DiskStorage;
+import io.synod.journal.SharedDescriptors;
 import io.synod.journal.StorageFault;
+import io.synod.journal.WriteAhead;
 import io.synod.member.SealedText;
 
 /**
@@ -36,6 +41,9 @@ public final class LogDirectories
     private static final String HEAD = "synod-log 1";
     private static final String DELETED = ".deleted";
     private static final int LINES = 7;
+    private static final String ID = "[1-9][0-9]{0,8}";
+    private static final int WRITE_AHEAD_LENGTH = 16 << 20;
+    private static final int MIN_WRITE_AHEAD_LENGTH = 1 << 20;
 
     private final Path root;
 
@@ -54,7 +62,7 @@ public final class LogDirectories
     /** The ids of the logs that have a plan, in ascending order. A directory without one was never opened. */
     public List<Integer> ids() throws IOException
     {
-        return names("[1-9][0-9]{0,8}").stream().map(Integer::valueOf)
+        return names(ID).stream().map(Integer::valueOf)
             .filter(id -> Files.exists(of(id).resolve(PLAN))).sorted().toList();
     }
 
@@ -115,6 +123,25 @@ public final class LogDirectories
             }
             IoUtil.delete(deleted.toFile(), false);
         }
+    }
+
+    /**
+     * Opens the file that the journals share, and restores their last records from it. Call this before any of them is
+     * opened. A node with short segments gets a short file.
+     */
+    WriteAhead openWriteAhead(final int nodesSegmentLength) throws IOException
+    {
+        final Set<Integer> withJournal = names(ID).stream().map(Integer::valueOf)
+            .filter(id -> Files.isDirectory(journalOf(id))).collect(Collectors.toSet());
+        final int length = Math.max(MIN_WRITE_AHEAD_LENGTH, Math.min(WRITE_AHEAD_LENGTH, nodesSegmentLength / 4));
+        return WriteAhead.open(DiskStorage.openSmall(root, new SharedDescriptors(2)), length,
+            new SecureRandom().nextLong(), withJournal,
+            id -> DiskStorage.openSmall(journalOf(id), new SharedDescriptors(1)));
+    }
+
+    private Path journalOf(final int id)
+    {
+        return of(id).resolve("journal");
     }
 
     /** Completes the deletions that a crash has interrupted. */

@@ -14,6 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
+import org.agrona.CloseHelper;
+
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -87,6 +89,7 @@ public final class LogHost
         {
             DiskStorage.makeDirectory(directories.of(LogPlan.CATALOG).getParent());
             directories.finishDeletions();
+            threads.writeAhead = directories.openWriteAhead(context.node().journal().segmentLength());
             for (final int id : directories.ids())
             {
                 startStored(id);
@@ -309,6 +312,7 @@ public final class LogHost
             unfinished = List.copyOf(deletions.values());
         }
         unfinished.forEach(deletion -> deletion.completeExceptionally(closedException()));
+        CloseHelper.close(threads.writeAhead);
     }
 
     private static void awaitEnd(final ExecutorService executor) throws InterruptedException

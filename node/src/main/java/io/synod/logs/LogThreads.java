@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
+import io.synod.journal.WriteAhead;
 import io.synod.member.MemberConfig;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.Sleeper;
@@ -41,14 +43,17 @@ public final class LogThreads
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final int memberId;
 
+    /** Null until the host starts. */
+    volatile WriteAhead writeAhead;
+
     LogThreads(final MemberConfig node, final Sleeper replicaThread)
     {
         memberId = node.memberId();
         replicas =
             new Scheduler(replicaThread, node.replica().timing().heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, SWEEP_NS);
-        appliers = addThread("applier");
-        feeders = addThread("feeder");
-        syncers = addThread("syncer");
+        appliers = addThread("applier", () -> 0);
+        feeders = addThread("feeder", () -> 0);
+        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work());
         disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(), new Daemon("synod-logs-disk-" + memberId),
             // When the node closes, it closes all logs itself.
@@ -56,7 +61,8 @@ public final class LogThreads
         disk.allowCoreThreadTimeOut(true);
     }
 
-    private Scheduler addThread(final String role)
+    /** {@code afterVisits} completes the work of the tasks that were just visited. */
+    private Scheduler addThread(final String role, final IntSupplier afterVisits)
     {
         final Sleeper sleeper = new Sleeper();
         final Scheduler scheduler = new Scheduler(sleeper, AGENT_TICK_NS, SWEEP_NS);
@@ -65,7 +71,7 @@ public final class LogThreads
             @Override
             public int doWork()
             {
-                return scheduler.work(clock.nanoTime());
+                return scheduler.work(clock.nanoTime()) + afterVisits.getAsInt();
             }
 
             @Override

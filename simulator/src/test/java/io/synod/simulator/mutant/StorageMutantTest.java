@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulator.DiskTorture;
+import io.synod.simulator.WriteAheadTorture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,15 +22,28 @@ class StorageMutantTest
     private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 4;
     private static final int MEDIAN_LIMIT = 50;
     /** A run takes less than a millisecond. */
-    private static final int WORST_LIMIT = 20_000;
+    private static final int WORST_LIMIT = Integer.getInteger("w", 20_000);
 
     @Test
     void findsEveryMutant() throws InterruptedException
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
-        final List<Mutant> mutants = IntStream.range(0, StorageMutants.ALL.size())
-            .filter(i -> i % STEP == 0).mapToObj(StorageMutants.ALL::get).toList();
-        final MutantTrial trial = MutantTrial.run(new MutantRunner(DiskTorture.class), mutants, WORST_LIMIT);
+        assertFound(StorageMutants.ALL, DiskTorture.class);
+    }
+
+    @Test
+    void findsEveryMistakeWithSmallJournals() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        assertFound(WriteAheadMutants.ALL, WriteAheadTorture.class);
+        assertFound(WriteAheadMutants.GROWING, DiskTorture.Small.class);
+    }
+
+    private static void assertFound(final List<Mutant> all, final Class<?> torture) throws InterruptedException
+    {
+        final List<Mutant> mutants =
+            IntStream.range(0, all.size()).filter(i -> i % STEP == 0).mapToObj(all::get).toList();
+        final MutantTrial trial = MutantTrial.run(new MutantRunner(torture), mutants, WORST_LIMIT);
 
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors(), "the torture is too weak for these, or they are no mistakes");

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.journal.WriteAheadFile.Piece;
+
+/** A copy of a segment as {@link WriteBack} would leave it, for tools that change nothing. */
+record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
+{
+    /** Returns the file itself if no piece belongs to it; else closes it. */
+    static Storage.MappedFile of(final Storage.MappedFile file, final List<Piece> ofGroup)
+    {
+        final List<Piece> pieces = WriteBack.piecesOf(file.buffer(), ofGroup);
+        if (pieces.isEmpty())
+        {
+            return file;
+        }
+        try
+        {
+            file.readThrough(pieces.get(0).basePosition());
+            final int length = file.buffer().capacity();
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[WriteBack.lengthWith(length, pieces)]);
+            copy.putBytes(0, file.buffer(), 0, length);
+            pieces.forEach(piece -> copy.putBytes(piece.offset(), piece.bytes(), 0, piece.bytes().capacity()));
+            return new RestoredView(copy);
+        }
+        finally
+        {
+            file.close();
+        }
+    }
+
+    @Override
+    public void writeThrough(final int offset, final ByteBuffer bytes)
+    {
+        throw ReadOnlyDirectory.readOnly();
+    }
+
+    @Override
+    public void force(final int offset, final int length)
+    {
+        throw ReadOnlyDirectory.readOnly();
+    }
+
+    @Override
+    public void rewrite(final int offset, final int length)
+    {
+        throw ReadOnlyDirectory.readOnly();
+    }
+
+    @Override
+    public void endWriting()
+    {
+        // Nothing is written.
+    }
+
+    @Override
+    public void readThrough(final long position)
+    {
+        // The file was read when it was copied.
+    }
+
+    @Override
+    public void close()
+    {
+        // The copy is on the heap.
+    }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.journal.WriteAheadFile.Piece;
+
+/**
+ * Restores at startup what a crash of the machine has taken from journals, out of the {@link WriteAhead} file. A
+ * durable position of a journal never gets other bytes, so this can be repeated, also after later records were written.
+ */
+final class WriteBack
+{
+    private WriteBack()
+    {
+    }
+
+    /** Writes and forces the pieces whose segments still exist. */
+    static void run(final List<Piece> pieces, final Set<Integer> groups, final IntFunction<Storage> journals)
+    {
+        final Map<Integer, List<Piece>> byGroup = pieces.stream().filter(piece -> groups.contains(piece.group()))
+            .collect(Collectors.groupingBy(Piece::group, TreeMap::new, Collectors.toList()));
+        byGroup.forEach((group, ofGroup) ->
+        {
+            try (Storage storage = journals.apply(group))
+            {
+                for (final String name : storage.list())
+                {
+                    restore(storage, name, ofGroup);
+                }
+            }
+        });
+    }
+
+    private static void restore(final Storage storage, final String name, final List<Piece> ofGroup)
+    {
+        if (!SegmentDescriptor.isName(name) ||
+            ofGroup.stream().noneMatch(piece -> piece.basePosition() == SegmentDescriptor.basePositionOf(name)))
+        {
+            return;
+        }
+        final List<Piece> pieces;
+        final int length;
+        try (Segment found = Segment.open(storage, name))
+        {
+            pieces = piecesOf(found.buffer, ofGroup);
+            length = found.length;
+        }
+        if (pieces.isEmpty())
+        {
+            return;
+        }
+        final int needed = lengthWith(length, pieces);
+        if (needed > length)
+        {
+            SmallFile.refuseNoRoom(
+                storage, name, storage.fill(name, length, needed - length, SegmentMaker.PIECE_LENGTH));
+        }
+        try (Segment segment = Segment.open(storage, name))
+        {
+            for (final Piece piece : pieces)
+            {
+                segment.write(segment.basePosition + piece.offset(), ByteBuffer.wrap(piece.bytes().byteArray()));
+            }
+            final long from = segment.basePosition + pieces.get(0).offset();
+            final long limit = segment.basePosition + lengthWith(0, pieces);
+            segment.rewrite(from, limit);
+            segment.force(from, limit);
+        }
+    }
+
+    /** A log that was dropped from this member and has returned has a new incarnation, and takes no old pieces. */
+    static List<Piece> piecesOf(final UnsafeBuffer segment, final List<Piece> ofGroup)
+    {
+        return ofGroup.stream()
+            .filter(piece -> SegmentDescriptor.holds(
+                segment, piece.incarnationDigest(), piece.basePosition(), piece.end()))
+            .toList();
+    }
+
+    /** The length that a growing file needs for these pieces. */
+    static int lengthWith(final int length, final List<Piece> pieces)
+    {
+        final int end = pieces.stream().mapToInt(Piece::end).max().orElse(0);
+        return end <= length ? length : BitUtil.align(end, WriteAheadFile.SECTOR_LENGTH);
+    }
+
+    /** Without the file, a journal that was open when the machine went down cannot know what it has acknowledged. */
+    static void refuseLostFile(final Set<Integer> groups, final IntFunction<Storage> journals)
+    {
+        for (final int group : groups)
+        {
+            try (Storage storage = journals.apply(group))
+            {
+                if (storage.list().contains(Mark.NAME) && wasInterrupted(storage))
+                {
+                    throw new StorageFault(WriteAheadFile.NAME, "is missing, and the machine has rebooted while log " +
+                        group + " was open: put the file back, or replace the member.");
+                }
+            }
+        }
+    }
+
+    private static boolean wasInterrupted(final Storage storage)
+    {
+        try (Mark mark = Mark.open(storage))
+        {
+            return mark.life() > 0 && !mark.isClean() && mark.bootId() != storage.bootId();
+        }
+    }
+}
