@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.simulator.DiskTorture;
 import io.synod.simulator.WriteAheadTorture;
+import io.synod.testkit.Replayed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the journal's lives on bad disks find: each mistake of {@link StorageMutants}. */
@@ -22,7 +24,7 @@ class StorageMutantTest
     private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 4;
     private static final int MEDIAN_LIMIT = 50;
     /** A run takes less than a millisecond. */
-    private static final int WORST_LIMIT = Integer.getInteger("w", 20_000);
+    private static final int WORST_LIMIT = 20_000;
 
     @Test
     void findsEveryMutant() throws InterruptedException
@@ -43,7 +45,10 @@ class StorageMutantTest
     {
         final List<Mutant> mutants =
             IntStream.range(0, all.size()).filter(i -> i % STEP == 0).mapToObj(all::get).toList();
-        final MutantTrial trial = MutantTrial.run(new MutantRunner(torture), mutants, WORST_LIMIT);
+        final MutantRunner runner = new MutantRunner(torture, Replayed.class);
+        // Otherwise a class that the mutants' loader cannot find would kill them all.
+        assertNull(runner.run(null, 1, 1).failure());
+        final MutantTrial trial = MutantTrial.run(runner, mutants, WORST_LIMIT);
 
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors(), "the torture is too weak for these, or they are no mistakes");
