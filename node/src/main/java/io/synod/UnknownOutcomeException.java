@@ -11,7 +11,7 @@ import io.synod.failure.SynodFailure;
  * acknowledged. The command is in the log either once or not at all, and that does not change later. Sending it again
  * may apply it twice, so retry only an idempotent command, or first check whether it took effect.
  */
-public final class UnknownOutcomeException extends RuntimeException implements SynodFailure
+public class UnknownOutcomeException extends RuntimeException implements SynodFailure
 {
     private static final long serialVersionUID = 1;
 

@@ -9,13 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import org.agrona.concurrent.UnsafeBuffer;
-
-import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 
 /**
  * Finds a point in each of several logs such that the logs, restored to those points, neither lose nor repeat a
@@ -32,24 +28,9 @@ public final class ConsistentCut
     }
 
     /**
-     * Returns whether a log's state machine is hosted by {@link Messaging}. It sends one query, which a state machine
-     * of any other kind rejects or misunderstands.
-     *
-     * @param log a named log that has a state machine.
-     */
-    public static CompletableFuture<Boolean> takesPart(final OrderedLog log)
-    {
-        return log.queryAsync(Envelope.begin(Envelope.RECEIVED).putInt(0).toBytes(), Consistency.LINEARIZABLE)
-            .thenApply(reply -> Envelope.isOne(new UnsafeBuffer(reply), 0, reply.length))
-            .exceptionallyCompose(thrown -> SynodException.failureOf(thrown).map(SynodFailure::reason)
-                .filter(reason -> reason == Reason.QUERY_FAILED || reason == Reason.NO_STATE_MACHINE).isPresent() ?
-                CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown));
-    }
-
-    /**
      * Takes a cut.
      *
-     * @param logs    all logs that exchange messages. The state machine of each must be hosted by {@link Messaging}.
+     * @param logs    all logs that {@linkplain Messaging#hasOutbox have an outbox}, and no others.
      * @param token   any number except 0 that no other cut uses, such as a random one.
      * @param atPause is called once all logs are paused. It must find the last decided sequence of each log.
      * @param <T>     the type of what the caller notes.

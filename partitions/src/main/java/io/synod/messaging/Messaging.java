@@ -2,11 +2,13 @@
 package io.synod.messaging;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
@@ -17,7 +19,7 @@ import io.synod.ReplicatedStateMachine;
  * <pre>{@code
  * MachineKind accounts = Messaging.kind("account", (context, outbox) -> new Account(outbox));
  * SynodNode node = builder.machineKind(accounts).start();
- * node.logs().createIfAbsent("alice", LogOptions.defaults().withMachine("account")).join();
+ * node.logs().createIfAbsent("alice", Messaging.options("account")).join();
  * }</pre>
  * Clients submit commands and queries as usual. Messages travel as commands of the target log, so its subscribers see
  * them; {@link #isReserved} recognizes those commands. To test such state machines, use
@@ -25,8 +27,42 @@ import io.synod.ReplicatedStateMachine;
  */
 public final class Messaging
 {
+    private static final String PROPERTY = "outbox";
+
     private Messaging()
     {
+    }
+
+    /**
+     * Returns the options for a log that sends or receives messages. Besides the state machine, they have the property
+     * {@code outbox=true}, by which a backup finds the logs that it must pause.
+     *
+     * @param kind the name of a kind whose state machines are hosted by this class.
+     */
+    public static LogOptions options(final String kind)
+    {
+        return options(kind, LogOptions.defaults());
+    }
+
+    /**
+     * Like {@link #options(String)}, but adds to other options.
+     *
+     * @param kind the name of a kind whose state machines are hosted by this class.
+     * @param base the log's other options.
+     */
+    public static LogOptions options(final String kind, final LogOptions base)
+    {
+        return base.withMachine(kind).withProperty(PROPERTY, "true");
+    }
+
+    /**
+     * Returns whether a log was created with {@link #options}.
+     *
+     * @param options the log's options.
+     */
+    public static boolean hasOutbox(final LogOptions options)
+    {
+        return options.machine().isPresent() && options.property(PROPERTY).equals(Optional.of("true"));
     }
 
     /**
@@ -62,11 +98,17 @@ public final class Messaging
      *
      * @param context the replica's context.
      * @param factory creates an empty state machine.
+     * @throws IllegalArgumentException if the log was not created with {@link #options}.
      */
     public static ReplicatedStateMachine host(
         final MachineContext context, final Function<MessageOutbox, ? extends MessagingMachine> factory)
     {
-        return new MessagingHost(Objects.requireNonNull(context, "context must not be null"), factory);
+        if (!hasOutbox(context.options()))
+        {
+            throw new IllegalArgumentException("log " + context.logName() + " lacks the property outbox=true, " +
+                "which its state machine needs: drop it, and create it with Messaging.options");
+        }
+        return new MessagingHost(context, factory);
     }
 
     /**

@@ -54,6 +54,15 @@ final class MessagingLimit implements StateLimit
     }
 
     @Override
+    public void onOtherLogsHeap(final long bytes)
+    {
+        if (inner != null)
+        {
+            inner.onOtherLogsHeap(bytes);
+        }
+    }
+
+    @Override
     public void onClusterVersion(final int version)
     {
         if (inner != null)

@@ -110,11 +110,15 @@ class MessagingTest
             {
                 assertEquals(0, host.lastSequence("b"));
                 assertTrue(alarms().get(0).contains("hosts no state machine"), alarms().toString());
-            })
-            .thenCompose(checked -> ConsistentCut.takesPart(host.logs().log("a")))
-            .thenAccept(takesPart -> assertTrue(takesPart))
-            .thenCompose(checked -> ConsistentCut.takesPart(host.logs().log("b")))
-            .thenAccept(takesPart -> assertFalse(takesPart)));
+            }));
+    }
+
+    @Test
+    void aLogMustDeclareItsOutboxSoThatBackupsPauseIt()
+    {
+        final String failure = LogsSimulation.of(Relay.KIND).log("a", LogOptions.defaults().withMachine("relay"))
+            .findFailure(1).orElseThrow();
+        assertTrue(failure.contains("Messaging.options"), failure);
     }
 
     @Test
@@ -135,7 +139,7 @@ class MessagingTest
                 received.add(context.logId() + " from " + sender + ": " + new FieldReader(message).getLong());
             }
         });
-        final LogOptions options = LogOptions.defaults().withMachine("recorder").withReplicas(1);
+        final LogOptions options = Messaging.options("recorder").withReplicas(1);
         LogsSimulation.of(Relay.KIND, recorder).log("a", Relay.OPTIONS).log("b", options).withoutFaults()
             .atStart(host -> offer(host, 0).thenCompose(sent -> host.after(SECOND))
                 .thenCompose(due -> host.logs().drop("a")).thenCompose(gone -> host.logs().create("a", Relay.OPTIONS))

@@ -23,7 +23,7 @@ import io.synod.messaging.codec.FieldWriter;
 final class Relay implements MessagingMachine
 {
     static final MachineKind KIND = Messaging.kind("relay", (context, outbox) -> new Relay(outbox));
-    static final LogOptions OPTIONS = LogOptions.defaults().withMachine(KIND.name());
+    static final LogOptions OPTIONS = Messaging.options(KIND.name());
 
     private final MessageOutbox outbox;
     private final Map<String, long[]> counts = new TreeMap<>();

@@ -23,8 +23,8 @@ import io.synod.MachineKind;
  * everything that crosses logs, such as messages and transactions, and {@link Simulation} for one state machine.
  * <pre>{@code
  * LogsSimulation.of(accountKind)
- *     .log("alice", LogOptions.defaults().withMachine("account"))
- *     .log("bob", LogOptions.defaults().withMachine("account"))
+ *     .log("alice", Messaging.options("account"))
+ *     .log("bob", Messaging.options("account"))
  *     .programs(3, Payer::start)
  *     .atEnd(Auditor::start)
  *     .run(Seeds.first(100));
