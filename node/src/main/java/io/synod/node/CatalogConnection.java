@@ -18,6 +18,7 @@ import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
@@ -57,9 +58,10 @@ final class CatalogConnection implements CatalogLink
         try
         {
             connector.owner.refuseIfEnded().run();
+            connector.owner.party().requireNamedLogs();
             return request.apply(log().futures());
         }
-        catch (final SynodException ex)
+        catch (final SynodException | ConfigException ex)
         {
             return CompletableFuture.failedFuture(ex);
         }

@@ -3,6 +3,7 @@ package io.synod.node;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.agrona.CloseHelper;
@@ -13,13 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.Start;
+import io.synod.SynodException;
 import io.synod.client.aeron.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.member.Metric;
 import io.synod.node.HostedLogs.Numbers;
-import io.synod.protocol.ConfigException;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.keys.Party;
 
@@ -62,8 +64,13 @@ final class NamedLogCredentialsTest
 
     private static SynodClient client(final String rights, final String logs)
     {
+        return client(nodes.members, rights, logs);
+    }
+
+    private static SynodClient client(final String members, final String rights, final String logs)
+    {
         final Party party = Credentials.party("app", rights, "");
-        return SynodClient.connect(credentials.config(nodes.members, logs.isEmpty() ? party : party.withLogs(logs)));
+        return SynodClient.connect(credentials.config(members, logs.isEmpty() ? party : party.withLogs(logs)));
     }
 
     private static NamedLog open(final SynodClient client, final LogRoute route)
@@ -73,8 +80,8 @@ final class NamedLogCredentialsTest
 
     private static void assertRefused(final String text, final Executable use)
     {
-        final ConfigException refusal = assertThrows(ConfigException.class, use);
-        assertEquals(Reason.NOT_PERMITTED, refusal.reason());
+        final RuntimeException refusal = assertThrows(RuntimeException.class, use);
+        assertEquals(Reason.NOT_PERMITTED, SynodException.failureOf(refusal).orElseThrow().reason());
         assertTrue(refusal.getMessage().contains(text), refusal::getMessage);
     }
 
@@ -120,6 +127,32 @@ final class NamedLogCredentialsTest
             assertTrue(resultOf(client.append(command(1, 8))) > 0);
 
             assertRefused("only the default log", () -> open(client, billing).append(command(1, 8)));
+        }
+    }
+
+    @Test
+    void theCatalogRespectsThePrefixAndTheRights(@TempDir final Path own) throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(own, 1, null,
+            config -> credentials.setup(config).with(NodeOptions.NAMED_LOGS, true));
+            SynodClient admin = client(cluster.members(), ALL_RIGHTS, "billing/");
+            SynodClient writer = client(cluster.members(), "append", "billing/");
+            SynodClient plain = client(cluster.members(), ALL_RIGHTS, ""))
+        {
+            final LogOptions single = LogOptions.defaults().withReplicas(1);
+            resultOf(cluster.node(0).logs().create("orders", single));
+            resultOf(admin.logs().create("billing/eu", single));
+
+            assertEquals(1, resultOf(writer.log("billing/eu").append(command(1, 8))));
+            assertEquals(List.of("billing/eu"), resultOf(writer.logs().list("")).stream().map(LogInfo::name).toList());
+            assertRefused("start with 'billing/'", () -> admin.log("orders"));
+            assertRefused("start with 'billing/'", () -> admin.logs().create("other", single).join());
+            assertRefused("start with 'billing/'", () -> admin.logs().drop("orders").join());
+            assertRefused("no right to administer", () -> writer.logs().create("billing/us", single).join());
+            assertRefused("no right to administer", () -> writer.logs().drop("billing/eu").join());
+            assertRefused("only the default log", () -> plain.log("orders"));
+            assertRefused("only the default log", () -> plain.logs().list("").join());
+            resultOf(admin.logs().drop("billing/eu"));
         }
     }
 
