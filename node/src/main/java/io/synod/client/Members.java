@@ -194,7 +194,7 @@ public final class Members
         }
         // At once: after a pause the session is about to expire, or has, and this client learns it by the answer.
         final boolean isDue = sessionId != 0 && !member.isSessionTold ||
-            nowNs - member.keepAliveSentNs >= pace.keepAliveIntervalNs();
+            pace.isKeepAliveDue(member.keepAliveSentNs, nowNs);
         if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
         {
             member.keepAliveSentNs = pace.keepAliveSentNs(nowNs);

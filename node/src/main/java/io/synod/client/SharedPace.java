@@ -61,9 +61,12 @@ final class SharedPace
             hasLeader ? memberTimeoutNs() : connectIntervalNs());
     }
 
-    long keepAliveIntervalNs()
+    /** The keep-alives to named logs are due together, so that they share datagrams and wake the threads once. */
+    boolean isKeepAliveDue(final long sentNs, final long nowNs)
     {
-        return times.keepAliveIntervalNs() + addedNs();
+        final long intervalNs = times.keepAliveIntervalNs() + addedNs();
+        return links.isNamedLog() ?
+            Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 
     /** A member that got a keep-alive answers, so its silence counts from then on. */
@@ -75,6 +78,6 @@ final class SharedPace
     /** The time from which the next interval counts: clients that connect together do not go on together. */
     long keepAliveSentNs(final long nowNs)
     {
-        return nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (addedNs() / 2 + 1);
+        return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (addedNs() / 2 + 1);
     }
 }

@@ -71,7 +71,7 @@ final class Feed
             }
         }
         // Silence without credit makes a client whose Credit was lost subscribe again.
-        if (sent == 0 && spent < byteLimit && !isTruncated() && nowNs - toldNs >= heartbeatNs &&
+        if (sent == 0 && spent < byteLimit && !isTruncated() && isHeartbeatDue(nowNs, heartbeatNs) &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
             toldNs = nowNs;
@@ -79,6 +79,13 @@ final class Feed
             return hasCredit ? 1 : 0;
         }
         return sent;
+    }
+
+    /** Those that share a stream are due together, so that they share datagrams and wake their client once. */
+    private boolean isHeartbeatDue(final long nowNs, final long heartbeatNs)
+    {
+        return hasCredit ?
+            Math.floorDiv(nowNs, heartbeatNs) != Math.floorDiv(toldNs, heartbeatNs) : nowNs - toldNs >= heartbeatNs;
     }
 
     /** Whether the next command is truncated, so that no more can be sent. */
