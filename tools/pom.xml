@@ -26,6 +26,12 @@
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
             <artifactId>synod-log-store</artifactId>
         </dependency>
         <dependency>

@@ -25,6 +25,7 @@ import io.synod.simulator.SimOptions;
 import io.synod.simulator.SimReport;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.SimTotals;
+import io.synod.tools.bank.TransactionSearch;
 import io.synod.tools.cluster.ToolCommand;
 
 /** Runs simulated clusters in virtual time, each with the faults of its seed, and checks the protocol's invariants. */
@@ -76,8 +77,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--scenario",
         paramLabel = "NAME",
-        description = "Runs only this scenario: faults, measured or wide-area. Default: faults for a single seed, " +
-            "else all.")
+        description = "Runs only this scenario: faults, measured, wide-area or transactions. Default: faults for a " +
+            "single seed, else all except transactions.")
     private String scenarioName;
 
     @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
@@ -105,14 +106,53 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         {
             return isSingle ? runOne() : runMany(List.of(Scenario.values()));
         }
+        if ("transactions".equals(scenarioName))
+        {
+            return runTransactions(isSingle);
+        }
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
-            .orElseThrow(() -> mistake("--scenario=" + scenarioName + " must be faults, measured or wide-area"));
+            .orElseThrow(() -> mistake("--scenario=" + scenarioName +
+                " must be faults, measured, wide-area or transactions"));
         if (!isSingle)
         {
             return runMany(List.of(scenario));
         }
         return scenario == Scenario.FAULTS ? runOne() : runOne(scenario);
+    }
+
+    private int runTransactions(final boolean isSingle)
+    {
+        if (kept != null)
+        {
+            throw mistake("--keep works only with --scenario faults");
+        }
+        final long fromSeed = firstSeed();
+        System.out.println("seeds from " + fromSeed);
+        final TransactionSearch search = new TransactionSearch(
+            fromSeed, isSingle ? 1 : seedLimit(fromSeed), isTraceWanted ? System.out::println : null);
+        final String failure = search.run(threads, TimeUnit.SECONDS.toNanos(maxSeconds()));
+        System.out.println(search);
+        if (failure != null)
+        {
+            System.out.println("FAILED " + failure);
+        }
+        return failure == null ? 0 : SAFETY;
+    }
+
+    private long firstSeed()
+    {
+        return seed != null ? seed : System.currentTimeMillis() * 1000;
+    }
+
+    private long seedLimit(final long fromSeed)
+    {
+        return seeds != null ? seeds : Long.MAX_VALUE - Math.max(0, fromSeed);
+    }
+
+    private long maxSeconds()
+    {
+        return seconds != null ? seconds : seeds != null || seed != null ? Integer.MAX_VALUE : 10;
     }
 
     private int runOne(final Scenario scenario)
@@ -161,11 +201,10 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
 
     private int runMany(final List<Scenario> scenarios)
     {
-        final long fromSeed = seed != null ? seed : System.currentTimeMillis() * 1000;
-        final long limit = seeds != null ? seeds : Long.MAX_VALUE - fromSeed;
-        final long maxSeconds = seconds != null ? seconds : seeds != null || seed != null ? Integer.MAX_VALUE : 10;
+        final long fromSeed = firstSeed();
+        final long limit = seedLimit(fromSeed);
         System.out.println("seeds from " + fromSeed);
-        final SeedRunner runner = new SeedRunner(fromSeed, limit, TimeUnit.SECONDS.toNanos(maxSeconds), threads);
+        final SeedRunner runner = new SeedRunner(fromSeed, limit, TimeUnit.SECONDS.toNanos(maxSeconds()), threads);
         final AtomicReference<Map.Entry<Scenario, SimReport>> failure = new AtomicReference<>();
         final Map<Long, Long> toReplay = new TreeMap<>();
         final long startNs = System.nanoTime();

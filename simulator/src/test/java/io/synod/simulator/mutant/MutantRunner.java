@@ -41,6 +41,7 @@ public final class MutantRunner
     private static final Path NODE = Path.of("node", "src", "main", "java", "io", "synod");
     private static final Path STATE_MACHINES = Path.of("state-machines", "src", "main", "java", "io", "synod");
     private static final Path ZOOKEEPER = Path.of("gateways", "zookeeper", "src", "main", "java", "io", "synod");
+    private static final Path PARTITIONS = Path.of("partitions", "src", "main", "java", "io", "synod");
     private static final Path LOG_STORE = Path.of("log-store", "src", "main", "java", "io", "synod");
 
     /** One class of each place that classes come from. */
@@ -136,7 +137,7 @@ public final class MutantRunner
     {
         try
         {
-            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, ZOOKEEPER)
+            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER)
                 .map(place -> root.resolve(place).resolve(source))
                 .filter(Files::exists)
                 .findFirst()

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The threads, time and chance of a client.
+ *
+ * @param workers       continues after a delay. That may run a user's callback, which must not hold up the timer.
+ * @param epochOffsetNs added to the clock, it is a first estimate of replicated time.
+ */
+record ClientEnvironment(
+    ScheduledExecutorService timer, Executor workers, NanoClock clock, Random random, long epochOffsetNs)
+{
+    /** Threads exist only while there are tasks, so nothing needs closing. */
+    private static final class Shared
+    {
+        private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, Shared::newThread);
+        private static final Executor WORKERS = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), Shared::newThread);
+
+        static
+        {
+            TIMER.setKeepAliveTime(1, TimeUnit.SECONDS);
+            TIMER.allowCoreThreadTimeOut(true);
+            TIMER.setRemoveOnCancelPolicy(true);
+        }
+
+        private static Thread newThread(final Runnable task)
+        {
+            final Thread thread = new Thread(task, "synod-transactions");
+            thread.setDaemon(true);
+            return thread;
+        }
+    }
+
+    ClientEnvironment
+    {
+        Objects.requireNonNull(timer, "executor must not be null");
+        Objects.requireNonNull(clock, "clock must not be null");
+        Objects.requireNonNull(random, "random must not be null");
+    }
+
+    static ClientEnvironment real()
+    {
+        return new ClientEnvironment(Shared.TIMER, Shared.WORKERS, System::nanoTime, new SecureRandom(),
+            TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime());
+    }
+
+    Future<?> schedule(final long delayNs, final Runnable task)
+    {
+        return timer.schedule(() -> workers.execute(task), delayNs, TimeUnit.NANOSECONDS);
+    }
+
+    /** Waits about twice as long for each earlier try, from 1 to 64 ms. */
+    CompletableFuture<Void> backOff(final int tries)
+    {
+        final int mostUs = 1_000 << Math.min(tries, 6);
+        return after(1_000L * (mostUs / 2 + random.nextInt(mostUs / 2)));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    CompletableFuture<Void> after(final long delayNs)
+    {
+        final CompletableFuture<Void> due = new CompletableFuture<>();
+        schedule(delayNs, () -> due.complete(null));
+        return due;
+    }
+}

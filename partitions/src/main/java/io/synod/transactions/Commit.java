@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/** Sends one attempt to its coordinator, and finds out the outcome. It never sends the same id twice. */
+final class Commit
+{
+    private static final Pattern ID = Pattern.compile("(\\p{XDigit}{1,16}-){2}\\p{XDigit}{1,16}@[0-9]{1,4}");
+
+    final PartitionLink coordinator;
+    private final StoreClient client;
+    private final Stamp id;
+    /** Once true, the command may still arrive, so the coordinator must keep its record. */
+    private volatile boolean wasInDoubt;
+
+    Commit(final StoreClient client, final PartitionLink coordinator, final Stamp id)
+    {
+        this.client = client;
+        this.coordinator = coordinator;
+        this.id = id;
+    }
+
+    static String idOf(final Stamp id, final int coordinator)
+    {
+        return id + "@" + coordinator;
+    }
+
+    static Commit parse(final StoreClient client, final String text)
+    {
+        if (!ID.matcher(text).matches())
+        {
+            throw new IllegalArgumentException("this is not the id of a transaction: pass the text that " +
+                "UnknownTransactionException.transactionId returns");
+        }
+        final String[] words = text.split("[-@]", -1);
+        return new Commit(client, client.link(Integer.parseInt(words[3])), new Stamp(
+            Long.parseUnsignedLong(words[0], 16), Long.parseUnsignedLong(words[1], 16),
+            Long.parseUnsignedLong(words[2], 16)));
+    }
+
+    CompletableFuture<Ruling> send(final Stamp ticket, final List<TxnPart> parts, final BooleanSupplier isAbandoned)
+    {
+        final FieldWriter out = Wire.begin(Wire.COMMIT, id);
+        ticket.write(out);
+        out.putAll(coordinator.takeSeen(), Stamp::write).putAll(parts, TxnPart::write);
+        return coordinator.submit(out, isAbandoned)
+            .exceptionally(thrown ->
+            {
+                if (PartitionLink.isNotSent(thrown))
+                {
+                    throw TransactionRun.aborted(thrown);
+                }
+                return null;
+            })
+            .thenCompose(response -> response == null ? resolve(isAbandoned) :
+                response.verdict() != Verdict.PENDING ? CompletableFuture.completedFuture(response.ruling()) :
+                await(isAbandoned));
+    }
+
+    private CompletableFuture<Ruling> await(final BooleanSupplier isAbandoned)
+    {
+        return StoreClient.repeat(tries -> coordinator.query(Wire.begin(Wire.OUTCOME, id), isAbandoned)
+            .handle((response, thrown) ->
+                thrown != null ? new Ruling(Verdict.UNKNOWN, coordinator.number) :
+                response.verdict() != Verdict.PENDING || isAbandoned.getAsBoolean() ? response.ruling() : null))
+            .thenCompose(ruling -> ruling.verdict() == Verdict.UNKNOWN ? resolve(isAbandoned) :
+                CompletableFuture.completedFuture(ruling));
+    }
+
+    /** The result is {@link Verdict#PENDING} only if it was abandoned. */
+    CompletableFuture<Ruling> resolve(final BooleanSupplier isAbandoned)
+    {
+        wasInDoubt = true;
+        final Ruling pending = new Ruling(Verdict.PENDING, coordinator.number);
+        return StoreClient.repeat(tries -> coordinator.submit(Wire.begin(Wire.RESOLVE, id), isAbandoned)
+            .thenApply(PartitionLink.Response::ruling)
+            .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) ?
+                CompletableFuture.completedFuture(pending) : CompletableFuture.failedFuture(thrown))
+            .thenCompose(ruling -> ruling.verdict() != Verdict.PENDING || isAbandoned.getAsBoolean() ?
+                CompletableFuture.completedFuture(ruling) : client.environment.backOff(tries).thenApply(due -> null)));
+    }
+
+    /** Nobody will ask for this outcome again. */
+    void onSeen()
+    {
+        if (!wasInDoubt)
+        {
+            coordinator.onSeen(id);
+        }
+    }
+
+    @Override
+    public String toString()
+    {
+        return idOf(id, coordinator.number);
+    }
+}

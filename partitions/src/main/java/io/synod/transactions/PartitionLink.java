@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.Verdict;
+
+/** A client's requests to one partition, its estimate of the partition's time, and the outcomes that it has seen. */
+final class PartitionLink
+{
+    private static final int MAX_SEEN_AT_ONCE = 256;
+
+    /** A reply, with a reader for what follows its header. */
+    record Response(Ruling ruling, long timeNs, FieldReader body)
+    {
+        Verdict verdict()
+        {
+            return ruling.verdict();
+        }
+    }
+
+    final int number;
+    final String name;
+    private final StoreClient client;
+    private final ClientEnvironment environment;
+    private final Queue<Stamp> seen = new ConcurrentLinkedQueue<>();
+    private volatile OrderedLog log;
+    private volatile long offsetNs;
+
+    PartitionLink(final StoreClient client, final int number)
+    {
+        this.client = client;
+        this.number = number;
+        name = client.prefix + number;
+        environment = client.environment;
+        offsetNs = environment.epochOffsetNs();
+    }
+
+    long timeNs()
+    {
+        return environment.clock().nanoTime() + offsetNs;
+    }
+
+    /** Lets the partition forget an outcome, with the next commit. */
+    void onSeen(final Stamp id)
+    {
+        seen.add(id);
+    }
+
+    List<Stamp> takeSeen()
+    {
+        final List<Stamp> ids = new ArrayList<>(2);
+        for (Stamp id = seen.poll(); id != null; id = ids.size() < MAX_SEEN_AT_ONCE ? seen.poll() : null)
+        {
+            ids.add(id);
+        }
+        return ids;
+    }
+
+    /** Only commands tell the time: a query sees that of the last entry, which is old in an idle log. */
+    CompletableFuture<Response> submit(final FieldWriter command, final BooleanSupplier isAbandoned)
+    {
+        final byte[] bytes = command.toBytes();
+        return send(to -> to.submitAsync(bytes), isAbandoned, 0).thenApply(reply ->
+        {
+            final Response response = decode(reply);
+            offsetNs = response.timeNs - environment.clock().nanoTime();
+            return response;
+        });
+    }
+
+    CompletableFuture<Response> query(final FieldWriter query, final BooleanSupplier isAbandoned)
+    {
+        final byte[] bytes = query.toBytes();
+        return send(to -> to.queryAsync(bytes, Consistency.LINEARIZABLE), isAbandoned, 0).thenApply(this::decode);
+    }
+
+    /** Tries again as long as the request was certainly not sent, for a reason that may pass. */
+    private CompletableFuture<byte[]> send(
+        final Function<OrderedLog, CompletableFuture<byte[]>> request, final BooleanSupplier isAbandoned,
+        final int tries)
+    {
+        return open().thenCompose(request).exceptionallyCompose(thrown ->
+        {
+            if (hasReason(thrown, Reason.NO_SUCH_LOG))
+            {
+                log = null;
+                client.forget(this, null);
+            }
+            return isPassing(thrown) && isNotSent(thrown) && !isAbandoned.getAsBoolean() ?
+                environment.backOff(tries).thenCompose(due -> send(request, isAbandoned, tries + 1)) :
+                CompletableFuture.failedFuture(thrown);
+        });
+    }
+
+    private CompletableFuture<OrderedLog> open()
+    {
+        final OrderedLog known = log;
+        return known != null ? CompletableFuture.completedFuture(known) :
+            CompletableFuture.completedFuture(name).thenCompose(client.logs::logAsync).thenApply(found ->
+            {
+                log = found;
+                return found;
+            });
+    }
+
+    static boolean hasReason(final Throwable thrown, final Reason reason)
+    {
+        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == reason).isPresent();
+    }
+
+    static boolean isPassing(final Throwable thrown)
+    {
+        return StoreClient.causeOf(thrown) instanceof RejectedExecutionException ||
+            SynodException.failureOf(thrown).filter(failure -> failure.reason().isTransient()).isPresent();
+    }
+
+    static boolean isNotSent(final Throwable thrown)
+    {
+        return StoreClient.causeOf(thrown) instanceof RejectedExecutionException ||
+            SynodException.failureOf(thrown).filter(SynodFailure::isRetrySafe).isPresent();
+    }
+
+    private Response decode(final byte[] reply)
+    {
+        final FieldReader in = new FieldReader(reply);
+        final Response response = new Response(Ruling.read(in), in.getLong(), in);
+        if (response.verdict() == Verdict.MALFORMED || response.verdict() == Verdict.FORBIDDEN)
+        {
+            throw new SynodException(response.verdict() == Verdict.FORBIDDEN ? Reason.NOT_PERMITTED : Reason.REJECTED,
+                name + " refused a request: " + in.getText());
+        }
+        return response;
+    }
+}

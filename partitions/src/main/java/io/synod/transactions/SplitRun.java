@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/** Creates an empty partition, asks the owner of a key to split, and waits until a partition starts at that key. */
+final class SplitRun
+{
+    private final CompletableFuture<Void> result = new CompletableFuture<>();
+    private final StoreClient client;
+    private final byte[] key;
+    private int target = Wire.NOBODY;
+    /** A partition accepts only one offer, so a target that may have had one is not used again. */
+    private boolean wasOffered;
+
+    SplitRun(final StoreClient client, final byte[] key)
+    {
+        this.client = client;
+        this.key = key;
+    }
+
+    CompletableFuture<Void> start()
+    {
+        StoreClient.forward(StoreClient.repeat(tries -> step().exceptionallyCompose(thrown ->
+                PartitionLink.isPassing(thrown) || PartitionLink.hasReason(thrown, Reason.LOG_EXISTS) ?
+                CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown))
+            .thenCompose(isDone -> isDone || result.isDone() ? CompletableFuture.completedFuture(true) :
+                client.environment.backOff(tries).thenApply(due -> null)))
+            .thenCompose(done -> target == Wire.NOBODY || wasOffered ? CompletableFuture.completedFuture(null) :
+                client.logs.drop(client.prefix + target)), result);
+        return result;
+    }
+
+    private CompletableFuture<Boolean> step()
+    {
+        final PartitionLink owner = client.linkOf(key);
+        return client.describe(owner, result::isDone).thenCompose(found ->
+        {
+            final boolean isOwner = found.span() != null && found.span().has(key);
+            if (!isOwner || Arrays.equals(found.span().from(), key) || wasOffered && found.splitTarget() == target)
+            {
+                return CompletableFuture.completedFuture(isOwner && Arrays.equals(found.span().from(), key));
+            }
+            return (target == Wire.NOBODY || wasOffered ? createTarget() : offer(owner)).thenApply(done -> false);
+        });
+    }
+
+    /** It waits for the new log's first response, so that the source's courier finds a leader there. */
+    private CompletableFuture<?> createTarget()
+    {
+        final StoreAdmin admin = new StoreAdmin(client);
+        return admin.logs().thenCombine(client.logs.list(client.prefix), (partitions, all) ->
+        {
+            final int number = all.stream().mapToInt(admin::numberOf).max().orElse(0) + 1;
+            if (number >= Wire.MAX_PARTITIONS)
+            {
+                throw new SynodException(Reason.LIMIT_REACHED,
+                    "store " + client.name + " has used all " + Wire.MAX_PARTITIONS + " numbers for partitions");
+            }
+            return Map.entry(client.prefix + number, partitions.get(0).options());
+        }).thenCompose(log -> client.logs.create(log.getKey(), log.getValue())).thenCompose(log ->
+        {
+            target = admin.numberOf(log);
+            wasOffered = false;
+            return client.describe(client.link(target), result::isDone);
+        });
+    }
+
+    private CompletableFuture<?> offer(final PartitionLink owner)
+    {
+        wasOffered = true;
+        return owner.submit(Wire.begin(Wire.SPLIT).putBytes(key).putInt(target), result::isDone)
+            .thenAccept(response -> wasOffered = response.verdict() == Verdict.OK);
+    }
+}

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+import io.synod.NamedLogs;
+import io.synod.transactions.protocol.Description;
+import io.synod.transactions.protocol.Span;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * What all transactions of one client share: the links to the partitions, and where each partition starts. The map is
+ * only a hint: a partition rejects keys beyond its limit, and names its successor.
+ */
+final class StoreClient
+{
+    private static final long SWEEP_NS = 100_000_000L;
+
+    final NamedLogs logs;
+    final String name;
+    final String prefix;
+    final ClientEnvironment environment;
+    private final long clientId;
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<Integer, PartitionLink> links = new ConcurrentHashMap<>();
+    private final Map<Long, TransactionRun<?>> running = new ConcurrentHashMap<>();
+    private final AtomicBoolean isSweeping = new AtomicBoolean();
+    /** Replaced, never changed. */
+    private volatile NavigableMap<byte[], PartitionLink> starts = new TreeMap<>(Arrays::compareUnsigned);
+
+    StoreClient(final NamedLogs logs, final String name, final ClientEnvironment environment)
+    {
+        this.logs = Objects.requireNonNull(logs, "logs must not be null");
+        this.name = Objects.requireNonNull(name, "name must not be null");
+        this.environment = environment;
+        prefix = Wire.prefixOf(name);
+        clientId = environment.random().nextLong();
+        learn(Span.ALL.from(), 0);
+    }
+
+    PartitionLink link(final int partition)
+    {
+        return links.computeIfAbsent(partition, key -> new PartitionLink(this, key));
+    }
+
+    PartitionLink linkOf(final byte[] key)
+    {
+        return starts.floorEntry(key).getValue();
+    }
+
+    /** Returns whether no known partition starts inside the span. */
+    boolean isInOnePartition(final Span span)
+    {
+        final byte[] next = starts.higherKey(span.from());
+        return next == null || !Span.isBelow(next, span.limit());
+    }
+
+    Stream<PartitionLink> linksOf(final Span span)
+    {
+        final NavigableMap<byte[], PartitionLink> known = starts;
+        return known.tailMap(known.floorKey(span.from())).entrySet().stream()
+            .takeWhile(entry -> Span.isBelow(entry.getKey(), span.limit())).map(Map.Entry::getValue);
+    }
+
+    private synchronized void learn(final byte[] start, final int partition)
+    {
+        if (!link(partition).equals(starts.get(start)))
+        {
+            final NavigableMap<byte[], PartitionLink> more = new TreeMap<>(starts);
+            more.put(start, link(partition));
+            starts = more;
+        }
+    }
+
+    /** A restore from a backup can undo a split. The start is null if the partition has no keys now. */
+    synchronized void forget(final PartitionLink link, final byte[] start)
+    {
+        if (link.number != 0 && (start == null || !link.equals(starts.get(start))))
+        {
+            final NavigableMap<byte[], PartitionLink> fewer = new TreeMap<>(starts);
+            fewer.values().removeIf(link::equals);
+            starts = fewer;
+        }
+    }
+
+    CompletableFuture<Description> describe(final PartitionLink link, final BooleanSupplier isAbandoned)
+    {
+        return link.query(Wire.begin(Wire.DESCRIBE), isAbandoned).thenApply(response ->
+        {
+            final Description found = Description.read(response.body());
+            forget(link, found.span() == null ? null : found.span().from());
+            if (found.span() != null)
+            {
+                learn(found.span().from(), link.number);
+            }
+            if (found.next() != Wire.NOBODY)
+            {
+                learn(found.span().limit(), found.next());
+            }
+            return found;
+        });
+    }
+
+    /** A partition has rejected keys: it has given them away, or has not received them yet. */
+    CompletableFuture<Void> onMoved(final PartitionLink link, final int tries, final BooleanSupplier isAbandoned)
+    {
+        return describe(link, isAbandoned).thenCompose(found ->
+            found.span() == null ? environment.backOff(tries) : CompletableFuture.completedFuture(null));
+    }
+
+    Stamp newStamp(final PartitionLink coordinator)
+    {
+        return new Stamp(coordinator.timeNs(), clientId, numbers.incrementAndGet());
+    }
+
+    /** One timer checks all deadlines, which is cheaper than a timer for each transaction. */
+    long watch(final TransactionRun<?> run)
+    {
+        final long key = numbers.incrementAndGet();
+        running.put(key, run);
+        keepSweeping();
+        return key;
+    }
+
+    void unwatch(final long key)
+    {
+        running.remove(key);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void keepSweeping()
+    {
+        if (!isSweeping.get() && isSweeping.compareAndSet(false, true))
+        {
+            environment.timer().schedule(this::sweep, SWEEP_NS, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void sweep()
+    {
+        isSweeping.set(false);
+        if (!running.isEmpty())
+        {
+            keepSweeping();
+        }
+        final long nowNs = environment.clock().nanoTime();
+        running.forEach((key, run) ->
+        {
+            if (run.isOverdue(nowNs) && running.remove(key) != null)
+            {
+                environment.workers().execute(run::onTimeout);
+            }
+        });
+    }
+
+    static Throwable causeOf(final Throwable thrown)
+    {
+        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    static <T> void forward(final CompletionStage<T> from, final CompletableFuture<T> to)
+    {
+        from.whenComplete((value, thrown) ->
+        {
+            if (thrown == null)
+            {
+                to.complete(value);
+            }
+            else
+            {
+                to.completeExceptionally(causeOf(thrown));
+            }
+        });
+    }
+
+    static <T> CompletableFuture<List<T>> all(final List<CompletableFuture<T>> futures)
+    {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+            .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    }
+
+    /**
+     * Repeats a step until it returns a result other than null. Unlike recursion through {@code thenCompose}, it builds
+     * no chain of futures, however long a partition is without a quorum.
+     */
+    static <T> CompletableFuture<T> repeat(final IntFunction<CompletableFuture<T>> step)
+    {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        repeat(step, 0, result);
+        return result;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private static <T> void repeat(
+        final IntFunction<CompletableFuture<T>> step, final int tries, final CompletableFuture<T> result)
+    {
+        CompletableFuture.completedFuture(tries).thenCompose(step::apply).whenComplete((value, thrown) ->
+        {
+            if (thrown != null)
+            {
+                result.completeExceptionally(causeOf(thrown));
+            }
+            else if (value != null)
+            {
+                result.complete(value);
+            }
+            else if (!result.isDone())
+            {
+                repeat(step, tries + 1, result);
+            }
+        });
+    }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * Signals that a transaction was given up and has left nothing behind, so it is safe to run it again. The
+ * {@link #reason} is {@link Reason#TIMED_OUT} if it took too long, {@link Reason#TOO_LONG} if it is too large, and
+ * {@link Reason#LIMIT_REACHED} if a member's heap is full. A conflict is no reason: the store retries those.
+ */
+public final class TransactionAbortedException extends SynodException
+{
+    private static final long serialVersionUID = 1;
+
+    TransactionAbortedException(final Reason reason, final String why, final Throwable cause)
+    {
+        super(reason, "the transaction was aborted: " + why, cause);
+    }
+
+    @Override
+    public boolean isRetrySafe()
+    {
+        return true;
+    }
+}

@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.ReadMark;
+import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * Takes a transaction through its attempts. Each step is started by the one before, on whichever thread that ended.
+ * Only {@link #stop} comes from outside, so the lock guards just the question whether a commit is in doubt.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+final class TransactionRun<T>
+{
+    /** Leaves room for the header in a query. */
+    private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
+
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final StoreClient client;
+    private final long timeoutNs;
+    private final long startNs;
+    private final Function<Attempt, CompletionStage<T>> function;
+    private final BooleanSupplier isAbandoned = this::isAbandoned;
+    private final AtomicInteger attempts = new AtomicInteger();
+    private volatile Attempt attempt;
+    private volatile Turn turn;
+    private volatile Ruling lastRuling;
+    private volatile boolean isStopped;
+    /** The commit that was sent and whose outcome is not known; null if there is none. */
+    private Commit inDoubt;
+    private long watchKey;
+    private T value;
+    private Throwable thrownByFunction;
+
+    TransactionRun(final StoreClient client, final long timeoutNs, final Function<Attempt, CompletionStage<T>> function)
+    {
+        this.client = client;
+        this.timeoutNs = timeoutNs;
+        this.function = function;
+        startNs = client.environment.clock().nanoTime();
+    }
+
+    CompletableFuture<T> start()
+    {
+        watchKey = client.watch(this);
+        runAttempt();
+        return result;
+    }
+
+    private boolean isAbandoned()
+    {
+        return isStopped || result.isDone();
+    }
+
+    private void runAttempt()
+    {
+        attempt = new Attempt(client);
+        if (isAbandoned())
+        {
+            cleanUp(List.of());
+            return;
+        }
+        attempts.incrementAndGet();
+        CompletableFuture.completedFuture(attempt)
+            .thenCompose(tx -> Objects.requireNonNull(function.apply(tx), "the function returned null, not a future"))
+            .handle(this::onReturn)
+            .exceptionally(this::onFailure);
+    }
+
+    private Void onReturn(final T newValue, final Throwable thrown)
+    {
+        value = newValue;
+        thrownByFunction = StoreClient.causeOf(thrown);
+        final RuntimeException failure = attempt.end(thrown == null);
+        if (attempt.wasBlocked())
+        {
+            return retry(new Ruling(Verdict.CONFLICT, Wire.NOBODY));
+        }
+        if (failure != null)
+        {
+            throw failure;
+        }
+        if (attempt.isReadOnly() && attempt.readCount() <= 1)
+        {
+            return succeed(List.of());
+        }
+        final List<TxnPart> parts = attempt.parts();
+        if (parts == null)
+        {
+            return retry(new Ruling(Verdict.STALE, Wire.NOBODY));
+        }
+        final boolean needsNoLocks = attempt.isReadOnly() && parts.stream().allMatch(TransactionRun::fitsQuery);
+        return needsNoLocks ? check(parts) : commit(parts);
+    }
+
+    private static boolean fitsQuery(final TxnPart part)
+    {
+        return part.reads().stream().mapToInt(ReadMark::length).sum() <= MAX_CHECK_LENGTH;
+    }
+
+    /** All reads have ended before any check begins, so there is an instant at which all were valid. */
+    private Void check(final List<TxnPart> parts)
+    {
+        return then(StoreClient.all(parts.stream().map(part ->
+        {
+            final FieldWriter query = Wire.begin(Wire.CHECK).putBoolean(parts.size() == 1);
+            part.write(query);
+            return client.link(part.partition()).query(query, isAbandoned).thenApply(PartitionLink.Response::ruling);
+        }).toList()), rulings ->
+        {
+            final Ruling refusal = rulings.stream()
+                .filter(ruling -> ruling.verdict() != Verdict.OK && ruling.verdict() != Verdict.UNSURE)
+                .findFirst().orElse(null);
+            return refusal != null ? retry(refusal) :
+                rulings.stream().anyMatch(ruling -> ruling.verdict() == Verdict.UNSURE) ? commit(parts) :
+                succeed(List.of());
+        });
+    }
+
+    /** The coordinator is a partition with writes, chosen so that the work spreads over all of them. */
+    private Void commit(final List<TxnPart> parts)
+    {
+        int first = Math.floorMod(Long.hashCode(watchKey * 0x9e3779b97f4a7c15L), parts.size());
+        for (int i = 0; i < parts.size() && parts.get(first).writes().isEmpty(); i++)
+        {
+            first = (first + 1) % parts.size();
+        }
+        parts.add(0, parts.remove(first));
+        final PartitionLink coordinator = client.link(parts.get(0).partition());
+        final Commit commit = new Commit(client, coordinator, client.newStamp(coordinator));
+        synchronized (this)
+        {
+            if (isAbandoned())
+            {
+                return cleanUp(List.of());
+            }
+            inDoubt = attempt.isReadOnly() ? null : commit;
+        }
+        return then(commit.send(turn == null ? Stamp.LAST : turn.ticket, parts, isAbandoned),
+            ruling -> onRuling(commit, parts, ruling));
+    }
+
+    private Void onRuling(final Commit commit, final List<TxnPart> parts, final Ruling ruling)
+    {
+        if (ruling.verdict() == Verdict.UNKNOWN)
+        {
+            stop(Reason.UNKNOWN_OUTCOME, "its coordinator no longer has a record of it", null);
+        }
+        synchronized (this)
+        {
+            if (isAbandoned())
+            {
+                return cleanUp(List.of());
+            }
+            inDoubt = null;
+            // From here on, a timeout must not call a committed transaction aborted.
+            isStopped = ruling.verdict() == Verdict.OK;
+        }
+        commit.onSeen();
+        return ruling.verdict() == Verdict.OK ? succeed(parts) : retry(ruling);
+    }
+
+    private Void retry(final Ruling ruling)
+    {
+        lastRuling = ruling;
+        final CompletableFuture<?> mayStart = switch (ruling.verdict())
+        {
+            case CONFLICT, PENDING -> awaitTurn();
+            case MOVED -> client.onMoved(client.link(ruling.partition()), attempts.get(), isAbandoned);
+            case FULL -> throw new TransactionAbortedException(Reason.LIMIT_REACHED, "a member has no heap for more " +
+                "keys in " + client.prefix + ruling.partition() + ": delete keys, or raise the members' -Xmx", null);
+            default -> client.environment.backOff(attempts.get() - 1);
+        };
+        return then(mayStart, ready ->
+        {
+            runAttempt();
+            return null;
+        });
+    }
+
+    private CompletableFuture<?> awaitTurn()
+    {
+        final Footprint touched = attempt.footprint();
+        if (turn == null)
+        {
+            final PartitionLink any = client.linkOf(touched.spans().findFirst().orElseThrow().from());
+            turn = new Turn(client, client.newStamp(any), isAbandoned);
+        }
+        return turn.await(touched);
+    }
+
+    private <V> Void then(final CompletableFuture<V> future, final Function<V, Void> next)
+    {
+        future.thenApply(next).exceptionally(this::onFailure);
+        return null;
+    }
+
+    private Void succeed(final List<TxnPart> committed)
+    {
+        cleanUp(committed);
+        if (thrownByFunction == null)
+        {
+            result.complete(value);
+        }
+        else
+        {
+            result.completeExceptionally(thrownByFunction);
+        }
+        return null;
+    }
+
+    private Void cleanUp(final List<TxnPart> committed)
+    {
+        client.unwatch(watchKey);
+        if (turn != null)
+        {
+            turn.release(committed);
+        }
+        return null;
+    }
+
+    private Void onFailure(final Throwable thrown)
+    {
+        final Throwable cause = StoreClient.causeOf(thrown);
+        if (cause instanceof TransactionAbortedException known)
+        {
+            end(commit -> known);
+        }
+        else
+        {
+            stop(reasonOf(cause), String.valueOf(cause.getMessage()), cause);
+        }
+        return null;
+    }
+
+    static TransactionAbortedException aborted(final Throwable thrown)
+    {
+        final Throwable cause = StoreClient.causeOf(thrown);
+        return cause instanceof TransactionAbortedException known ? known :
+            new TransactionAbortedException(reasonOf(cause), String.valueOf(cause.getMessage()), cause);
+    }
+
+    private static Reason reasonOf(final Throwable cause)
+    {
+        return cause instanceof SynodFailure failure ? failure.reason() : Reason.FAULTED;
+    }
+
+    boolean isOverdue(final long nowNs)
+    {
+        return nowNs - startNs >= timeoutNs;
+    }
+
+    void onTimeout()
+    {
+        final Ruling last = lastRuling;
+        final String where = last == null || last.partition() == Wire.NOBODY ? "" :
+            " in " + client.prefix + last.partition();
+        stop(Reason.TIMED_OUT, "it exceeded its timeout of " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms" +
+            (last == null ? "" : ", after " + attempts + " attempts that last met " + obstacleOf(last) + where) +
+            " ('synod doctor' shows partitions without a quorum; withTimeout allows more time)", null);
+    }
+
+    private static String obstacleOf(final Ruling ruling)
+    {
+        return switch (ruling.verdict())
+        {
+            case CONFLICT, PENDING -> "a conflict";
+            case NO_VOTE -> "no response";
+            case MOVED, BUSY -> "a split, a backup or too much open work";
+            default -> "a delay";
+        };
+    }
+
+    /** Gives up: with an unknown outcome if a commit is in doubt, and otherwise as aborted. */
+    void stop(final Reason reason, final String why, final Throwable cause)
+    {
+        end(commit ->
+        {
+            if (commit == null)
+            {
+                return new TransactionAbortedException(reason, why, cause);
+            }
+            final RuntimeException unknown = new UnknownTransactionException(commit.toString(), why);
+            unknown.initCause(cause);
+            return unknown;
+        });
+    }
+
+    private void end(final Function<Commit, RuntimeException> failureOf)
+    {
+        final RuntimeException failure;
+        synchronized (this)
+        {
+            if (isStopped)
+            {
+                return;
+            }
+            isStopped = true;
+            failure = failureOf.apply(inDoubt);
+        }
+        cleanUp(List.of());
+        result.completeExceptionally(failure);
+        if (attempt != null)
+        {
+            attempt.fail(failure);
+        }
+    }
+}

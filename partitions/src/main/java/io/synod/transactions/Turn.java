@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * A transaction's place in the queue for contended keys. After a conflict it claims all keys that it has touched, and
+ * waits for earlier claims and for locks to go. Its ticket never changes, so it ends up first.
+ */
+final class Turn
+{
+    private static final int MAX_SPAN_BYTES = 8 << 10;
+    private static final long STUCK_PAUSE_NS = 200_000_000L;
+
+    final Stamp ticket;
+    private final StoreClient client;
+    private final BooleanSupplier isAbandoned;
+    private final Set<Integer> claimed = new TreeSet<>();
+    private Footprint footprint = Footprint.NONE;
+
+    Turn(final StoreClient client, final Stamp ticket, final BooleanSupplier isAbandoned)
+    {
+        this.client = client;
+        this.ticket = ticket;
+        this.isAbandoned = isAbandoned;
+    }
+
+    /** Each round renews the claims, and ends after some 300 ms at most if all partitions have leaders. */
+    CompletableFuture<?> await(final Footprint touched)
+    {
+        footprint = footprint.with(touched, MAX_SPAN_BYTES);
+        return StoreClient.repeat(tries -> StoreClient.all(toClaim().stream().map(this::claim).toList())
+            .thenCompose(verdicts ->
+            {
+                if (verdicts.contains(Verdict.STUCK))
+                {
+                    // Otherwise a partition without a quorum would block keys that it has not locked.
+                    release(List.of());
+                    return client.environment.after(STUCK_PAUSE_NS).thenApply(due -> null);
+                }
+                return CompletableFuture.completedFuture(verdicts.contains(Verdict.PENDING) ? null : verdicts);
+            }));
+    }
+
+    private synchronized List<PartitionLink> toClaim()
+    {
+        final List<PartitionLink> links =
+            isAbandoned.getAsBoolean() ? List.of() : footprint.spans().flatMap(client::linksOf).distinct().toList();
+        links.forEach(link -> claimed.add(link.number));
+        return links;
+    }
+
+    /** A claim that fails costs only fairness: the next attempt reports any lasting failure. */
+    private CompletableFuture<Verdict> claim(final PartitionLink link)
+    {
+        final FieldWriter command = Wire.begin(Wire.CLAIM, ticket);
+        footprint.write(command);
+        return link.submit(command, isAbandoned)
+            .thenCompose(response -> response.verdict() == Verdict.PENDING ?
+                link.query(Wire.begin(Wire.TURN, ticket), isAbandoned) : CompletableFuture.completedFuture(response))
+            .handle((response, thrown) -> thrown == null ? response.verdict() : Verdict.UNKNOWN);
+    }
+
+    /** Withdraws the claims, except where a commit has already removed them. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    synchronized void release(final List<TxnPart> committed)
+    {
+        committed.forEach(part -> claimed.remove(part.partition()));
+        claimed.forEach(partition -> client.link(partition).submit(Wire.begin(Wire.UNCLAIM, ticket), () -> true));
+        claimed.clear();
+    }
+}

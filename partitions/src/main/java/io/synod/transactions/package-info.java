@@ -1,0 +1,8 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * A key-value store in several logs, with strictly serializable transactions across them. Start with
+ * {@link io.synod.transactions.PartitionedStore}.
+ * <p>
+ * May import: its subpackages, {@code io.synod.messaging.codec}, and the API of the node and of the store.
+ */
+package io.synod.transactions;

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.Stamp;
+
+/**
+ * The keys that transactions have claimed after a conflict. A claim keeps out the transactions with a later ticket, so
+ * the earliest one always gets through. Claims serve only progress, never safety, so they can simply expire.
+ */
+final class ClaimTable
+{
+    private static final long LIFETIME_NS = 1_000_000_000L;
+    private static final int MAX_CLAIMS = 512;
+
+    private record Claim(Footprint footprint, long untilNs)
+    {
+    }
+
+    private final NavigableMap<Stamp, Claim> byTicket = new TreeMap<>();
+
+    int size()
+    {
+        return byTicket.size();
+    }
+
+    void put(final Stamp ticket, final Footprint footprint, final long timeNs)
+    {
+        byTicket.put(ticket, new Claim(footprint, timeNs + LIFETIME_NS));
+        if (byTicket.size() > MAX_CLAIMS)
+        {
+            byTicket.pollLastEntry();
+        }
+    }
+
+    void remove(final Stamp ticket)
+    {
+        byTicket.remove(ticket);
+    }
+
+    void expire(final long timeNs)
+    {
+        if (!byTicket.isEmpty())
+        {
+            byTicket.values().removeIf(claim -> claim.untilNs <= timeNs);
+        }
+    }
+
+    /** Returns null if there is no such claim. */
+    Footprint footprintOf(final Stamp ticket)
+    {
+        final Claim claim = byTicket.get(ticket);
+        return claim == null ? null : claim.footprint;
+    }
+
+    boolean hasEarlierConflict(final Stamp ticket, final Footprint footprint)
+    {
+        for (final Claim claim : byTicket.headMap(ticket).values())
+        {
+            if (claim.footprint.conflictsWith(footprint))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void write(final FieldWriter out)
+    {
+        out.putAll(byTicket.entrySet(), (entry, to) ->
+        {
+            entry.getKey().write(to);
+            entry.getValue().footprint.write(to);
+            to.putLong(entry.getValue().untilNs);
+        });
+    }
+
+    void read(final FieldReader in)
+    {
+        byTicket.clear();
+        in.getAll(from -> Map.entry(Stamp.read(from), new Claim(Footprint.read(from), from.getLong())))
+            .forEach(entry -> byTicket.put(entry.getKey(), entry.getValue()));
+    }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.List;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Wire;
+
+/** The command {@link Wire#COMMIT}. */
+record CommitRequest(Stamp id, Stamp ticket, List<Stamp> seen, List<TxnPart> parts)
+{
+    private static final int MAX_SHORT_STEPS = 8;
+
+    static CommitRequest read(final FieldReader in, final Siblings siblings)
+    {
+        final CommitRequest request =
+            new CommitRequest(Stamp.read(in), Stamp.read(in), in.getAll(Stamp::read), in.getAll(TxnPart::read));
+        in.end();
+        FieldReader.require(!request.parts.isEmpty() && request.own().partition() == siblings.self,
+            "the first part of a transaction is not the coordinator's");
+        int before = Wire.NOBODY;
+        for (final TxnPart part : request.others())
+        {
+            FieldReader.require(part.partition() > before && siblings.canReach(part.partition()),
+                "the parts of a transaction are not in order");
+            before = part.partition();
+        }
+        return request;
+    }
+
+    TxnPart own()
+    {
+        return parts.get(0);
+    }
+
+    List<TxnPart> others()
+    {
+        return parts.subList(1, parts.size());
+    }
+
+    /** Returns whether it touches only a few single keys of the coordinator. */
+    boolean isShort()
+    {
+        return own().reads().size() + own().writes().size() + parts.size() <= MAX_SHORT_STEPS &&
+            own().reads().stream().allMatch(mark -> mark.span().isSingleKey());
+    }
+}

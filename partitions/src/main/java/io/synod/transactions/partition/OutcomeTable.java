@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.Stamp;
+
+/**
+ * The outcomes that clients may still ask for. One is kept until its client reports that it has seen it, or until
+ * {@link #KEEP_NS} after its stamp's time. A transaction is accepted only well within that time, so an id that is
+ * recent and has no record here has not committed, and a fence outlives every late arrival.
+ */
+final class OutcomeTable
+{
+    private static final long ACCEPT_NS = 60_000_000_000L;
+    private static final long KEEP_NS = 10 * ACCEPT_NS;
+    /** Bounds the time that one command takes. */
+    private static final int EXPIRED_AT_ONCE = 16;
+
+    private final NavigableMap<Stamp, Ruling> byId = new TreeMap<>();
+
+    static boolean isFresh(final Stamp id, final long timeNs)
+    {
+        return id.bornNs() >= timeNs - ACCEPT_NS && id.bornNs() <= timeNs + ACCEPT_NS;
+    }
+
+    static boolean isExpired(final Stamp id, final long timeNs)
+    {
+        return id.bornNs() < timeNs - KEEP_NS;
+    }
+
+    int size()
+    {
+        return byId.size();
+    }
+
+    Ruling get(final Stamp id)
+    {
+        return byId.get(id);
+    }
+
+    void put(final Stamp id, final Ruling ruling)
+    {
+        byId.put(id, ruling);
+    }
+
+    void forget(final Stamp id)
+    {
+        byId.remove(id);
+    }
+
+    void expire(final long timeNs)
+    {
+        for (int i = 0; i < EXPIRED_AT_ONCE && !byId.isEmpty() && isExpired(byId.firstKey(), timeNs); i++)
+        {
+            byId.pollFirstEntry();
+        }
+    }
+
+    void write(final FieldWriter out)
+    {
+        out.putAll(byId.entrySet(), (entry, to) ->
+        {
+            entry.getKey().write(to);
+            entry.getValue().write(to);
+        });
+    }
+
+    void read(final FieldReader in)
+    {
+        byId.clear();
+        in.getAll(from -> Map.entry(Stamp.read(from), Ruling.read(from)))
+            .forEach(entry -> byId.put(entry.getKey(), entry.getValue()));
+    }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/** Validates, locks and applies this partition's part of a transaction. It never waits, so it cannot deadlock. */
+final class Participant
+{
+    /** A member that is still full reports it again before this time has passed. */
+    private static final long FULL_NS = 3 * PartitionLimit.REPORT_INTERVAL_NS;
+
+    private final PartitionKeys keys;
+    private final LockTable locks;
+    private final ClaimTable claims;
+    private final Splitter splitter;
+    private final Siblings siblings;
+    private long fullUntilNs;
+
+    Participant(
+        final PartitionKeys keys,
+        final LockTable locks,
+        final ClaimTable claims,
+        final Splitter splitter,
+        final Siblings siblings)
+    {
+        this.keys = keys;
+        this.locks = locks;
+        this.claims = claims;
+        this.splitter = splitter;
+        this.siblings = siblings;
+    }
+
+    void onHeapFull(final long timeNs)
+    {
+        fullUntilNs = timeNs + FULL_NS;
+    }
+
+    /** Every reason to refuse a part is here, because a prepared transaction must be able to commit. */
+    Verdict judge(final Stamp ticket, final TxnPart part, final long timeNs)
+    {
+        if (!keys.owns(part))
+        {
+            return Verdict.MOVED;
+        }
+        if (splitter.isMoving(part) || locks.isFull())
+        {
+            return Verdict.BUSY;
+        }
+        if (timeNs < fullUntilNs && part.writes().stream().anyMatch(write -> write.value() != null))
+        {
+            return Verdict.FULL;
+        }
+        return isBlocked(ticket, part) || !keys.areUnchanged(part.reads()) ? Verdict.CONFLICT : Verdict.OK;
+    }
+
+    private boolean isBlocked(final Stamp ticket, final TxnPart part)
+    {
+        if (locks.isEmpty() && claims.size() == 0)
+        {
+            return false;
+        }
+        final Footprint footprint = part.footprint();
+        return locks.blockerOf(footprint) != null || claims.hasEarlierConflict(ticket, footprint);
+    }
+
+    void apply(final Stamp ticket, final TxnPart part)
+    {
+        keys.apply(part.writes());
+        claims.remove(ticket);
+    }
+
+    void finish(final Prepared txn, final boolean isCommitted)
+    {
+        if (isCommitted)
+        {
+            apply(txn.ticket, txn.part);
+        }
+        locks.remove(txn);
+        splitter.onUnlocked();
+    }
+
+    void onPrepare(final Prepared txn)
+    {
+        final Verdict vote = locks.get(txn.id) != null ? Verdict.CONFLICT : judge(txn.ticket, txn.part, txn.sinceNs);
+        if (vote == Verdict.OK)
+        {
+            locks.add(txn);
+        }
+        final FieldWriter out = Wire.begin(Wire.VOTE, txn.id);
+        vote.write(out);
+        siblings.send(txn.coordinator, out);
+    }
+
+    void onDecision(final int from, final Stamp id, final boolean isCommitted)
+    {
+        final Prepared txn = locks.get(id);
+        if (txn != null && txn.coordinator == from)
+        {
+            finish(txn, isCommitted);
+        }
+    }
+
+    void write(final FieldWriter out)
+    {
+        out.putLong(fullUntilNs);
+    }
+
+    void read(final FieldReader in)
+    {
+        fullUntilNs = in.getLong();
+    }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Caller;
+import io.synod.StateLimit;
+import io.synod.store.engine.HeapShare;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * Checks clients' rights, and reports a full heap through the log. A leader cannot substitute a rejection as the store
+ * does, because a prepare arrives inside a batch of messages that must all be applied.
+ */
+final class PartitionLimit implements StateLimit
+{
+    static final long REPORT_INTERVAL_NS = 1_000_000_000L;
+
+    private final HeapShare share = new HeapShare();
+    private volatile String waiting;
+    private boolean hasReported;
+    private long reportedNs;
+
+    void onUsed(final long bytes)
+    {
+        share.onUsed(bytes);
+    }
+
+    /** Sets the alarm about transactions that wait; null if there is none. */
+    void onWaiting(final String text)
+    {
+        waiting = text;
+    }
+
+    @Override
+    public void onStart(final int memberId, final long heapBytes)
+    {
+        share.onStart(memberId, heapBytes);
+    }
+
+    @Override
+    public long heapBytes()
+    {
+        return share.used();
+    }
+
+    @Override
+    public void onOthersHeap(final long bytes)
+    {
+        share.onOthers(bytes);
+    }
+
+    @Override
+    public void onOtherLogsHeap(final long bytes)
+    {
+        share.onOtherLogs(bytes);
+    }
+
+    @Override
+    public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return null;
+    }
+
+    @Override
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        final int kind = length == 0 ? 0 : request.getByte(offset);
+        final String why = kind == Wire.HEAP_FULL ? "only members may report a full heap" :
+            kind == Wire.SPLIT && !caller.mayAdminister() ? "a split needs the right 'administer'" :
+            !caller.mayRead() ? "a transaction needs the rights 'append' and 'read'" :
+            !caller.prefix().isEmpty() ? "a partitioned store does not support credentials with a key prefix" : null;
+        if (why == null)
+        {
+            return request;
+        }
+        refusals.accept(why);
+        return new UnsafeBuffer(Wire.begin(Wire.FORBIDDEN).putText(why).toBytes());
+    }
+
+    @Override
+    public byte[] ownCommand()
+    {
+        if (!share.isReached() || hasReported && System.nanoTime() - reportedNs < REPORT_INTERVAL_NS)
+        {
+            return null;
+        }
+        hasReported = true;
+        reportedNs = System.nanoTime();
+        return new byte[]{Wire.HEAP_FULL};
+    }
+
+    @Override
+    public String alarm()
+    {
+        return share.isReached() ? HeapShare.text("the partition", share.used(), share.limit()) : waiting;
+    }
+}

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.KeyWrite;
+import io.synod.transactions.protocol.Span;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * Moves the upper keys of a partition to a new one, and plays the new partition's side too.
+ * <pre>
+ *   OFFERED   the target has been asked; nothing is locked yet
+ *   DRAINING  new transactions on the keys are refused, and the prepared ones finish
+ *   COPYING   one message with keys at a time; after the last, the source gives up the span and hands it over
+ * </pre>
+ */
+final class Splitter
+{
+    /** After this time, another split may replace one whose target does not respond. */
+    private static final long OFFER_NS = 5_000_000_000L;
+    private static final int CHUNK_LENGTH = 64 << 10;
+    private static final int SWEPT_AT_ONCE = 8192;
+    private static final int NONE = 0;
+    private static final int OFFERED = 1;
+    private static final int DRAINING = 2;
+    private static final int COPYING = 3;
+
+    private final PartitionKeys keys;
+    private final LockTable locks;
+    private final Siblings siblings;
+    private int phase = NONE;
+    private int target = Wire.NOBODY;
+    private long offeredNs;
+    private byte[] splitKey;
+    private byte[] cursor;
+    /** The partition whose offer this one has accepted. It accepts only one offer, ever. */
+    private int source = Wire.NOBODY;
+    /** Whether keys that were handed over remain to be deleted. */
+    private boolean isSweeping;
+
+    Splitter(final PartitionKeys keys, final LockTable locks, final Siblings siblings)
+    {
+        this.keys = keys;
+        this.locks = locks;
+        this.siblings = siblings;
+    }
+
+    int target()
+    {
+        return target;
+    }
+
+    boolean isSweeping()
+    {
+        return isSweeping;
+    }
+
+    boolean isMoving(final TxnPart part)
+    {
+        return phase >= DRAINING && !part.isWithin(new Span(keys.span.from(), splitKey));
+    }
+
+    Verdict begin(final byte[] key, final int newTarget, final long timeNs)
+    {
+        if (keys.span == null || !keys.span.has(key) || Arrays.equals(key, keys.span.from()))
+        {
+            return Verdict.MOVED;
+        }
+        if (phase >= DRAINING || phase == OFFERED && timeNs - offeredNs < OFFER_NS || !siblings.hasRoom(newTarget))
+        {
+            return Verdict.BUSY;
+        }
+        phase = OFFERED;
+        target = newTarget;
+        splitKey = key;
+        offeredNs = timeNs;
+        siblings.send(target, Wire.begin(Wire.OFFER));
+        return Verdict.OK;
+    }
+
+    void onMessage(final int from, final int kind, final FieldReader in)
+    {
+        if (kind == Wire.OFFER)
+        {
+            final boolean isAccepted = keys.span == null && source == Wire.NOBODY;
+            source = isAccepted ? from : source;
+            siblings.send(from, Wire.begin(Wire.OFFER_REPLY).putBoolean(isAccepted));
+        }
+        else if (from == target && kind == Wire.OFFER_REPLY && phase == OFFERED)
+        {
+            phase = in.getBoolean() ? DRAINING : NONE;
+            target = phase == NONE ? Wire.NOBODY : target;
+            onUnlocked();
+        }
+        else if (from == target && kind == Wire.MORE && phase == COPYING)
+        {
+            copy();
+        }
+        else if (from == source && keys.span == null && (kind == Wire.KEYS || kind == Wire.HAND_OVER))
+        {
+            receive(kind, in);
+        }
+    }
+
+    private void receive(final int kind, final FieldReader in)
+    {
+        keys.skipPast(in.getLong());
+        if (kind == Wire.KEYS)
+        {
+            keys.apply(in.getAll(KeyWrite::read));
+            siblings.send(source, Wire.begin(Wire.MORE));
+        }
+        else
+        {
+            keys.span = Span.read(in);
+            keys.next = in.getInt();
+        }
+    }
+
+    void onUnlocked()
+    {
+        if (phase == DRAINING && locks.blockerOf(Footprint.writing(new Span(splitKey, null))) == null)
+        {
+            phase = COPYING;
+            cursor = splitKey;
+            copy();
+        }
+    }
+
+    private void copy()
+    {
+        final List<KeyWrite> chunk = new ArrayList<>();
+        final int[] length = new int[1];
+        final boolean isLast = keys.keyspace.scan(cursor, keys.span.limit(), 0, version ->
+        {
+            cursor = version.key();
+            if (length[0] >= CHUNK_LENGTH)
+            {
+                return false;
+            }
+            final KeyWrite write = new KeyWrite(version.key(), version.value());
+            length[0] += write.length();
+            return chunk.add(write);
+        });
+        siblings.send(target, Wire.begin(Wire.KEYS).putLong(keys.keyspace.revision()).putAll(chunk, KeyWrite::write));
+        if (isLast)
+        {
+            handOver();
+        }
+    }
+
+    private void handOver()
+    {
+        final FieldWriter out = Wire.begin(Wire.HAND_OVER).putLong(keys.keyspace.revision());
+        new Span(splitKey, keys.span.limit()).write(out);
+        siblings.send(target, out.putInt(keys.next));
+        keys.span = new Span(keys.span.from(), splitKey);
+        keys.next = target;
+        phase = NONE;
+        target = Wire.NOBODY;
+        sweep();
+    }
+
+    /** Deletes some of the keys that were handed over. It drops the history, or watches would report deletions. */
+    void sweep()
+    {
+        final List<KeyWrite> deletes = new ArrayList<>();
+        isSweeping = !keys.keyspace.scan(keys.span.limit(), null, 0,
+            version -> deletes.add(new KeyWrite(version.key(), null)) && deletes.size() < SWEPT_AT_ONCE);
+        keys.apply(deletes);
+        keys.skipPast(0);
+    }
+
+    void write(final FieldWriter out)
+    {
+        out.putByte(phase).putInt(target).putLong(offeredNs).putBytes(splitKey).putBytes(cursor).putInt(source)
+            .putBoolean(isSweeping);
+    }
+
+    void read(final FieldReader in)
+    {
+        phase = in.getByte();
+        target = in.getInt();
+        offeredNs = in.getLong();
+        splitKey = in.getBytesOrNull();
+        cursor = in.getBytesOrNull();
+        source = in.getInt();
+        isSweeping = in.getBoolean();
+    }
+}

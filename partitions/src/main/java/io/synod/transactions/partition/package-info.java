@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The state machine of one partition of a partitioned store.
+ *
+ * <pre>
+ *   PartitionMachine --&gt; Coordinator --&gt; Participant --&gt; LockTable, ClaimTable, PartitionKeys
+ *                    --&gt; Splitter        OutcomeTable
+ *                    --&gt; PartitionQueries
+ * </pre>
+ *
+ * May import: {@code io.synod.transactions.protocol}, messaging, the store and its engine, and the API of the node.
+ */
+@Internal
+package io.synod.transactions.partition;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/** The keys that a transaction reads and writes. Each list is sorted, and its spans are disjoint. */
+public final class Footprint
+{
+    public static final Footprint NONE = new Footprint(List.of(), List.of());
+
+    private static final Comparator<Span> ORDER = (left, right) -> Arrays.compareUnsigned(left.from(), right.from());
+
+    private final List<Span> reads;
+    private final List<Span> writes;
+
+    public Footprint(final List<Span> reads, final List<Span> writes)
+    {
+        this.reads = merged(reads);
+        this.writes = merged(writes);
+    }
+
+    public static Footprint reading(final Span span)
+    {
+        return new Footprint(List.of(span), List.of());
+    }
+
+    public static Footprint writing(final Span span)
+    {
+        return new Footprint(List.of(), List.of(span));
+    }
+
+    private static List<Span> merged(final List<Span> spans)
+    {
+        if (spans.size() < 2)
+        {
+            return spans;
+        }
+        final List<Span> sorted = new ArrayList<>(spans);
+        sorted.sort(ORDER);
+        final List<Span> merged = new ArrayList<>();
+        Span open = sorted.get(0);
+        for (final Span next : sorted)
+        {
+            if (!Span.isBelow(next.from(), open.limit()))
+            {
+                merged.add(open);
+                open = next;
+            }
+            else if (!open.contains(next))
+            {
+                open = new Span(open.from(), next.limit());
+            }
+        }
+        merged.add(open);
+        return merged;
+    }
+
+    /** Returns whether either one writes a key that the other reads or writes. */
+    public boolean conflictsWith(final Footprint other)
+    {
+        return overlap(writes, other.writes) || overlap(writes, other.reads) || overlap(reads, other.writes);
+    }
+
+    private static boolean overlap(final List<Span> left, final List<Span> right)
+    {
+        int i = 0;
+        int j = 0;
+        while (i < left.size() && j < right.size())
+        {
+            if (!Span.isBelow(right.get(j).from(), left.get(i).limit()))
+            {
+                i++;
+            }
+            else if (!Span.isBelow(left.get(i).from(), right.get(j).limit()))
+            {
+                j++;
+            }
+            else
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a footprint that covers both. If a list would be longer than {@code mostBytes}, it becomes one span. */
+    public Footprint with(final Footprint other, final int mostBytes)
+    {
+        return new Footprint(union(reads, other.reads, mostBytes), union(writes, other.writes, mostBytes));
+    }
+
+    private static List<Span> union(final List<Span> left, final List<Span> right, final int mostBytes)
+    {
+        final List<Span> all = merged(Stream.concat(left.stream(), right.stream()).toList());
+        return all.stream().mapToLong(span -> 2 * Integer.BYTES + span.length()).sum() <= mostBytes ? all :
+            List.of(new Span(all.get(0).from(), all.get(all.size() - 1).limit()));
+    }
+
+    public Stream<Span> spans()
+    {
+        return Stream.concat(reads.stream(), writes.stream());
+    }
+
+    public void write(final FieldWriter out)
+    {
+        out.putAll(reads, Span::write).putAll(writes, Span::write);
+    }
+
+    public static Footprint read(final FieldReader in)
+    {
+        return new Footprint(in.getAll(Span::read), in.getAll(Span::read));
+    }
+}

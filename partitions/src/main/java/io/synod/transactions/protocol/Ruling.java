@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/** A verdict, and the partition that it comes from or is about. */
+public record Ruling(Verdict verdict, int partition)
+{
+    public void write(final FieldWriter out)
+    {
+        verdict.write(out);
+        out.putInt(partition);
+    }
+
+    public static Ruling read(final FieldReader in)
+    {
+        return new Ruling(Verdict.read(in), in.getInt());
+    }
+}

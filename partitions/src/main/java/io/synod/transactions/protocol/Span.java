@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import java.util.Arrays;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/** The keys from {@code from}, inclusive, to {@code limit}, exclusive. A null limit is no limit. */
+@SuppressWarnings("ArrayRecordComponent")
+public record Span(byte[] from, byte[] limit)
+{
+    public static final Span ALL = new Span(new byte[0], null);
+
+    public static Span of(final byte[] key)
+    {
+        return new Span(key, after(key));
+    }
+
+    /** Returns the next key in byte order. */
+    public static byte[] after(final byte[] key)
+    {
+        return Arrays.copyOf(key, key.length + 1);
+    }
+
+    public static boolean isBelow(final byte[] key, final byte[] limit)
+    {
+        return limit == null || Arrays.compareUnsigned(key, limit) < 0;
+    }
+
+    public static byte[] lowerLimit(final byte[] first, final byte[] second)
+    {
+        return first != null && isBelow(first, second) ? first : second;
+    }
+
+    public boolean has(final byte[] key)
+    {
+        return !isBelow(key, from) && isBelow(key, limit);
+    }
+
+    public boolean contains(final Span other)
+    {
+        return has(other.from) && (limit == null || other.limit != null && !isBelow(limit, other.limit));
+    }
+
+    public boolean isSingleKey()
+    {
+        return limit != null && limit.length == from.length + 1 && limit[from.length] == 0 &&
+            Arrays.equals(from, 0, from.length, limit, 0, from.length);
+    }
+
+    public int length()
+    {
+        return from.length + (limit == null ? 0 : limit.length);
+    }
+
+    public void write(final FieldWriter out)
+    {
+        out.putBytes(from).putBytes(limit);
+    }
+
+    public static Span read(final FieldReader in)
+    {
+        final Span span = new Span(in.getBytes(), in.getBytesOrNull());
+        FieldReader.require(isBelow(span.from, span.limit), "a range of keys is empty");
+        return span;
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * Identifies one attempt to commit. The stamp of a transaction's first conflict is also its ticket: of two claims, the
+ * one with the lower ticket goes first.
+ *
+ * @param bornNs the client's estimate of the coordinator's replicated time.
+ * @param client a random number of the client.
+ * @param number counts the client's stamps.
+ */
+public record Stamp(long bornNs, long client, long number) implements Comparable<Stamp>
+{
+    /** The ticket of a transaction that has had no conflict yet. */
+    public static final Stamp LAST = new Stamp(Long.MAX_VALUE, 0, 0);
+
+    @Override
+    public int compareTo(final Stamp other)
+    {
+        return bornNs != other.bornNs ? Long.compare(bornNs, other.bornNs) :
+            client != other.client ? Long.compare(client, other.client) : Long.compare(number, other.number);
+    }
+
+    public void write(final FieldWriter out)
+    {
+        out.putLong(bornNs).putLong(client).putLong(number);
+    }
+
+    public static Stamp read(final FieldReader in)
+    {
+        return new Stamp(in.getLong(), in.getLong(), in.getLong());
+    }
+
+    @Override
+    public String toString()
+    {
+        return Long.toHexString(bornNs) + "-" + Long.toHexString(client) + "-" + Long.toHexString(number);
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import java.util.regex.Pattern;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * The kinds of request and message, each followed by the fields named here. The kinds of request do not overlap with
+ * the store's, whose queries a partition also serves. A reply starts with a {@link Ruling} and the replicated time.
+ */
+public final class Wire
+{
+    public static final String MACHINE_KIND = "store-partition";
+    public static final int NOBODY = -1;
+    public static final int MAX_PARTITIONS = 4096;
+    /** Of the keys and values that a transaction writes, and the bounds of the spans that it reads. */
+    public static final int MAX_TXN_LENGTH = 256 << 10;
+    /** Of a command that is a transaction: the above, the headers of its parts, and the outcomes to forget. */
+    public static final int MAX_COMMIT_LENGTH = MAX_TXN_LENGTH + (64 << 10);
+    public static final int MAX_CLAIM_LENGTH = 32 << 10;
+
+    /** Command: id, ticket, ids whose outcomes the client has seen, parts. The first part is the coordinator's. */
+    public static final int COMMIT = 0x60;
+    /** Command: id. Returns the outcome, and fences a transaction that has not arrived. */
+    public static final int RESOLVE = 0x61;
+    /** Command: ticket, footprint. */
+    public static final int CLAIM = 0x62;
+    /** Command: ticket. */
+    public static final int UNCLAIM = 0x63;
+    /** Command: key, target partition. */
+    public static final int SPLIT = 0x64;
+    /** Command of a member whose heap is full. */
+    public static final int HEAP_FULL = 0x65;
+    /** Replaces a command that the client may not send: text. */
+    public static final int FORBIDDEN = 0x66;
+    /** Query: span, most keys. Returns the keys, and a mark for the part of the span that they cover. */
+    public static final int READ = 0x70;
+    /** Query: whether it is the transaction's only part, part. */
+    public static final int CHECK = 0x71;
+    /** Query: id. Waits for the decision. */
+    public static final int OUTCOME = 0x72;
+    /** Query: ticket. Waits until nothing is in the way of the claim. */
+    public static final int TURN = 0x73;
+    /** Query. Returns a {@link Description}. */
+    public static final int DESCRIBE = 0x74;
+
+    /** Message: id, ticket, part. */
+    public static final int PREPARE = 1;
+    /** Message: id, verdict. */
+    public static final int VOTE = 2;
+    /** Message: id, whether it commits. */
+    public static final int DECISION = 3;
+    /** Message that asks a new partition to take keys. */
+    public static final int OFFER = 4;
+    /** Message: whether the target accepts the offer. */
+    public static final int OFFER_REPLY = 5;
+    /** Message: the source's revision, keys and values. */
+    public static final int KEYS = 6;
+    /** Message that asks for the next keys. */
+    public static final int MORE = 7;
+    /** Message: the source's revision, span, next partition. */
+    public static final int HAND_OVER = 8;
+
+    private static final String INFIX = "/partition-";
+    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,3}");
+
+    private Wire()
+    {
+    }
+
+    public static FieldWriter begin(final int kind)
+    {
+        return new FieldWriter().putByte(kind);
+    }
+
+    public static FieldWriter begin(final int kind, final Stamp stamp)
+    {
+        final FieldWriter out = begin(kind);
+        stamp.write(out);
+        return out;
+    }
+
+    public static int readPartition(final FieldReader in)
+    {
+        final int partition = in.getInt();
+        FieldReader.require(partition >= 0 && partition < MAX_PARTITIONS, "a partition's number is out of range");
+        return partition;
+    }
+
+    /** Returns what the names of a store's logs start with. */
+    public static String prefixOf(final String store)
+    {
+        return store + INFIX;
+    }
+
+    /** Returns the name of the store to which a log belongs; null if it is not the name of a partition. */
+    public static String storeOf(final String log)
+    {
+        final int at = log.lastIndexOf(INFIX);
+        return at > 0 && partitionOf(log.substring(0, at + INFIX.length()), log) != NOBODY ?
+            log.substring(0, at) : null;
+    }
+
+    /** Returns {@link #NOBODY} if the log is not a partition of the store with this prefix. */
+    public static int partitionOf(final String prefix, final String log)
+    {
+        final String rest = log.startsWith(prefix) ? log.substring(prefix.length()) : "";
+        return NUMBER.matcher(rest).matches() && Integer.parseInt(rest) < MAX_PARTITIONS ?
+            Integer.parseInt(rest) : NOBODY;
+    }
+}

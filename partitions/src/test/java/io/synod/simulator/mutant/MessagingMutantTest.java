@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.messaging.Messaging;
+import io.synod.messaging.RelaySeeds;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Breaks each rule of messaging, and expects the simulation of relays to notice. */
+@Tag("once")
+@Tag("slow")
+class MessagingMutantTest
+{
+    private static final String HOST = "messaging/MessagingHost.java";
+    private static final String OUTBOX = "messaging/OutboxState.java";
+    private static final String RULE = "transactions.md, messages";
+    private static final String CUT = "transactions.md, consistent cut";
+
+    private static final List<Mutant> MUTANTS = List.of(
+        Mutant.of("A target applies duplicates", RULE, HOST, "number == last + 1", "number <= last + 1"),
+        Mutant.of("A target applies messages after a gap", RULE, HOST, "number == last + 1", "number >= last + 1"),
+        Mutant.of("A snapshot lacks the numbers received", RULE, HOST,
+            "received.put(entry.getKey(), entry.getValue())", "received.put(entry.getKey(), 0L)"),
+        Mutant.of("A courier takes a rejected batch for delivered", RULE, "messaging/CourierLink.java",
+            "if (received < last)", "if (received < 0)").and("onDelivered(received);", "onDelivered(last);"),
+        Mutant.of("A paused outbox sends new messages", CUT, OUTBOX,
+            "        if (!isPaused())\n        {\n            queue.release();",
+            "        if (isApplying)\n        {\n            queue.release();"),
+        Mutant.of("A paused outbox drops acknowledged messages", CUT, OUTBOX, "queue != null && !isPaused()",
+            "queue != null"),
+        Mutant.of("A cut is valid although its pause has expired", CUT, OUTBOX, "return isHeld;", "return true;"),
+        Mutant.of("A pause never expires", CUT, OUTBOX, "timeNs >= heldUntilNs", "timeNs < 0"));
+
+    private final MutantRunner runner = new MutantRunner(RelaySeeds.class, Messaging.class);
+
+    @Test
+    void eachMistakeCanStillBeMade()
+    {
+        MUTANTS.forEach(runner::compile);
+    }
+
+    @Test
+    void findsEveryMistake() throws InterruptedException
+    {
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
+        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 300));
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors());
+    }
+}

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.LogOptions;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.node.SynodClient;
+import io.synod.store.Change;
+import io.synod.store.KeyRange;
+import io.synod.store.Refusal;
+import io.synod.store.Store;
+import io.synod.store.StoreException;
+import io.synod.store.Watch;
+import io.synod.store.WatchListener;
+import io.synod.testing.LocalCluster;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The store on real members, with the blocking API. */
+@Tag("slow")
+class PartitionedStoreClusterTest
+{
+    private static final long WAIT_SECONDS = 120;
+
+    private static LocalCluster cluster;
+    private static SynodClient client;
+
+    @BeforeAll
+    static void start() throws Exception
+    {
+        cluster = LocalCluster.builder(3).namedLogs().start();
+        client = cluster.newClient();
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        cluster.close();
+    }
+
+    private static <T> T await(final Future<T> future) throws Exception
+    {
+        return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static PartitionedStore create(final String name, final String... splitKeys) throws Exception
+    {
+        return await(PartitionedStore.create(client.logs(), name, LogOptions.defaults(), splitKeys))
+            .withTimeout(Duration.ofSeconds(WAIT_SECONDS));
+    }
+
+    /** The example of the manual. */
+    private static boolean transfer(final PartitionedStore bank, final String from, final String to, final long amount)
+    {
+        return bank.transact(tx ->
+        {
+            final long source = tx.get(from).map(found -> Long.parseLong(found.text())).orElse(0L);
+            final long target = tx.get(to).map(found -> Long.parseLong(found.text())).orElse(0L);
+            if (source < amount)
+            {
+                return false;
+            }
+            tx.put(from, Long.toString(source - amount));
+            tx.put(to, Long.toString(target + amount));
+            return true;
+        });
+    }
+
+    @Test
+    void noTransferIsLostOrRepeatedWhileAMemberRestartsAndAPartitionSplits() throws Exception
+    {
+        final PartitionedStore bank = create("bank", "m");
+        bank.transact(tx ->
+        {
+            tx.put("alice", "1000000");
+            return null;
+        });
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final Semaphore moved = new Semaphore(0);
+        final ExecutorService threads = Executors.newCachedThreadPool();
+        try
+        {
+            final List<Future<Long>> counts = Stream.of("bob", "peggy", "zoe").map(to -> threads.submit(() ->
+            {
+                long count = 0;
+                for (; count == 0 || !isOver.get(); count++)
+                {
+                    assertTrue(transfer(bank, "alice", to, 1));
+                    moved.release();
+                }
+                return count;
+            })).toList();
+            awaitMore(moved);
+            cluster.stop(0);
+            awaitMore(moved);
+            cluster.restart(0);
+            await(bank.split("x"));
+            awaitMore(moved);
+            isOver.set(true);
+            final long[] paid = {await(counts.get(0)), await(counts.get(1)), await(counts.get(2))};
+            assertEquals(List.of(1_000_000 - LongStream.of(paid).sum(), paid[0], paid[1], paid[2]),
+                await(PartitionedStore.open(cluster.node(1).logs(), "bank")).transact(tx -> tx.list(KeyRange.all()))
+                    .stream().map(account -> Long.parseLong(account.text())).toList());
+        }
+        finally
+        {
+            threads.shutdownNow();
+        }
+    }
+
+    private static void awaitMore(final Semaphore moved) throws InterruptedException
+    {
+        moved.drainPermits();
+        assertTrue(moved.tryAcquire(20, WAIT_SECONDS, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aPartitionCanBeWatchedUntilItSplitsButNotWrittenDirectly() throws Exception
+    {
+        final PartitionedStore store = create("watched");
+        final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+        try (Store partition = Store.on(client.log("watched/partition-0")))
+        {
+            final long from = await(partition.status()).revision() + 1;
+            final Watch watch = partition.watch(KeyRange.all(), from, new WatchListener()
+            {
+                @Override
+                public void onChanges(final List<Change> changes)
+                {
+                    events.add(changes.get(0).key());
+                }
+
+                @Override
+                public void onEnd(final Throwable failure)
+                {
+                    events.add(((StoreException)failure).refusal());
+                }
+            });
+            final byte[] longest = new byte[PartitionedStore.MAX_TRANSACTION_LENGTH - 9];
+            store.transact(tx ->
+            {
+                tx.put("k", longest);
+                return null;
+            });
+            assertEquals("k", events.poll(WAIT_SECONDS, TimeUnit.SECONDS));
+            assertTrue(assertThrows(ExecutionException.class, () -> await(partition.put("k", new byte[0]))).getCause()
+                .getMessage().contains("only with transact"));
+            await(store.split("b"));
+            assertEquals(Refusal.COMPACTED, events.poll(WAIT_SECONDS, TimeUnit.SECONDS));
+            watch.close();
+            assertArrayEquals(longest, store.transact(tx -> tx.get("k")).orElseThrow().value());
+        }
+        await(PartitionedStore.drop(client.logs(), "watched"));
+        assertEquals(Reason.NO_SUCH_LOG, SynodException.failureOf(assertThrows(ExecutionException.class,
+            () -> await(PartitionedStore.open(client.logs(), "watched")))).orElseThrow().reason());
+    }
+
+    @Test
+    void interruptsErrorsAndMisuseEndATransactionCleanly() throws Exception
+    {
+        final PartitionedStore store = create("misused");
+        assertEquals(Reason.INTERRUPTED, assertThrows(TransactionAbortedException.class, () -> store.transact(tx ->
+        {
+            tx.put("k", "");
+            Thread.currentThread().interrupt();
+            return tx.get("other");
+        })).reason());
+        assertTrue(Thread.interrupted());
+        assertThrows(StackOverflowError.class, () -> store.transact(tx ->
+        {
+            tx.put("k", "");
+            throw new StackOverflowError();
+        }));
+        final Transaction leaked = store.transact(tx -> tx);
+        assertEquals(Reason.MISUSE, assertThrows(SynodException.class, () -> leaked.put("k", "")).reason());
+        assertThrows(IllegalArgumentException.class, () -> store.transact(tx -> tx.get("")));
+        assertThrows(IllegalArgumentException.class, () -> store.withTimeout(Duration.ZERO));
+        assertEquals(List.of(),
+            store.withTimeout(Duration.ofSeconds(Long.MAX_VALUE)).transact(tx -> tx.list(KeyRange.all())));
+    }
+}

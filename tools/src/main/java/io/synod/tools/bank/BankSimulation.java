@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.bank;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.messaging.ConsistentCut;
+import io.synod.simulation.LogsHost;
+import io.synod.simulation.LogsSimulation;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.transactions.AsyncTransaction;
+import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.TransactionOutcome;
+
+/**
+ * Tellers move a few coins while auditors add them up. Each teller also counts its transfers in a key, which shows
+ * whether the outcomes that it was told are true.
+ */
+final class BankSimulation
+{
+    /** Large values, so that a split takes several messages. */
+    private static final int BALLAST_KEYS = 4;
+    private static final int BALLAST_LENGTH = 33 << 10;
+
+    private final Accounts accounts;
+    private final boolean hasRestores;
+
+    BankSimulation(final long seed, final boolean hasRestores)
+    {
+        final Random random = new Random(seed * 0x9e3779b97f4a7c15L);
+        accounts = new Accounts(2 + random.nextInt(6), random.nextBoolean() ? 1 : 10);
+        this.hasRestores = hasRestores;
+    }
+
+    LogsSimulation simulation()
+    {
+        final LogsSimulation simulation = SimulatedStore.simulation()
+            .atStart(host -> SimulatedStore.create(host, List.of(Accounts.keyOf(1)))
+                .thenCompose(store -> store.transactAsync(this::open)))
+            .programs(4, host -> SimulatedStore.open(host).thenCompose(store ->
+                SimulatedStore.repeat(host, 10, new Teller(host, SimulatedStore.withSomeTimeout(host, store))::next)))
+            .programs(2, host -> SimulatedStore.open(host).thenCompose(store -> SimulatedStore.repeat(host, 10,
+                () -> audit(host, store).exceptionallyCompose(thrown -> SimulatedStore.outcomeOf(store, thrown)))))
+            .programs(1, host -> SimulatedStore.split(host, () -> host.random().nextBoolean() ?
+                Accounts.keyOf(host.random().nextInt(accounts.count())) : "count/" + host.random().nextInt(5)))
+            .atEnd(host -> SimulatedStore.settle(host).thenCompose(store -> audit(host, store)
+                .thenCompose(audited -> store.transactAsync(tx -> tx.list(KeyRange.prefix("z")))))
+                .thenAccept(ballast -> SimulatedStore.check(ballast.size() == BALLAST_KEYS, "a split lost keys")));
+        return !hasRestores ? simulation :
+            simulation.programs(1, host -> SimulatedStore.repeat(host, 1_500, () -> backUpAndRestore(host)));
+    }
+
+    private CompletableFuture<Void> open(final AsyncTransaction tx)
+    {
+        for (int i = 0; i < BALLAST_KEYS; i++)
+        {
+            tx.put("z" + i, new byte[BALLAST_LENGTH]);
+        }
+        return accounts.open(tx);
+    }
+
+    /** The function throws if it sees a wrong total, and the store must let that out only if it is true. */
+    private CompletableFuture<TransactionOutcome> audit(final LogsHost host, final PartitionedStore store)
+    {
+        return store.transactAsync(tx -> (host.random().nextBoolean() ? accounts.sum(tx) : accounts.sumOneByOne(tx))
+            .thenApply(sum ->
+            {
+                if (sum != accounts.total())
+                {
+                    throw new IllegalStateException("the bank has " + sum + " instead of " + accounts.total());
+                }
+                return TransactionOutcome.COMMITTED;
+            }));
+    }
+
+    private final class Teller
+    {
+        private final LogsHost host;
+        private final PartitionedStore store;
+        private final String key;
+        /** The committed transfers; -1 if that is not known. */
+        private long count;
+        private long revision;
+
+        private Teller(final LogsHost host, final PartitionedStore store)
+        {
+            this.host = host;
+            this.store = store;
+            key = "count/" + host.number() + "/" + host.random().nextLong();
+        }
+
+        private CompletableFuture<?> next()
+        {
+            final int from = host.random().nextInt(accounts.count());
+            final int to = host.random().nextInt(accounts.count());
+            final long amount = 1L + host.random().nextInt(5);
+            return store.transactAsync(tx -> accounts.transfer(tx, from, to, amount)
+                    .thenCombine(tx.get(key), (moved, found) -> increment(tx, found)))
+                .thenApply(this::onCommitted)
+                .exceptionallyCompose(thrown -> SimulatedStore.outcomeOf(store, thrown))
+                .thenAccept(outcome -> count = outcome == TransactionOutcome.UNKNOWN || count < 0 ? -1 :
+                    count + (outcome == TransactionOutcome.COMMITTED ? 1 : 0));
+        }
+
+        private Optional<KeyValue> increment(final AsyncTransaction tx, final Optional<KeyValue> found)
+        {
+            tx.put(key, Long.toString(Accounts.numberOf(found) + 1));
+            return found;
+        }
+
+        private TransactionOutcome onCommitted(final Optional<KeyValue> found)
+        {
+            final long before = revision;
+            revision = found.map(KeyValue::revision).orElse(0L);
+            SimulatedStore.check(hasRestores || count < 0 || Accounts.numberOf(found) == count,
+                key + " was told of " + count + " commits, and has " + Accounts.numberOf(found));
+            SimulatedStore.check(hasRestores || found.isEmpty() || revision > before,
+                "the revision of " + key + " fell from " + before + " to " + revision);
+            return TransactionOutcome.COMMITTED;
+        }
+    }
+
+    /** A partition that was created meanwhile has not been paused, so the cut is then given up. */
+    private static CompletableFuture<?> backUpAndRestore(final LogsHost host)
+    {
+        final Map<String, Long> cut = new TreeMap<>();
+        return host.logs().list("")
+            .thenCompose(logs -> ConsistentCut.take(
+                logs.stream().map(log -> host.logs().log(log.name())).toList(), host.random().nextLong(),
+                () -> CompletableFuture.allOf(logs.stream()
+                    .map(log -> host.after(Duration.ofMillis(host.random().nextInt(30)))
+                        .thenRun(() -> cut.put(log.name(), host.lastSequence(log.name()))))
+                    .toArray(CompletableFuture<?>[]::new)).thenCompose(noted -> host.logs().list("")))
+                .thenApply(logs::equals))
+            .exceptionally(refused -> false)
+            .thenCompose(isValid -> host.after(Duration.ofMillis(host.random().nextInt(500))).thenRun(() ->
+            {
+                if (isValid)
+                {
+                    host.restore(cut);
+                }
+            }));
+    }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.bank;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.simulation.LogsHost;
+import io.synod.simulation.LogsSimulation;
+import io.synod.transactions.PartitionedStore;
+
+/** Without faults, a slow client competes with fast ones for two keys. All its transactions must commit soon. */
+final class ContentionSimulation
+{
+    private static final Accounts ACCOUNTS = new Accounts(2, 1_000);
+
+    private ContentionSimulation()
+    {
+    }
+
+    static LogsSimulation simulation()
+    {
+        return SimulatedStore.simulation().withoutFaults()
+            .atStart(host -> SimulatedStore.create(host, List.of(Accounts.keyOf(1)))
+                .thenCompose(store -> store.transactAsync(ACCOUNTS::open)))
+            .programs(6, host -> SimulatedStore.open(host).thenApply(store -> store.withTimeout(Duration.ofMillis(500)))
+                .thenCompose(store -> SimulatedStore.repeat(host, 1, () -> transfer(host, store))))
+            .atEnd(SimulatedStore::settle);
+    }
+
+    private static CompletableFuture<?> transfer(final LogsHost host, final PartitionedStore store)
+    {
+        final int from = host.random().nextInt(2);
+        return store.transactAsync(tx -> ACCOUNTS.transfer(tx, from, 1 - from, 1)
+            .thenCompose(moved -> host.after(Duration.ofMillis(host.number() == 1 ? 50 : 0))));
+    }
+}

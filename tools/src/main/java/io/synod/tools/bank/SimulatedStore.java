@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.bank;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+import io.synod.MachineKind;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.Messaging;
+import io.synod.simulation.LogsHost;
+import io.synod.simulation.LogsSimulation;
+import io.synod.store.KeyRange;
+import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.StorePartition;
+import io.synod.transactions.TransactionAbortedException;
+import io.synod.transactions.TransactionOutcome;
+import io.synod.transactions.UnknownTransactionException;
+
+/** What the simulated workloads have in common: clients that learn every outcome, splits, and the final checks. */
+final class SimulatedStore
+{
+    static final String NAME = "store";
+
+    private SimulatedStore()
+    {
+    }
+
+    static CompletableFuture<PartitionedStore> open(final LogsHost host)
+    {
+        return PartitionedStore.open(host.logs(), NAME, host.executor(), host.clock(), host.random());
+    }
+
+    static LogsSimulation simulation()
+    {
+        final MachineKind kind = PartitionedStore.machineKind();
+        return LogsSimulation.of(kind).log(NAME + "/partition-0", Messaging.options(kind.name()));
+    }
+
+    static CompletableFuture<PartitionedStore> create(final LogsHost host, final List<String> splitKeys)
+    {
+        return open(host).thenCompose(store ->
+            CompletableFuture.allOf(splitKeys.stream().map(store::split).toArray(CompletableFuture<?>[]::new))
+                .thenApply(split -> store));
+    }
+
+    /** Repeats a step until the faults end. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    static CompletableFuture<Void> repeat(
+        final LogsHost host, final int mostPauseMs, final Supplier<CompletableFuture<?>> step)
+    {
+        final CompletableFuture<Void> end = new CompletableFuture<>();
+        new Runnable()
+        {
+            @Override
+            public void run()
+            {
+                host.after(Duration.ofNanos(1_000L * host.random().nextInt(1_000 * mostPauseMs)))
+                    .thenCompose(due -> host.isFaultPeriod() ? step.get().thenRun(this) :
+                        CompletableFuture.runAsync(() -> end.complete(null), Runnable::run))
+                    .exceptionally(thrown ->
+                    {
+                        end.completeExceptionally(thrown);
+                        return null;
+                    });
+            }
+        }.run();
+        return end;
+    }
+
+    /** Half of the clients give up early, so that many outcomes are unknown at first. */
+    static PartitionedStore withSomeTimeout(final LogsHost host, final PartitionedStore store)
+    {
+        return host.number() % 2 == 0 ? store.withTimeout(Duration.ofMillis(1 + host.random().nextInt(20))) : store;
+    }
+
+    /** Finds out what a transaction's failure means. Any failure that the store does not explain fails the run. */
+    static CompletableFuture<TransactionOutcome> outcomeOf(final PartitionedStore store, final Throwable thrown)
+    {
+        final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        if (cause instanceof UnknownTransactionException unknown)
+        {
+            return store.outcome(unknown.transactionId()).exceptionallyCompose(failure ->
+                isDropped(failure) ? CompletableFuture.completedFuture(TransactionOutcome.UNKNOWN) :
+                CompletableFuture.failedFuture(failure));
+        }
+        return cause instanceof TransactionAbortedException aborted &&
+            (aborted.reason() == Reason.TIMED_OUT || isDropped(aborted)) ?
+            CompletableFuture.completedFuture(TransactionOutcome.ABORTED) : CompletableFuture.failedFuture(cause);
+    }
+
+    /** A restore drops the partitions that are newer than the backup. */
+    static boolean isDropped(final Throwable thrown)
+    {
+        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == Reason.NO_SUCH_LOG).isPresent();
+    }
+
+    static CompletableFuture<?> split(final LogsHost host, final Supplier<String> keys)
+    {
+        return open(host).thenCompose(store -> repeat(host, 1_200, () -> store.split(keys.get())
+            .exceptionallyCompose(thrown ->
+                isDropped(thrown) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown))));
+    }
+
+    /** Checks that no lock is left, and that the partitions own each key once and hold no other keys. */
+    static CompletableFuture<PartitionedStore> settle(final LogsHost host)
+    {
+        return host.after(Duration.ofSeconds(15)).thenCompose(quiet -> open(host)).thenCompose(store ->
+            store.partitions(Duration.ofSeconds(10))
+                .thenCombine(store.transactAsync(tx -> tx.list(KeyRange.all())), (partitions, keys) ->
+                {
+                    byte[] next = new byte[0];
+                    for (final StorePartition partition : partitions)
+                    {
+                        check(partition.isResponding() && partition.waiting().isEmpty(), "locks remain: " + partition);
+                        if (partition.range().isPresent())
+                        {
+                            check(Arrays.equals(next, partition.range().get().fromKey()), "bad ranges: " + partitions);
+                            next = partition.range().get().limitKey();
+                        }
+                    }
+                    check(next == null, "the last keys have no partition: " + partitions);
+                    check(partitions.stream().mapToLong(StorePartition::keys).sum() == keys.size(),
+                        "keys were left behind by a split: " + partitions);
+                    return store;
+                }));
+    }
+
+    static void check(final boolean holds, final String otherwise)
+    {
+        if (!holds)
+        {
+            throw new AssertionError(otherwise);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.bank;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/** Runs consecutive seeds of {@link TransactionSeeds} on several threads, until one fails. */
+public final class TransactionSearch
+{
+    private final long fromSeed;
+    private final long seeds;
+    private final Consumer<String> lines;
+    private final AtomicLong started = new AtomicLong();
+    private final AtomicLong passed = new AtomicLong();
+    private final AtomicReference<String> failure = new AtomicReference<>();
+    private final Map<String, Long> faults = new ConcurrentSkipListMap<>();
+
+    /** The consumer gets the trace, and may be null. */
+    public TransactionSearch(final long fromSeed, final long seeds, final Consumer<String> lines)
+    {
+        this.fromSeed = fromSeed;
+        this.seeds = seeds;
+        this.lines = lines;
+    }
+
+    /** Returns the first failure, with the command that replays it; null if there is none. */
+    public String run(final int threads, final long mostNs)
+    {
+        final long startNs = System.nanoTime();
+        CompletableFuture.allOf(LongStream.range(0, Math.min(threads, seeds))
+            .mapToObj(i -> CompletableFuture.runAsync(() -> work(startNs, mostNs), task -> new Thread(task).start()))
+            .toArray(CompletableFuture<?>[]::new)).join();
+        return failure.get();
+    }
+
+    private void work(final long startNs, final long mostNs)
+    {
+        for (long n = started.getAndIncrement(); n < seeds && failure.get() == null &&
+            System.nanoTime() - startNs < mostNs; n = started.getAndIncrement())
+        {
+            final TransactionSeeds.Result result = TransactionSeeds.run(fromSeed + n, lines);
+            result.faults().forEach((kind, count) -> faults.merge(kind, (long)count, Long::sum));
+            if (result.failure() == null)
+            {
+                passed.incrementAndGet();
+            }
+            else
+            {
+                failure.compareAndSet(null, result.invariant() + ": " + result.failure() +
+                    "\n./synod simulate --scenario transactions --trace --seed " + (fromSeed + n));
+            }
+        }
+    }
+
+    @Override
+    public String toString()
+    {
+        return passed + " seeds passed, with these faults: " + faults;
+    }
+}

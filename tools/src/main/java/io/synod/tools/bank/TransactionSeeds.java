@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.bank;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.synod.simulation.LogsSimulation;
+
+/** Runs the partitioned store in a {@link LogsSimulation}. The seed also chooses the workload. */
+public final class TransactionSeeds
+{
+    /**
+     * What a run has found.
+     *
+     * @param failure   null if it passed.
+     * @param invariant the name of the workload; null if it passed.
+     * @param faults    how often each kind of fault occurred.
+     */
+    public record Result(String failure, String invariant, Map<String, Integer> faults)
+    {
+    }
+
+    private static final List<String> WORKLOADS =
+        List.of("list-append", "bank", "registers", "bank with restores", "list-append", "bank", "contention");
+
+    private TransactionSeeds()
+    {
+    }
+
+    public static Result run(final long seed)
+    {
+        return run(seed, null);
+    }
+
+    /** Runs one seed, and sends its trace to a consumer unless that is null. */
+    public static Result run(final long seed, final Consumer<String> lines)
+    {
+        final String workload = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
+        final LogsSimulation simulation = switch (workload)
+        {
+            case "list-append" -> new ListSimulation(seed, true).simulation();
+            case "registers" -> new ListSimulation(seed, false).simulation();
+            case "contention" -> ContentionSimulation.simulation();
+            default -> new BankSimulation(seed, !"bank".equals(workload)).simulation();
+        };
+        final String failure = simulation.trace(lines).findFailure(seed).orElse(null);
+        return new Result(failure, failure == null ? null : workload, simulation.faults());
+    }
+}

@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Workloads for the partitioned store, and their simulation under faults.
+ * <p>
+ * May import: the simulator's API, and that of the node, the store, messaging and transactions.
+ */
+package io.synod.tools.bank;

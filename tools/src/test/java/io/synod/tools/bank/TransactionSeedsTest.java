@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.bank;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Tag("once")
+class TransactionSeedsTest
+{
+    @Test
+    void transactionsStayStrictlySerializableUnderFaultsSplitsAndRestores()
+    {
+        final Map<String, Integer> faults = new TreeMap<>();
+        for (long seed = 1; seed <= Integer.getInteger("synod.seeds", 14); seed++)
+        {
+            final TransactionSeeds.Result result = TransactionSeeds.run(seed);
+            assertNull(result.failure(), "seed " + seed + ", " + result.invariant());
+            result.faults().forEach((kind, count) -> faults.merge(kind, count, Integer::sum));
+        }
+        assertTrue(faults.keySet().containsAll(Set.of("QUORUM_LOSS", "PROGRAM_CRASH", "RESTORE")), faults.toString());
+    }
+
+    @Test
+    void aSeedDecidesTheWholeRun()
+    {
+        final List<String> first = new ArrayList<>();
+        final List<String> second = new ArrayList<>();
+        TransactionSeeds.run(3, first::add);
+        TransactionSeeds.run(3, second::add);
+        assertEquals(first, second);
+    }
+}
