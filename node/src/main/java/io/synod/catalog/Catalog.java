@@ -194,10 +194,7 @@ public final class Catalog
         }
         else if (update instanceof Update.Apply apply && entries.containsKey(apply.id()))
         {
-            final CatalogEntry entry = entries.get(apply.id());
-            final long node = MemberSet.of(apply.node());
-            change(entry, entry.wanted(), entry.actual(), (entry.absent() & ~node) | (apply.isAbsent() ? node : 0),
-                (entry.applicants() & ~node) | (apply.isApplying() ? node : 0));
+            note(entries.get(apply.id()), apply);
         }
         else if (update instanceof Update.Fail fail && fail.id() != ID && entries.containsKey(fail.id()))
         {
@@ -233,6 +230,18 @@ public final class Catalog
             final long removed = entry.actual().members() & ~roll.members();
             change(entry, entry.wanted(), roll, entry.absent() & ~removed, entry.applicants());
         }
+    }
+
+    private void note(final CatalogEntry entry, final Update.Apply apply)
+    {
+        final long node = MemberSet.of(apply.node());
+        if (entry.id() == ID && apply.isApplying())
+        {
+            // A new node has taken the id of one that was removed.
+            drainRevisions[apply.node()] = 0;
+        }
+        change(entry, entry.wanted(), entry.actual(), (entry.absent() & ~node) | (apply.isAbsent() ? node : 0),
+            (entry.applicants() & ~node) | (apply.isApplying() ? node : 0));
     }
 
     private void fail(final CatalogEntry entry, final String cause)

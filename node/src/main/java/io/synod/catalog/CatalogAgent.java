@@ -37,8 +37,12 @@ public final class CatalogAgent
     private volatile Catalog local = new Catalog();
     /** The request in flight, if any. */
     private CompletableFuture<byte[]> request;
-    /** The agent acts only on a catalog of at least this revision; unknown until the catalog's leader has told it. */
-    private long leastRevision = -1;
+    /** Whether that request is for the revision. */
+    private boolean isAsking;
+    private boolean isRevisionKnown;
+    /** The agent acts only on a catalog of at least this revision, which it asks for when it starts. */
+    private long leastRevision;
+    private boolean wasLeader;
     /** The revision that includes this node's last updates. */
     private long updatedRevision;
     private long seenRevision = -1;
@@ -99,9 +103,16 @@ public final class CatalogAgent
             return waitNs(nowNs);
         }
         presence.update(own.heard(), nowNs);
+        if (own.isLeader() && !wasLeader)
+        {
+            // A node may be removed as soon as it is a learner of the catalog, so an old entry must not promote it.
+            isRevisionKnown = false;
+            isAsking = false;
+        }
+        wasLeader = own.isLeader();
         final Catalog catalog = local;
         final long revision = catalog.takeChanged(pending);
-        if (leastRevision < 0 || revision < leastRevision)
+        if (!isRevisionKnown || revision < leastRevision)
         {
             // An old entry may say that a log is being created here, which has had commands since.
             removals.allow(MemberSet.EMPTY);
@@ -110,7 +121,7 @@ public final class CatalogAgent
         }
         leastRevision = revision;
         noteChanges(catalog, revision, nowNs);
-        follow(catalog, nodes, own.isLeader(), revision >= updatedRevision && maySend(nowNs), nowNs);
+        follow(catalog, nodes, own, revision >= updatedRevision && maySend(nowNs), nowNs);
         return pending.isEmpty() ? LONGEST_WAIT_NS : waitNs(nowNs);
     }
 
@@ -155,16 +166,16 @@ public final class CatalogAgent
     private void follow(
         final Catalog catalog,
         final Replicas.Local nodes,
-        final boolean isLeader,
+        final Replicas.Local own,
         final boolean maySend,
         final long nowNs)
     {
         final List<Update> updates = new ArrayList<>();
         if (maySend)
         {
-            removals.work(catalog, nodes.roll(), updates, nowNs);
+            removals.work(catalog, own.roll(), nodes.roll(), updates, nowNs);
         }
-        if (maySend && isLeader && isPlanDue)
+        if (maySend && own.isLeader() && isPlanDue)
         {
             isPlanDue = false;
             removals.expire(catalog, nodes.roll(), updates, nowNs);
@@ -209,8 +220,9 @@ public final class CatalogAgent
 
     private void askRevision(final long nowNs)
     {
-        if (leastRevision < 0 && maySend(nowNs))
+        if (!isRevisionKnown && maySend(nowNs))
         {
+            isAsking = true;
             await(link.query(CatalogCodec.encode(new Request.Dropped(List.of())), Consistency.LINEARIZABLE));
         }
     }
@@ -233,7 +245,9 @@ public final class CatalogAgent
             return;
         }
         final byte[] bytes = request.exceptionally(failure -> null).join();
+        final boolean wasAsking = isAsking;
         request = null;
+        isAsking = false;
         if (bytes == null)
         {
             removals.onFailed();
@@ -243,6 +257,10 @@ public final class CatalogAgent
         }
         start.onExists();
         updatedRevision = CatalogCodec.decodeAnswer(bytes).revision();
-        leastRevision = leastRevision < 0 ? updatedRevision : leastRevision;
+        if (wasAsking)
+        {
+            isRevisionKnown = true;
+            leastRevision = Math.max(leastRevision, updatedRevision);
+        }
     }
 }

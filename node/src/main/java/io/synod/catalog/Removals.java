@@ -43,8 +43,12 @@ final class Removals
         removable = nodes;
     }
 
-    /** Call this only when the local catalog has applied all updates that succeeded. */
-    void work(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
+    /**
+     * Call this only when the local catalog has applied all updates that succeeded.
+     *
+     * @param own the membership of this node's replica of the catalog.
+     */
+    void work(final Catalog catalog, final Roll own, final Roll nodes, final List<Update> updates, final long nowNs)
     {
         final long draining = catalog.draining();
         renewed = (renewed | renewing) & draining;
@@ -55,7 +59,7 @@ final class Removals
             {
                 renewed = MemberSet.without(renewed, node);
             }
-            else if (isDrained(catalog, node))
+            else if (own.equals(catalog.entry(Catalog.ID).actual()) && isDrained(catalog, node))
             {
                 drained = MemberSet.with(drained, node);
             }

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogEntry;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.simulator.check.Violation;
+
+/** Knows the truth about every log of a {@link CatalogRun}, and checks the rules of {@code catalog.md}. */
+final class CatalogChecker
+{
+    /** What has been decided in one log. */
+    static final class Truth
+    {
+        long formation;
+        Group group;
+        long acknowledged;
+        /** The fewest voters that the catalog has ever wanted. */
+        int fewestWanted = Integer.MAX_VALUE;
+    }
+
+    final Map<Integer, Truth> logs = new TreeMap<>();
+    /** The newest state of the catalog that any node has had. */
+    final Map<Integer, CatalogEntry> entries = new TreeMap<>();
+    long memberships;
+    private final Set<Integer> dropped = new HashSet<>();
+    private final Set<Integer> droppable = new HashSet<>();
+    private final Map<Long, Long> digests = new HashMap<>();
+    private long revision;
+
+    private Truth truthOf(final int id)
+    {
+        return logs.computeIfAbsent(id, key -> new Truth());
+    }
+
+    void onFormed(final int id, final long formation, final Group group)
+    {
+        final Truth truth = truthOf(id);
+        final boolean hasCommands = id == Catalog.ID ? revision > 0 : truth.acknowledged > 0;
+        Violation.check(!hasCommands || dropped.contains(id), "C1", "a log with commands is formed again", id);
+        truth.formation = formation;
+        truth.group = group;
+    }
+
+    void onAcknowledged(final int id, final long formation, final long sequence, final long acknowledgedBefore)
+    {
+        final Truth truth = truthOf(id);
+        Violation.check(dropped.contains(id) || (formation == truth.formation && sequence > acknowledgedBefore),
+            "C1", "a log has lost acknowledged commands", id, sequence, acknowledgedBefore);
+        Violation.check(!dropped.contains(id) || droppable.contains(id),
+            "C1", "a client uses a log whose creation has started over", id);
+        truth.acknowledged = Math.max(truth.acknowledged, sequence);
+    }
+
+    /** A client asks to drop the log that has this name now. */
+    void onDropping(final String name)
+    {
+        entries.values().stream().filter(entry -> entry.name().equals(name))
+            .forEach(entry -> droppable.add(entry.id()));
+    }
+
+    void onApplied(final Catalog catalog, final long digest)
+    {
+        Violation.check(digests.computeIfAbsent(catalog.revision(), key -> digest) == digest,
+            "C1", "two catalogs differ", catalog.revision());
+        if (catalog.revision() <= revision)
+        {
+            return;
+        }
+        revision = catalog.revision();
+        for (final int id : entries.keySet())
+        {
+            if (catalog.entry(id) == null)
+            {
+                Violation.check(truthOf(id).acknowledged == 0 || droppable.contains(id),
+                    "C1", "a log with commands is dropped, though no client has asked for that", id);
+                dropped.add(id);
+            }
+        }
+        entries.clear();
+        for (final CatalogEntry entry : catalog.entries())
+        {
+            entries.put(entry.id(), entry);
+            final int wanted = MemberSet.size(entry.wanted().voters());
+            truthOf(entry.id()).fewestWanted = Math.min(truthOf(entry.id()).fewestWanted, wanted == 0 ? 64 : wanted);
+        }
+    }
+
+    void onMembership(final int id, final long formation, final Group group)
+    {
+        final Truth truth = logs.get(id);
+        if (formation != truth.formation || group.epoch() <= truth.group.epoch())
+        {
+            return;
+        }
+        final Group before = truth.group;
+        truth.group = new Group(group.description(), group.fromSlot());
+        memberships++;
+        final CatalogEntry entry = entries.get(id);
+        Violation.check(entry == null || (group.voters() & ~entry.actual().members()) == MemberSet.EMPTY,
+            "C3", "the catalog does not list a voter", id, group.epoch());
+        final int gone = MemberSet.first(before.voters() & ~group.voters());
+        final boolean isReplaced = gone != MemberSet.NOBODY && group.membership().isMember(gone) &&
+            group.digest(gone) != before.digest(gone);
+        Violation.check(gone == MemberSet.NOBODY || isReplaced || MemberSet.size(group.voters()) >= truth.fewestWanted,
+            "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
+    }
+
+    void onDeleted(final int id, final int node, final long digest)
+    {
+        final Group group = truthOf(id).group;
+        Violation.check(dropped.contains(id) || group == null || !group.isVoter(node) || group.digest(node) != digest,
+            "C2", "a node deletes the directory of a voter", id, node);
+    }
+
+    void onRemoved(final int node)
+    {
+        for (final CatalogEntry entry : entries.values())
+        {
+            final Group group = truthOf(entry.id()).group;
+            Violation.check(group == null || !group.isVoter(node),
+                "C2", "a node is removed while it votes in a log", entry.id(), node);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+/** Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}. */
+final class CatalogMutants
+{
+    private static final String AGENT = "catalog/CatalogAgent.java";
+    private static final String CATALOG = "catalog/Catalog.java";
+    private static final String KEEPER = "catalog/ReplicaKeeper.java";
+    private static final String MOVER = "catalog/Mover.java";
+    private static final String PLANNER = "catalog/Planner.java";
+    private static final String START = "catalog/CatalogStart.java";
+
+    static final List<Mutant> ALL = List.of(
+        Mutant.of("A node that has lost a directory founds the log again", "C1", KEEPER,
+            "            replicas.join(entry);\n",
+            "            if (isMember && local == null) replicas.found(entry, entry.actual().voters());\n" +
+            "            else replicas.join(entry);\n"),
+        Mutant.of("A node acts on the old states of a replayed catalog", "C1", AGENT,
+            "        if (!isRevisionKnown || revision < leastRevision)\n",
+            "        if (!isRevisionKnown)\n"),
+        Mutant.of("The first voter founds the catalog alone", "C1", START,
+            "            replicas.found(entry, nodes.voters());\n",
+            "            replicas.found(entry, MemberSet.of(nodeId));\n"),
+        Mutant.of("A client uses a log that is still being created", "C1", "catalog/CatalogClient.java",
+            "            else if (!answer.entries().get(0).isCreating())\n",
+            "            else if (answer.entries().get(0).id() > 0)\n"),
+        Mutant.of("New founders get the id of the first ones", "V2", CATALOG,
+            "!entry.isCreating() || entry.wanted().voters() == MemberSet.EMPTY)\n",
+            "entry.id() > 0)\n"),
+        Mutant.of("A node deletes its replica as soon as the log is to move", "C2", KEEPER,
+            "        return !MemberSet.contains(entry.actual().members(), nodeId) &&\n",
+            "        return (!isWanted || !MemberSet.contains(entry.actual().members(), nodeId)) &&\n"),
+        Mutant.of("A node deletes the directories for which it finds no entry", "C2", AGENT,
+            "            if (replica != null && catalog.isDropped(id))\n",
+            "            if (replica != null)\n")
+            .and("        if (!isRevisionKnown || revision < leastRevision)\n", "        if (revision < 0)\n"),
+        Mutant.of("A node is removed before its replicas have moved", "C2", "catalog/Removals.java",
+            ": entry.nodes(), node));",
+            ": entry.wanted().voters(), node));"),
+        Mutant.of("A node is removed while the catalog has not recorded its vote", "C2", "catalog/Removals.java",
+            "own.equals(catalog.entry(Catalog.ID).actual()) && ",
+            ""),
+        Mutant.of("A leader changes a membership that the catalog has not recorded", "C3", MOVER,
+            "                updates.add(new Update.Report(entry.id(), local.roll()));\n",
+            "                updates.add(new Update.Report(entry.id(), local.roll()));\n" +
+            "                final int next = MemberSet.first(local.roll().learners() & entry.wanted().voters());\n" +
+            "                if (next >= 0) replicas.change(\n" +
+            "                    entry.id(), local.roll().epoch(), new MemberOrder(MemberChange.PROMOTE, next));\n"),
+        Mutant.of("A late report replaces a newer one", "C3", CATALOG,
+            "        if (roll.epoch() > entry.actual().epoch())\n",
+            "        if (roll.epoch() > 0)\n"),
+        Mutant.of("A voter leaves before its successor votes", "C4", MOVER,
+            "isComplete ? actual.voters() & ~wanted.voters()",
+            "wanted.voters() != 0 ? actual.voters() & ~wanted.voters()"),
+        Mutant.of("A repeated creation finds its own log in the way", "C5", CATALOG,
+            "existing.token() == create.token() ? Status.OK : Status.EXISTS",
+            "Status.EXISTS"),
+        Mutant.of("A dropped log keeps its directories", "V2", AGENT,
+            "                replicas.delete(id);\n",
+            ""),
+        Mutant.of("A log that returns to a node finds its obsolete replica there", "V2", KEEPER,
+            "(local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch()));",
+            "false);"),
+        Mutant.of("A founder that missed the formation never joins", "V2", KEEPER,
+            "        if (isStranded || (local == null",
+            "        if ((local == null"),
+        Mutant.of("A creation waits for a founder that is gone", "V2", PLANNER,
+            "present != MemberSet.EMPTY && (present & ~available) == MemberSet.EMPTY",
+            "present != MemberSet.EMPTY"),
+        Mutant.of("A new node gets no replicas", "V2", PLANNER,
+            "replicas[from] - replicas[to] > 1",
+            "replicas[from] - replicas[to] > 100"),
+        Mutant.of("A new node inherits the mark of a removed one", "V2", CATALOG,
+            "            drainRevisions[apply.node()] = 0;\n",
+            ""),
+        Mutant.of("Leadership does not return after a failure", "V2", MOVER,
+            "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
+            ""));
+
+    private CatalogMutants()
+    {
+    }
+}
