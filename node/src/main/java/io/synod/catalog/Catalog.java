@@ -38,7 +38,7 @@ public final class Catalog
     private final IdRanges dropped = new IdRanges();
     /** Why recent creations failed, by name, for the clients that wait for them. */
     private final Map<String, String> failures = new LinkedHashMap<>();
-    /** For each node, the revision at which it was last told to drain; 0 if it is not draining. */
+    /** For each node, the revision at which its mark last changed: positive while it drains, else negated. */
     private final long[] drainRevisions = new long[Long.SIZE];
     private int nextId = ID + 1;
     private long revision;
@@ -118,7 +118,7 @@ public final class Catalog
         long draining = MemberSet.EMPTY;
         for (int node = 0; node < drainRevisions.length; node++)
         {
-            draining |= drainRevisions[node] == 0 ? MemberSet.EMPTY : MemberSet.of(node);
+            draining |= drainRevisions[node] <= 0 ? MemberSet.EMPTY : MemberSet.of(node);
         }
         return draining;
     }
@@ -180,9 +180,9 @@ public final class Catalog
 
     private void update(final Update update)
     {
-        if (update instanceof Update.Drain drain)
+        if (update instanceof Update.Drain drain && drain.revision() >= Math.abs(drainRevisions[drain.node()]))
         {
-            drainRevisions[drain.node()] = drain.isDraining() ? revision : 0;
+            drainRevisions[drain.node()] = drain.isDraining() ? revision : -revision;
         }
         else if (update instanceof Update.Place place && entries.containsKey(place.id()))
         {
@@ -238,7 +238,7 @@ public final class Catalog
         if (entry.id() == ID && apply.isApplying())
         {
             // A new node has taken the id of one that was removed.
-            drainRevisions[apply.node()] = 0;
+            drainRevisions[apply.node()] = -revision;
         }
         change(entry, entry.wanted(), entry.actual(), (entry.absent() & ~node) | (apply.isAbsent() ? node : 0),
             (entry.applicants() & ~node) | (apply.isApplying() ? node : 0));

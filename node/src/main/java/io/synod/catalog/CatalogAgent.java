@@ -87,7 +87,14 @@ public final class CatalogAgent
      */
     public boolean mayRemove(final int node)
     {
-        return !MemberSet.contains(replicas.nodes().roll().members(), node) || removals.mayRemove(node);
+        // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
+        final Replicas.Local own = replicas.replica(Catalog.ID);
+        return (isWaiting(own) && !own.isJoining()) || removals.mayRemove(node);
+    }
+
+    private static boolean isWaiting(final Replicas.Local replica)
+    {
+        return replica != null && !replica.isBusy() && !replica.isAdmitted() && replica.fault() == null;
     }
 
     /** Does what is due. Returns the longest time until the next call. */
@@ -115,7 +122,7 @@ public final class CatalogAgent
         if (!isRevisionKnown || revision < leastRevision)
         {
             // An old entry may say that a log is being created here, which has had commands since.
-            removals.allow(MemberSet.EMPTY);
+            removals.suspend();
             askRevision(nowNs);
             return waitNs(nowNs);
         }
@@ -133,10 +140,8 @@ public final class CatalogAgent
 
     private void awaitCatalog(final Replicas.Local own, final long nowNs)
     {
-        final boolean isWaiting = own != null && !own.isBusy() && own.fault() == null;
-        // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
-        removals.allow(isWaiting && !own.isJoining() ? -1L : MemberSet.EMPTY);
-        if (isWaiting && own.isJoining() && maySend(nowNs))
+        removals.suspend();
+        if (isWaiting(own) && own.isJoining() && maySend(nowNs))
         {
             quietUntilNs = nowNs + RETRY_NS;
             submit(List.of(new Update.Apply(Catalog.ID, nodeId, true, true)));

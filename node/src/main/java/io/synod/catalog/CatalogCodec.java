@@ -207,6 +207,7 @@ final class CatalogCodec
             out.writeByte(DRAIN);
             out.writeByte(((Update.Drain)update).node());
             out.writeBoolean(((Update.Drain)update).isDraining());
+            out.writeLong(((Update.Drain)update).revision());
         }
     }
 
@@ -218,7 +219,7 @@ final class CatalogCodec
             case REPORT -> new Update.Report(in.readInt(), readRoll(in));
             case APPLY -> new Update.Apply(in.readInt(), readNode(in), in.readBoolean(), in.readBoolean());
             case FAIL -> new Update.Fail(in.readInt(), in.readUTF());
-            case DRAIN -> new Update.Drain(readNode(in), in.readBoolean());
+            case DRAIN -> new Update.Drain(readNode(in), in.readBoolean(), in.readLong());
             default -> throw new IOException("unknown update");
         };
     }

@@ -37,10 +37,10 @@ final class Removals
         return false;
     }
 
-    /** Allows the removal of some nodes without asking the catalog. */
-    void allow(final long nodes)
+    /** Holds back all removals while this node does not know the catalog's state. */
+    void suspend()
     {
-        removable = nodes;
+        removable = MemberSet.EMPTY;
     }
 
     /**
@@ -70,7 +70,7 @@ final class Removals
         for (int node = MemberSet.first(renewing); node != MemberSet.NOBODY; node = MemberSet.next(renewing, node))
         {
             renewedNs[node] = nowNs;
-            updates.add(new Update.Drain(node, true));
+            updates.add(new Update.Drain(node, true, catalog.revision()));
         }
     }
 
@@ -101,7 +101,7 @@ final class Removals
             final boolean isGone = !MemberSet.contains(nodes.members(), node) && isDrained(catalog, node);
             if (isGone || nowNs - seenNs[node] >= EXPIRY_NS)
             {
-                updates.add(new Update.Drain(node, false));
+                updates.add(new Update.Drain(node, false, seenRevisions[node]));
             }
         }
     }

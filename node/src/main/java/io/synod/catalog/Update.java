@@ -24,8 +24,11 @@ sealed interface Update
     {
     }
 
-    /** A node is about to be removed and must give up its replicas, or that is no longer so. */
-    record Drain(int node, boolean isDraining) implements Update
+    /**
+     * A node is about to be removed and must give up its replicas, or that is no longer so. It has no effect if the
+     * node's mark has changed since the revision that the sender saw.
+     */
+    record Drain(int node, boolean isDraining, long revision) implements Update
     {
     }
 }

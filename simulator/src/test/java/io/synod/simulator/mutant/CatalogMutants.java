@@ -74,7 +74,7 @@ final class CatalogMutants
             "replicas[from] - replicas[to] > 1",
             "replicas[from] - replicas[to] > 100"),
         Mutant.of("A new node inherits the mark of a removed one", "V2", CATALOG,
-            "            drainRevisions[apply.node()] = 0;\n",
+            "            drainRevisions[apply.node()] = -revision;\n",
             ""),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
