@@ -40,7 +40,7 @@ final class CatalogNode implements Replicas
     }
 
     /** A request that waits until the catalog has applied a sequence. The query is null for a command. */
-    private record Waiting(long sequence, byte[] query, CompletableFuture<byte[]> response)
+    private record Waiting(long sequence, DirectBuffer query, CompletableFuture<byte[]> response)
     {
     }
 
@@ -170,7 +170,7 @@ final class CatalogNode implements Replicas
             request.response().complete(responses.get(request.sequence()));
             return;
         }
-        machine.onQuery(new Input(applied, 0, 0, new UnsafeBuffer(request.query()), 0, request.query().length),
+        machine.onQuery(new Input(applied, 0, 0, request.query(), 0, request.query().capacity()),
             (buffer, offset, length) -> request.response().complete(copy(buffer, offset, length)));
     }
 
@@ -189,7 +189,7 @@ final class CatalogNode implements Replicas
         return decided == null ? null : decided.thenCompose(sequence ->
         {
             final CompletableFuture<byte[]> response = new CompletableFuture<>();
-            waiting.add(new Waiting(sequence, isQuery ? request : null, response));
+            waiting.add(new Waiting(sequence, isQuery ? new UnsafeBuffer(request) : null, response));
             return response;
         });
     }

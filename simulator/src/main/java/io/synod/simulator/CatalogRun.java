@@ -282,7 +282,8 @@ public final class CatalogRun
             @Override
             public CompletableFuture<byte[]> submit(final byte[] command)
             {
-                final CompletableFuture<byte[]> response = request(from, command, false, new CompletableFuture<>());
+                final CompletableFuture<byte[]> response = new CompletableFuture<>();
+                request(from, command, false, response);
                 if (from != OUTSIDE && !isHealed && random.chance(0.1))
                 {
                     // An agent that has given up on a command repeats it, and the first one may still arrive.
@@ -295,12 +296,14 @@ public final class CatalogRun
             @Override
             public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
             {
-                return request(from, query, true, new CompletableFuture<>());
+                final CompletableFuture<byte[]> response = new CompletableFuture<>();
+                request(from, query, true, response);
+                return response;
             }
         };
     }
 
-    private CompletableFuture<byte[]> request(
+    private void request(
         final int from, final byte[] bytes, final boolean isQuery, final CompletableFuture<byte[]> response)
     {
         final boolean isLate = !isHealed && random.chance(0.02);
@@ -319,7 +322,6 @@ public final class CatalogRun
             final CompletableFuture<byte[]> unused = served.whenComplete((answer, failure) ->
                 events.after(DELAY_NS, () -> respond(from, bytes, isQuery, failure == null ? answer : null, response)));
         });
-        return response;
     }
 
     private void respond(
@@ -335,7 +337,7 @@ public final class CatalogRun
         }
         else if (isQuery)
         {
-            final CompletableFuture<byte[]> unused = request(from, bytes, true, response);
+            request(from, bytes, true, response);
         }
         else
         {

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 final class CatalogMutantTest
 {
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-    private static final int MAX_SEEDS = Integer.getInteger("synod.mutantSeeds", 1000);
+    private static final int MAX_SEEDS = Integer.getInteger("synod.mutantSeeds", 2000);
 
     private final MutantRunner runner = new MutantRunner(CatalogRun.class);
 

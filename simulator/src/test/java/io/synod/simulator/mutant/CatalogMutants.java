@@ -3,7 +3,12 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}. */
+/**
+ * Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}.
+ * <p>
+ * Not here, because seeds reach them too seldom: a founder that has missed the formation and never joins
+ * ({@code ReplicaKeeperTest}), a repeated drop that hits a later log, and an outdated placement ({@code CatalogTest}).
+ */
 final class CatalogMutants
 {
     private static final String AGENT = "catalog/CatalogAgent.java";
@@ -64,9 +69,6 @@ final class CatalogMutants
         Mutant.of("A log that returns to a node finds its obsolete replica there", "V2", KEEPER,
             "(local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch()));",
             "false);"),
-        Mutant.of("A founder that missed the formation never joins", "V2", KEEPER,
-            "        if (isStranded || (local == null",
-            "        if ((local == null"),
         Mutant.of("A creation waits for a founder that is gone", "V2", PLANNER,
             "present != MemberSet.EMPTY && (present & ~available) == MemberSet.EMPTY",
             "present != MemberSet.EMPTY"),

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.LogOptions;
+import io.synod.transport.client.MemberOrder;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The cases of node 0 that the simulator seldom reaches, or cannot judge. */
+final class ReplicaKeeperTest implements Replicas
+{
+    private static final long ALL = 0b111;
+    private static final Local JOINING = new Local(false, true, 0, Roll.NONE, false, 0, null, false);
+
+    private final Map<Integer, Local> locals = new TreeMap<>();
+    private final ReplicaKeeper keeper = new ReplicaKeeper(0, this);
+    private final List<Update> updates = new ArrayList<>();
+
+    private void keep(final int id, final int epoch, final long nowNs)
+    {
+        keeper.keep(new CatalogEntry(id, "log", LogOptions.defaults(), 0, 0, new Placement(ALL, 0, 1),
+            new Roll(epoch, ALL, 0), 0, 0), locals.get(id), updates, nowNs);
+    }
+
+    @Test
+    void aFounderThatHasMissedTheFormationJoins()
+    {
+        final Local waiting = new Local(false, false, ALL, Roll.NONE, false, 0, null, false);
+        locals.put(2, waiting);
+        keep(2, 1, 0);
+        assertEquals(waiting, locals.get(2));
+        keep(2, 2, 0);
+        assertEquals(JOINING, locals.get(2));
+
+        locals.put(3, new Local(false, false, ALL, Roll.NONE, false, 0, "another directory", false));
+        keep(3, 1, 0);
+        assertEquals(JOINING, locals.get(3));
+    }
+
+    @Test
+    void anEmptyNodeReportsAllItsLogsButJoinsOnlyAFewAtATime()
+    {
+        IntStream.range(2, 102).forEach(id -> keep(id, 1, 0));
+        assertEquals(ReplicaKeeper.MAX_JOINING, locals.size());
+        assertTrue(updates.contains(new Update.Apply(101, 0, true, false)));
+
+        // Logs without a leader admit nobody, and must not hold up the others.
+        keeper.release(10_000_000_000L);
+        IntStream.range(2, 102).forEach(id -> keep(id, 1, 10_000_000_000L));
+        assertEquals(2 * ReplicaKeeper.MAX_JOINING, locals.size());
+    }
+
+    @Override
+    public Local nodes()
+    {
+        throw new AssertionError("not needed");
+    }
+
+    @Override
+    public Collection<Integer> ids()
+    {
+        return locals.keySet();
+    }
+
+    @Override
+    public Local replica(final int id)
+    {
+        return locals.get(id);
+    }
+
+    @Override
+    public void found(final CatalogEntry entry, final long founders)
+    {
+        throw new AssertionError("a log that exists is founded");
+    }
+
+    @Override
+    public void join(final CatalogEntry entry)
+    {
+        locals.put(entry.id(), JOINING);
+    }
+
+    @Override
+    public void delete(final int id)
+    {
+        throw new AssertionError("a member's replica is deleted");
+    }
+
+    @Override
+    public void change(final int id, final int epoch, final MemberOrder order)
+    {
+        throw new AssertionError("not needed");
+    }
+}
