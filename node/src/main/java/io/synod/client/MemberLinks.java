@@ -36,6 +36,12 @@ public interface MemberLinks
         // Only links over a network can change.
     }
 
+    /** A member has reported the formation of its log, which is not 0. */
+    default void onFormation(final long formation)
+    {
+        // Only the links to a named log compare it with what other connections have seen.
+    }
+
     /** Whether these are links to the replicas of a named log, which share their streams with those of other logs. */
     default boolean isNamedLog()
     {

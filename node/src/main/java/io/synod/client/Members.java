@@ -125,6 +125,7 @@ public final class Members
         if (state.formation() != 0)
         {
             formation = state.formation();
+            links.onFormation(formation);
         }
         if (isReplaced)
         {

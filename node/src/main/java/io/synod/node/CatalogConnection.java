@@ -72,6 +72,7 @@ final class CatalogConnection implements CatalogLink
         if (log == null || log.route().hasFailed())
         {
             final LogRoute route = new LogRoute(Catalog.NAME, this::search);
+            route.outliveCluster();
             route.update(Catalog.ID, nodes);
             log = connector.open(route);
         }

@@ -96,7 +96,7 @@ final class ClusterLogs implements NamedLogs
     private OrderedLog open(final CatalogEntry entry)
     {
         return known.compute(entry.name(), (name, old) ->
-            old == null || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
+            old == null || old.isOfEarlierCluster() || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
     }
 
     @Override
@@ -161,6 +161,12 @@ final class ClusterLogs implements NamedLogs
             route = new LogRoute(entry.name(), this::lookUp);
             route.update(entry.id(), entry.nodes());
             log = connector.open(route);
+        }
+
+        /** The route of a dropped log fails too, but it does not stay in the map. */
+        boolean isOfEarlierCluster()
+        {
+            return route.hasFailed();
         }
 
         boolean forgetIfBefore(final int id)

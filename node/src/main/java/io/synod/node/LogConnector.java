@@ -88,6 +88,7 @@ public final class LogConnector
 
     NamedLog open(final LogRoute route, final long lingerNs)
     {
+        route.belongTo(channels);
         return new NamedLog(this, route, lingerNs);
     }
 

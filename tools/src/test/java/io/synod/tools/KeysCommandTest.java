@@ -55,6 +55,13 @@ final class KeysCommandTest
             billing).exitCode());
         assertTrue(Files.readString(billing).contains("client billing append,read bills/\n"));
         assertRefusal("already exists", keys("new", cluster));
+        final Path orders = directory.resolve("orders.keys");
+        assertRefusal("prefix of log names 'orders/*' must be",
+            keys("client", "orders", "--from", cluster, "--may", "read", "--logs", "orders/*", orders));
+        assertEquals(0,
+            keys("client", "orders", "--from", cluster, "--may", "read", "--logs", "orders/", orders).exitCode());
+        assertTrue(Files.readString(orders).contains("client orders read,logs=orders/\n"));
+        assertRefusal("not the default log", keys("page-token", orders));
 
         Files.writeString(cluster, "# who may speak\n" + Files.readString(cluster));
         assertEquals(0, keys("renew", cluster).exitCode());

@@ -98,6 +98,15 @@ public final class AeronMemberLinks implements MemberLinks
     }
 
     @Override
+    public void onFormation(final long formation)
+    {
+        if (route != null)
+        {
+            route.onFormation(formation);
+        }
+    }
+
+    @Override
     public boolean isNamedLog()
     {
         return route != null;
@@ -125,7 +134,7 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public boolean isUp(final int memberId)
     {
-        return !isNew && link(memberId).isConnected();
+        return !isNew && link(memberId).isConnected() && (route == null || !route.hasFailed());
     }
 
     @Override

@@ -183,6 +183,7 @@ public final class ClientConnection implements AutoCloseable
     @SuppressWarnings("ReferenceEquality") // Each change makes a new instance.
     private void followRoute()
     {
+        route.checkCluster(shared.replacedBy());
         final LogRoute.Place present = route.place();
         if (present.id() != place.id())
         {

@@ -21,7 +21,7 @@ final class ClusterNews
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private volatile int epoch;
     /** Of the last cluster that took the place of another one; 0 before. */
-    private long formation;
+    private volatile long formation;
     /** Null if it was taken. */
     private volatile ClusterMembers latest;
     /** Before this time there is no sense in looking at it. */
@@ -62,6 +62,11 @@ final class ClusterNews
         {
             keep(members);
         }
+    }
+
+    long replacedBy()
+    {
+        return formation;
     }
 
     synchronized void forget()

@@ -2,6 +2,7 @@
 package io.synod.client.aeron;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -44,6 +45,12 @@ public final class LogRoute
     private volatile Place place = new Place(0, MemberSet.EMPTY);
     /** Null while the log can be used. */
     private volatile Failure failure;
+
+    /** Of the log, as first reported; 0 before. */
+    private final AtomicLong formation = new AtomicLong();
+    /** See {@link SharedChannels#replacedBy}. */
+    private volatile long cluster;
+    private volatile boolean outlivesCluster;
 
     // Guarded by this object's monitor.
 
@@ -99,6 +106,45 @@ public final class LogRoute
         {
             failure = new Failure(reason, message);
             place = new Place(place.id(), MemberSet.EMPTY);
+        }
+    }
+
+    /** Keeps this route in use when another cluster takes over the addresses, because the id means the same there. */
+    public void outliveCluster()
+    {
+        outlivesCluster = true;
+    }
+
+    /** Sets the cluster in which the log was looked up. */
+    public void belongTo(final SharedChannels channels)
+    {
+        cluster = channels.replacedBy();
+    }
+
+    void checkCluster(final long presentCluster)
+    {
+        if (presentCluster != cluster)
+        {
+            onReplaced();
+        }
+    }
+
+    void onFormation(final long reportedFormation)
+    {
+        formation.compareAndSet(0, reportedFormation);
+        if (formation.get() != reportedFormation)
+        {
+            onReplaced();
+        }
+    }
+
+    /** The new cluster may have given this id to a log with another name. */
+    private void onReplaced()
+    {
+        if (!outlivesCluster && failure == null)
+        {
+            fail(Reason.CLUSTER_REPLACED, "the members now belong to a new cluster, perhaps restored from a backup: " +
+                "call log(\"" + name + "\") again to use its log of that name");
         }
     }
 

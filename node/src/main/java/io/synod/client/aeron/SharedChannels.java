@@ -487,6 +487,12 @@ public final class SharedChannels
         return working.isLocked();
     }
 
+    /** The formation of the last cluster that has taken the place of another one; 0 if none has. */
+    long replacedBy()
+    {
+        return news.replacedBy();
+    }
+
     ClusterNews news()
     {
         return news;

@@ -10,6 +10,8 @@
  *                                                              all share SharedChannels ---&gt; OpenChannels
  * </pre>
  *
+ * A connection to a named log follows a LogRoute: see docs/internals/many-logs-clients.md.
+ * <p>
  * May import: client, handle, and the modules below this one.
  */
 @Internal
