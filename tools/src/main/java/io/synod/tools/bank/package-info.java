@@ -4,4 +4,7 @@
  * <p>
  * May import: the simulator's API, and that of the node, the store, messaging and transactions.
  */
+@Internal
 package io.synod.tools.bank;
+
+import io.synod.annotation.Internal;
