@@ -4,11 +4,14 @@ package io.synod.feed;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.Entry;
+import io.synod.protocol.EntryKind;
 import io.synod.transport.client.CommandsOutbox;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.SubscriptionCredit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -54,6 +57,49 @@ final class FeedTableTest
         feeds.subscribe(7, outbox, FeedTable.FEEDS_PER_CLIENT + 1, 1);
         assertEquals(FeedTable.FEEDS_PER_CLIENT + 1, feeds.feedCount());
         assertEquals(2, feeds.refused());
+    }
+
+    @Test
+    void aSubscriptionWithoutCreditSendsNothingNotEvenAHeartbeat()
+    {
+        final int length = 8 << 10;
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[length]);
+        final FeedTable table = new FeedTable((slot, into) ->
+        {
+            into.slot(slot).kind(EntryKind.BATCH).firstSequence(slot).commandCount(1).body(body, 0, length);
+            return true;
+        }, length, 200, true);
+        final List<Long> sent = new ArrayList<>();
+        final CommandsOutbox counting = new CommandsOutbox()
+        {
+            @Override
+            public boolean sendCommands(
+                final long subscriptionId, final Entry entry, final int partOffset, final int partLength)
+            {
+                return sent.add(entry.firstSequence());
+            }
+
+            @Override
+            public boolean sendFeedState(final long subscriptionId, final long nextSequence, final int refusal)
+            {
+                throw new AssertionError("a heartbeat hides a lost Credit");
+            }
+        };
+        table.subscribe(7, counting, 1, 1);
+        table.work(100, 1_000);
+        table.work(100, 2_000);
+        assertEquals(List.of(1L, 2L, 3L, 4L), sent);
+
+        table.credit(7, 1, 6L * SubscriptionCredit.costOf(length));
+        table.credit(7, 1, 0);
+        table.credit(7, 2, Long.MAX_VALUE);
+        table.work(100, 3_000);
+        assertEquals(6, sent.size());
+
+        table.subscribe(7, counting, 2, 7);
+        table.work(100, 4_000);
+        assertEquals(10, sent.size());
+        assertEquals(1, table.feedCount());
     }
 
     /** A client of an older release asks again as soon as it is refused. */

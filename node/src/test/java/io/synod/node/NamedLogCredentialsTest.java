@@ -4,7 +4,9 @@ package io.synod.node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Appender;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.Start;
@@ -51,7 +54,8 @@ final class NamedLogCredentialsTest
     static void start()
     {
         credentials = new Credentials(directory);
-        nodes = new HostedLogs(directory, 1, credentials::setup);
+        nodes = new HostedLogs(
+            directory, 1, config -> credentials.setup(config).with(NodeOptions.COMMAND_RATES, Map.of("slow", 1L)));
         billing = nodes.create(2, "billing/eu", 1, LogOptions.defaults());
         orders = nodes.create(3, "orders", 1, LogOptions.defaults());
     }
@@ -153,6 +157,26 @@ final class NamedLogCredentialsTest
             assertRefused("only the default log", () -> plain.log("orders"));
             assertRefused("only the default log", () -> plain.logs().list("").join());
             resultOf(admin.logs().drop("billing/eu"));
+        }
+    }
+
+    /** A rate limit leaves a log without capacity for as long as the test needs. */
+    @Test
+    void commandsThatWaitForCapacityDoNotBlockTheStream() throws Exception
+    {
+        final Party slow = Credentials.party("slow", "append", "").withLogs(Party.ALL_LOGS);
+        try (SynodClient client = SynodClient.connect(credentials.config(nodes.members, slow)))
+        {
+            final NamedLog held = open(client, nodes.create(4, 1));
+            final List<CompletableFuture<Long>> waiting =
+                Stream.generate(() -> held.appendAsync(command(1, 8))).limit(1000).toList();
+            resultOf(waiting.get(0));
+
+            // OpenSession travels in the stream of commands.
+            final Appender other = open(client, nodes.create(5, 1)).newAppender();
+            TestCluster.await("a session", () -> other.poll(TestCluster.NOBODY) >= 0 && other.isConnected());
+
+            assertFalse(waiting.get(999).isDone());
         }
     }
 
