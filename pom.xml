@@ -54,6 +54,7 @@
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>
         <module>tools/packages</module>
+        <module>integrations/jdbc</module>
         <module>integrations/micrometer</module>
         <module>integrations/spring-boot</module>
         <module>tools/bom</module>

@@ -1,0 +1,44 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.synod</groupId>
+        <artifactId>synod</artifactId>
+        <version>${revision}</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+    <artifactId>synod-jdbc</artifactId>
+    <name>Synod: integrations/jdbc</name>
+    <description>Writes a Synod log or topic into a database exactly once</description>
+
+    <properties>
+        <synod.moduleName>io.synod.jdbc</synod.moduleName>
+        <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
+        <synod.publicSources>io/synod/jdbc/*.java</synod.publicSources>
+        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-partitions</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.postgresql</groupId>
+            <artifactId>postgresql</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mariadb.jdbc</groupId>
+            <artifactId>mariadb-java-client</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>

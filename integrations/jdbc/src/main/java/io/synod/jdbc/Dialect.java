@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** What differs between databases. */
+enum Dialect
+{
+    POSTGRESQL("pg_backend_pid()", "", "")
+    {
+        @Override
+        void limitLockWaits(final Connection connection, final long timeoutMs) throws SQLException
+        {
+            execute(connection, "set local lock_timeout = " + timeoutMs);
+        }
+
+        /** A row's {@code xmax} is the transaction that is changing or locking it. */
+        @Override
+        boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
+        {
+            try (PreparedStatement end = row.prepare(connection, "select pg_terminate_backend(a.pid) from " +
+                row.table() + " o join pg_stat_activity a on a.backend_xid = o.xmax",
+                " and next_sequence = " + nextSequence); ResultSet ended = end.executeQuery())
+            {
+                return ended.next() && ended.getBoolean(1);
+            }
+        }
+    },
+
+    MARIADB("connection_id()", " character set ascii collate ascii_bin", " engine = InnoDB")
+    {
+        /** A dirty read shows the holder's id. InnoDB's own list of locks would need the PROCESS privilege. */
+        @Override
+        boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
+        {
+            final int isolation = connection.getTransactionIsolation();
+            final Long holder;
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
+            try
+            {
+                holder = sessionIf(connection, row, " and next_sequence > " + nextSequence);
+            }
+            finally
+            {
+                connection.setTransactionIsolation(isolation);
+            }
+            if (holder == null || sessionIf(connection, row, " and next_sequence = " + nextSequence) == null)
+            {
+                return false;
+            }
+            execute(connection, "kill connection " + holder);
+            return true;
+        }
+    },
+
+    OTHER("0", "", "");
+
+    /** One row of the table of offsets. */
+    record Row(String table, String sink, int partition)
+    {
+        /** Prepares a statement that is limited to this row, and to further conditions. */
+        PreparedStatement prepare(final Connection connection, final String statement, final String conditions)
+            throws SQLException
+        {
+            return connection.prepareStatement(statement + where() + conditions);
+        }
+
+        /** The name of a sink needs no escaping. */
+        String where()
+        {
+            return " where sink = '" + sink + "' and partition_id = " + partition;
+        }
+    }
+
+    /** An expression for the id of the current session. */
+    final String sessionId;
+    private final String nameOptions;
+    private final String tableOptions;
+
+    Dialect(final String sessionId, final String nameOptions, final String tableOptions)
+    {
+        this.sessionId = sessionId;
+        this.nameOptions = nameOptions;
+        this.tableOptions = tableOptions;
+    }
+
+    static Dialect of(final Connection connection) throws SQLException
+    {
+        return switch (connection.getMetaData().getDatabaseProductName())
+        {
+            case "PostgreSQL" -> POSTGRESQL;
+            case "MariaDB", "MySQL" -> MARIADB;
+            default -> OTHER;
+        };
+    }
+
+    void createTable(final Connection connection, final String table) throws SQLException
+    {
+        execute(connection, "create table " + table + " (sink varchar(255)" + nameOptions + " not null, " +
+            "partition_id integer not null, next_sequence bigint not null, last_time_ns bigint not null, " +
+            "session_id bigint not null, primary key (sink, partition_id))" + tableOptions);
+    }
+
+    /** Makes sure that no statement of the open transaction waits for a lock forever. */
+    void limitLockWaits(final Connection connection, final long timeoutMs) throws SQLException
+    {
+        // InnoDB has a limit by default.
+    }
+
+    /**
+     * Ends the session that has locked a row, if its committed offset is still this one. The connection is in
+     * auto-commit mode. Returns whether there was such a session.
+     */
+    boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
+    {
+        return false;
+    }
+
+    /** Returns the row's session id if the row meets the conditions, or else null. */
+    static Long sessionIf(final Connection connection, final Row row, final String conditions) throws SQLException
+    {
+        try (PreparedStatement select = row.prepare(connection, "select session_id from " + row.table(), conditions);
+            ResultSet found = select.executeQuery())
+        {
+            return found.next() ? found.getLong(1) : null;
+        }
+    }
+
+    static void execute(final Connection connection, final String sql) throws SQLException
+    {
+        try (Statement statement = connection.createStatement())
+        {
+            statement.execute(sql);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+
+/** Ends the session of an instance that has stalled inside a transaction, and so keeps a partition's offset locked. */
+final class Fence
+{
+    private final int partition;
+    private final SinkSettings<?> settings;
+    private final OffsetTable offsets;
+    /** Grows while batches take longer than the stall timeout, or two instances would end each other's forever. */
+    private long patienceNs;
+    private boolean isLocked;
+    private long lockedSinceNs;
+
+    Fence(final int partition, final SinkSettings<?> settings, final OffsetTable offsets)
+    {
+        this.partition = partition;
+        this.settings = settings;
+        this.offsets = offsets;
+        patienceNs = settings.stallTimeoutNs();
+    }
+
+    /** Returns whether the offset is locked, and treats that like a failed attempt to move it. */
+    boolean probe() throws SQLException
+    {
+        final Offset offset = offsets.read(partition);
+        if (offsets.isLocked(partition, offset))
+        {
+            onLocked(offset);
+            return true;
+        }
+        onUnlocked();
+        return false;
+    }
+
+    /** An attempt to move this offset has waited in vain for {@link OffsetTable#LOCK_WAIT}. */
+    void onLocked(final Offset offset)
+    {
+        if (!isLocked)
+        {
+            isLocked = true;
+            lockedSinceNs = System.nanoTime() - OffsetTable.LOCK_WAIT.toNanos();
+        }
+        if (System.nanoTime() - lockedSinceNs < patienceNs)
+        {
+            return;
+        }
+        isLocked = false;
+        final String session = "the database session that keeps its offset of partition " + partition + " locked";
+        try
+        {
+            if (offsets.endLockHolder(partition, offset))
+            {
+                patienceNs *= 2;
+                SinkLoop.LOGGER.log(Level.WARNING, settings + " has ended " + session);
+            }
+            else
+            {
+                SinkLoop.LOGGER.log(Level.WARNING, settings + " waits for " + session);
+            }
+        }
+        catch (final SQLException ex)
+        {
+            offsets.disconnect();
+            SinkLoop.LOGGER.log(Level.WARNING, settings + " cannot end " + session + ": " + ex);
+        }
+    }
+
+    void onUnlocked()
+    {
+        isLocked = false;
+    }
+
+    void onCommitted(final long tookNs)
+    {
+        if (tookNs < settings.stallTimeoutNs())
+        {
+            patienceNs = settings.stallTimeoutNs();
+        }
+    }
+}

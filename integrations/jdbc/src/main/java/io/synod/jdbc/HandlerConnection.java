@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** The connection that a handler gets. It cannot end the transaction, which would separate the rows from the offset. */
+final class HandlerConnection implements InvocationHandler
+{
+    /** An access rule violation: no record is skipped because of it. */
+    private static final String NOT_ALLOWED = "42000";
+
+    private final Connection connection;
+
+    private HandlerConnection(final Connection connection)
+    {
+        this.connection = connection;
+    }
+
+    static Connection around(final Connection connection)
+    {
+        return (Connection)Proxy.newProxyInstance(HandlerConnection.class.getClassLoader(),
+            new Class<?>[] {Connection.class}, new HandlerConnection(connection));
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public Object invoke(final Object proxy, final Method method, final Object[] args) throws Throwable
+    {
+        final String name = method.getName();
+        if (name.equals("commit") || name.equals("rollback") && args == null ||
+            name.equals("setAutoCommit") && args[0].equals(true))
+        {
+            throw new SQLException("a handler must not call " + name + ": the sink commits when the handler returns, " +
+                "and rolls back when it throws", NOT_ALLOWED);
+        }
+        try
+        {
+            return switch (name)
+            {
+                case "close" -> null;
+                case "equals" -> proxy == args[0];
+                default -> method.invoke(connection, args);
+            };
+        }
+        catch (final InvocationTargetException ex)
+        {
+            throw ex.getCause();
+        }
+    }
+}

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.Codec;
+import io.synod.Message;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicRecord;
+
+/**
+ * Writes a log or a topic into a database exactly once, on a dedicated daemon thread. Each batch of records is one
+ * local transaction, which also moves the sink's offset in the table {@code synod_offsets}.
+ * <pre>{@code
+ * JdbcSink sink = JdbcSink.ofLog("archive", log, Codec.utf8()).start(dataSource, (connection, messages) ->
+ * {
+ *     try (PreparedStatement insert = connection.prepareStatement("insert into archive (text) values (?)"))
+ *     {
+ *         for (Message<String> message : messages)
+ *         {
+ *             insert.setString(1, message.value());
+ *             insert.addBatch();
+ *         }
+ *         insert.executeBatch();
+ *     }
+ * });
+ * }</pre>
+ * <b>Several instances</b> may run with the same name. A transaction moves the offset by compare-and-set before the
+ * handler runs, so only one instance can write each record. For a log, the others stand by, and take over about a
+ * second after the offset stops moving. For a topic, the instances share the partitions. If an instance stalls inside a
+ * transaction, its successor ends that database session; see {@link SinkBuilder#stallTimeout}.
+ * <p>
+ * <b>Failures.</b> The sink retries without a limit after lost connections, deadlocks, timeouts and a full disk, and
+ * reports the cause in {@link #obstacle}. After any other exception of the handler, it splits the batch until it has
+ * found the record. It then stops with a {@link SinkException}, unless {@link SinkBuilder#skipFailedRecords} is set.
+ * It also stops if retention has deleted its next record, or the log was replaced. It never skips silently.
+ * <p>
+ * Any thread may call these methods.
+ */
+public final class JdbcSink implements AutoCloseable
+{
+    private final SinkSettings<?> settings;
+    private final SinkLoop<?> loop;
+    private final Progress progress;
+    private final Thread thread;
+    /** Completes with the failure, or null. Has no application callbacks. */
+    private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+
+    private JdbcSink(final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress)
+    {
+        this.settings = settings;
+        this.loop = loop;
+        this.progress = progress;
+        thread = new Thread(this::run, "synod-sink-" + settings.name());
+        thread.setDaemon(true);
+    }
+
+    static JdbcSink start(final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress)
+    {
+        final JdbcSink sink = new JdbcSink(settings, loop, progress);
+        sink.thread.start();
+        return sink;
+    }
+
+    /**
+     * Returns a builder for a sink that reads a log.
+     *
+     * @param name  identifies the sink's offset in the database: 1 to 255 printable ASCII characters, without spaces,
+     *              single quotes or backslashes.
+     * @param log   the log. Closing it stops the sink.
+     * @param codec decodes the commands.
+     * @param <T>   the type of the values.
+     */
+    public static <T> SinkBuilder<Message<T>> ofLog(final String name, final OrderedLog log, final Codec<T> codec)
+    {
+        Objects.requireNonNull(log, "log must not be null");
+        Objects.requireNonNull(codec, "codec must not be null");
+        return new SinkBuilder<>(name, () -> new LogSource<>(log, codec));
+    }
+
+    /**
+     * Returns a builder for a sink that reads a topic as a member of a consumer group.
+     *
+     * @param group the group's name. The sink's name is {@code topic:group}.
+     * @param topic the topic.
+     * @param codec decodes the values.
+     * @param <T>   the type of the values.
+     */
+    public static <T> SinkBuilder<TopicRecord<T>> ofTopic(final String group, final Topic topic, final Codec<T> codec)
+    {
+        return ofTopic(ConsumerOptions.group(group), topic, codec);
+    }
+
+    /**
+     * Like {@link #ofTopic(String, Topic, Codec)}, with the consumer's name, lease and poll interval from the options.
+     * Their start, listener and commit interval have no effect. Only the offsets in the database decide what is read;
+     * the sink copies them to the group once a second, so that the group's lag is visible.
+     *
+     * @param <T> the type of the values.
+     */
+    public static <T> SinkBuilder<TopicRecord<T>> ofTopic(
+        final ConsumerOptions options, final Topic topic, final Codec<T> codec)
+    {
+        Objects.requireNonNull(topic, "topic must not be null");
+        Objects.requireNonNull(codec, "codec must not be null");
+        final String group = options.group().orElseThrow(
+            () -> new IllegalArgumentException("a sink needs a group: use ConsumerOptions.group(name)"));
+        return new SinkBuilder<>(topic.name() + ":" + group, () -> new TopicSource<>(topic, options, codec));
+    }
+
+    /**
+     * Returns a future that completes when the sink has stopped: normally if the sink or its log was closed, and
+     * otherwise with the cause. Completing or cancelling it does not stop the sink.
+     */
+    public CompletableFuture<Void> completion()
+    {
+        return completion;
+    }
+
+    /** Returns the database error that the sink is retrying after, for a health check; empty once it writes again. */
+    public Optional<Throwable> obstacle()
+    {
+        return Optional.ofNullable(progress.obstacle);
+    }
+
+    /**
+     * Waits until a command of a log is committed in the database, or skipped.
+     *
+     * @return false if the timeout expired first.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException if the sink stops before that command, with its failure as the cause; or if a handler
+     *         calls this method and would wait for itself.
+     */
+    public boolean awaitWritten(final long sequence, final Duration timeout) throws InterruptedException
+    {
+        return awaitWritten(0, sequence, timeout);
+    }
+
+    /**
+     * Like {@link #awaitWritten(long, Duration)}, for a record of a topic. An instance follows only the partitions that
+     * are assigned to it.
+     *
+     * @throws InterruptedException if this thread is interrupted.
+     */
+    public boolean awaitWritten(final int partition, final long sequence, final Duration timeout)
+        throws InterruptedException
+    {
+        final boolean isHandler = Thread.currentThread() == thread;
+        if (progress.await(partition, sequence, isHandler ? 0 : Math.max(0, TimeUnit.NANOSECONDS.convert(timeout))))
+        {
+            return true;
+        }
+        if (stopped.isDone())
+        {
+            throw new SynodException(Reason.CLOSED, settings + " has stopped before record " + sequence +
+                (stopped.join() == null ? "" : ": " + stopped.join()), stopped.join());
+        }
+        if (isHandler)
+        {
+            throw new SynodException(Reason.MISUSE, "a handler must not wait for its own sink");
+        }
+        return false;
+    }
+
+    /**
+     * Stops the sink after the current transaction, and waits for that. If it takes longer than the stall timeout, the
+     * connection is aborted. If a handler calls this method, it returns at once.
+     */
+    @Override
+    public void close()
+    {
+        progress.isClosing = true;
+        if (Thread.currentThread() != thread)
+        {
+            stopped.copy().completeOnTimeout(null, settings.stallTimeoutNs(), TimeUnit.NANOSECONDS).join();
+            if (!stopped.isDone())
+            {
+                loop.abort();
+            }
+            complete(stopped.join());
+        }
+    }
+
+    private void run()
+    {
+        Throwable failure = null;
+        try (loop)
+        {
+            loop.run();
+        }
+        catch (final Throwable ex)
+        {
+            failure = ex;
+            SinkLoop.LOGGER.log(Level.ERROR, settings + " has stopped", ex);
+        }
+        finally
+        {
+            stopped.complete(failure);
+            progress.onStopped();
+            complete(failure);
+        }
+    }
+
+    private void complete(final Throwable failure)
+    {
+        if (failure == null)
+        {
+            completion.complete(null);
+        }
+        else
+        {
+            completion.completeExceptionally(failure);
+        }
+    }
+}

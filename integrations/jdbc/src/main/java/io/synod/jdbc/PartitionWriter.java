@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import io.synod.failure.Reason;
+import io.synod.jdbc.Source.Item;
+
+/**
+ * Writes the records of one partition. The database is the only authority on the offset: after any doubt the writer
+ * loads it again, and keeps its pending records only if it has not moved.
+ */
+final class PartitionWriter<R>
+{
+    private static final Duration STANDBY_CHECK = Duration.ofSeconds(1);
+
+    private final int partition;
+    private final SinkSettings<R> settings;
+    private final Source<R> source;
+    private final OffsetTable offsets;
+    private final Progress progress;
+    /** The records from the offset on. */
+    private final List<Item<R>> pending = new ArrayList<>();
+    private final Backoff backoff = new Backoff();
+    private final Fence fence;
+    /** As last read or committed; null before that. */
+    private Offset offset;
+    private boolean isOffsetCertain;
+    /** Another instance has moved the offset; it is left alone until the offset rests. */
+    private boolean isStandingBy;
+    private boolean isReading;
+    /** The source is positioned right after the pending records. */
+    private boolean isInStep;
+    /** The log has nothing before this sequence. */
+    private long firstSequence;
+    /** Halved after a failure, which isolates a bad record, and doubled after a success. */
+    private int batchLimit;
+    private int failedAttempts;
+    /** Why the first pending record has been given up on, or null. */
+    private SinkException givenUp;
+
+    PartitionWriter(
+        final int partition, final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets,
+        final Progress progress)
+    {
+        this.partition = partition;
+        this.settings = settings;
+        this.source = source;
+        this.offsets = offsets;
+        this.progress = progress;
+        batchLimit = settings.batchSize();
+        fence = new Fence(partition, settings, offsets);
+    }
+
+    int partition()
+    {
+        return partition;
+    }
+
+    Fence fence()
+    {
+        return fence;
+    }
+
+    /** Reads on only when all is written, which bounds the memory. */
+    void pauseOrResume()
+    {
+        if (!isOffsetCertain || !pending.isEmpty())
+        {
+            if (isReading)
+            {
+                source.pause(partition);
+            }
+            isReading = false;
+        }
+        else if (!isReading || !isInStep)
+        {
+            // The last written record is read again, to compare its time.
+            final long last = offset.nextSequence() - 1;
+            final boolean canCompare = offset.lastTimeNs() != Offset.NO_TIME && last >= Math.max(1, firstSequence);
+            source.seek(partition, canCompare ? last : offset.nextSequence());
+            isReading = true;
+            isInStep = true;
+        }
+    }
+
+    /** Returns the number of pending records. */
+    int add(final Item<R> item)
+    {
+        if (item.sequence() >= offset.nextSequence())
+        {
+            pending.add(item);
+        }
+        else if (item.timeNs() != offset.lastTimeNs() && item.undecodable() == null)
+        {
+            throw failure(Reason.CLUSTER_REPLACED, offset.nextSequence(), "the record before it is not the one that " +
+                "was written. The cluster was restored, the topic was created again, or the sink's name was used for " +
+                "another log. Reconcile the database, then run: " + offsets.sqlToMove(partition, "SEQUENCE"), null);
+        }
+        return pending.size();
+    }
+
+    /** This is a gap only if the offset in the database is still before the log's start. */
+    void onTruncated(final long newFirstSequence)
+    {
+        firstSequence = newFirstSequence;
+        isInStep = false;
+        isOffsetCertain = false;
+    }
+
+    /**
+     * Writes the pending records, or as many as it can now.
+     *
+     * @return whether the database has proved usable.
+     * @throws SQLException if the database fails for a reason other than the records.
+     */
+    boolean write() throws SQLException
+    {
+        boolean isUsable = false;
+        if (!isOffsetCertain && backoff.isOver())
+        {
+            load();
+            isUsable = pending.isEmpty();
+        }
+        while (isOffsetCertain && !pending.isEmpty() && backoff.isOver() && !progress.isClosing)
+        {
+            isUsable |= writeBatch();
+        }
+        return isUsable;
+    }
+
+    private void load() throws SQLException
+    {
+        final Offset stored = offsets.read(partition);
+        if (stored.equals(offset))
+        {
+            isStandingBy = false;
+        }
+        else
+        {
+            pending.clear();
+            isInStep = false;
+            moveTo(stored);
+        }
+        if (isStandingBy)
+        {
+            backoff.begin(STANDBY_CHECK);
+            return;
+        }
+        isOffsetCertain = true;
+        if (pending.isEmpty() && stored.nextSequence() != Offset.OLDEST && stored.nextSequence() < firstSequence)
+        {
+            throw failure(Reason.TRUNCATED, stored.nextSequence(), "retention has deleted all records before " +
+                firstSequence + ". To accept the loss, run: " + offsets.sqlToMove(partition, firstSequence), null);
+        }
+    }
+
+    private void moveTo(final Offset newOffset)
+    {
+        offset = newOffset;
+        failedAttempts = 0;
+        givenUp = null;
+        backoff.reset();
+        fence.onUnlocked();
+        source.onOffset(partition, offset.nextSequence());
+        progress.onOffset(partition, offset.nextSequence());
+    }
+
+    /** Returns whether it has committed. */
+    private boolean writeBatch() throws SQLException
+    {
+        if (givenUp == null && pending.get(0).undecodable() != null)
+        {
+            giveUp(Reason.UNDECODABLE, "it cannot be decoded", pending.get(0).undecodable().getCause());
+        }
+        final List<R> records = givenUp != null ? List.of() : pending.stream().limit(batchLimit)
+            .takeWhile(item -> item.undecodable() == null).map(Item::record).toList();
+        final int count = Math.max(1, records.size());
+        final Offset next = new Offset(pending.get(count - 1).sequence() + 1, pending.get(count - 1).timeNs());
+        isOffsetCertain = false;
+        final long startNs = System.nanoTime();
+        if (!begin(next))
+        {
+            return false;
+        }
+        try
+        {
+            callHandler(records);
+            offsets.commit(partition, next);
+        }
+        catch (final Exception ex)
+        {
+            onFailure(count, ex);
+            return false;
+        }
+        if (givenUp != null)
+        {
+            SinkLoop.LOGGER.log(Level.WARNING, settings + " has skipped " + nameOf(givenUp.sequence()),
+                givenUp.getCause());
+        }
+        isOffsetCertain = true;
+        pending.subList(0, count).clear();
+        batchLimit = (int)Math.min(settings.batchSize(), 2L * batchLimit);
+        fence.onCommitted(System.nanoTime() - startNs);
+        moveTo(next);
+        return true;
+    }
+
+    private boolean begin(final Offset next) throws SQLException
+    {
+        final OffsetTable.Claim claim = offsets.begin(partition, offset, next);
+        if (claim == OffsetTable.Claim.LOCKED)
+        {
+            progress.obstacle = new SQLTransientException("another session has locked the offset of " + settings);
+            fence.onLocked(offset);
+        }
+        else
+        {
+            fence.onUnlocked();
+        }
+        isStandingBy = claim == OffsetTable.Claim.MOVED;
+        return claim == OffsetTable.Claim.WON;
+    }
+
+    private void callHandler(final List<R> records) throws Exception
+    {
+        try
+        {
+            if (givenUp == null)
+            {
+                settings.handler().write(offsets.forHandler(), records);
+            }
+            else
+            {
+                final Optional<R> record = Optional.ofNullable(pending.get(0).record());
+                settings.skipHandler().onSkip(offsets.forHandler(), record, givenUp);
+            }
+        }
+        finally
+        {
+            // Drivers and pools refuse to work on an interrupted thread.
+            Thread.interrupted();
+        }
+    }
+
+    private void onFailure(final int count, final Exception cause) throws SQLException
+    {
+        batchLimit = Math.max(1, count / 2);
+        if (!offsets.tryRollback() || SqlFailures.isTransient(cause))
+        {
+            throw new SQLTransientException(cause.toString(), cause);
+        }
+        isOffsetCertain = true;
+        if (givenUp != null)
+        {
+            throw failure(Reason.REJECTED, givenUp.sequence(), "the skip handler failed: " + cause, cause);
+        }
+        if (count == 1 && ++failedAttempts < settings.attempts())
+        {
+            backoff.begin();
+        }
+        else if (count == 1)
+        {
+            giveUp(Reason.REJECTED, "its handler failed " + failedAttempts + " times", cause);
+        }
+    }
+
+    private void giveUp(final Reason reason, final String why, final Throwable cause)
+    {
+        final long sequence = pending.get(0).sequence();
+        final String problem = why + " (" + cause + ")";
+        if (SqlFailures.affectsAllRecords(cause))
+        {
+            throw failure(reason, sequence, problem + ". Fix the statement, the schema or the privileges", cause);
+        }
+        if (settings.skipHandler() == null)
+        {
+            throw failure(reason, sequence, problem + ". Fix the cause and start the sink again. To skip the record, " +
+                "use skipFailedRecords, or run: " + offsets.sqlToMove(partition, sequence + 1), cause);
+        }
+        givenUp = failure(reason, sequence, problem, cause);
+    }
+
+    private SinkException failure(final Reason reason, final long sequence, final String why, final Throwable cause)
+    {
+        return new SinkException(
+            reason, settings + " cannot write " + nameOf(sequence) + ": " + why, partition, sequence, cause);
+    }
+
+    private String nameOf(final long sequence)
+    {
+        return "record " + sequence + (source.partitions() == 1 ? "" : " of partition " + partition);
+    }
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.synod.Start;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * The work of a sink's thread: reads what is available, and lets each partition write it. It keeps polling while the
+ * database fails, so that a consumer stays in its group and learns of partitions that a stalled instance has left.
+ */
+final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
+{
+    static final Logger LOGGER = System.getLogger("io.synod");
+
+    private static final Duration IDLE_WAIT = Duration.ofMillis(50);
+    private static final long MAX_BYTES = 16 << 20;
+    /** The bytes are counted between polls. */
+    private static final int POLL_LIMIT = 64;
+
+    private final SinkSettings<R> settings;
+    private final Source<R> source;
+    private final OffsetTable offsets;
+    private final Progress progress;
+    /** In the order in which they get their turn. */
+    private final Map<Integer, PartitionWriter<R>> writers = new LinkedHashMap<>();
+    private final Backoff backoff = new Backoff();
+    /** The most records that one partition has received in this round. */
+    private int fullest;
+    /** A handler may have waited for the rows of a stalled instance. Then ending its session comes first. */
+    private boolean hasTimedOut;
+
+    SinkLoop(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets, final Progress progress)
+    {
+        this.settings = settings;
+        this.source = source;
+        this.offsets = offsets;
+        this.progress = progress;
+    }
+
+    void open(final Start start) throws SQLException, InterruptedException
+    {
+        offsets.create(source.partitions(), partition -> source.sequenceOf(partition, start));
+        source.open(this);
+    }
+
+    void run() throws SQLException
+    {
+        while (!progress.isClosing)
+        {
+            if (backoff.isOver())
+            {
+                write();
+            }
+            try
+            {
+                read();
+            }
+            catch (final SynodException ex)
+            {
+                if (ex.reason() != Reason.CLOSED)
+                {
+                    throw ex;
+                }
+                return;
+            }
+            catch (final InterruptedException ignored)
+            {
+                // A handler may leave its thread interrupted, which does not stop the sink.
+            }
+        }
+    }
+
+    private void read() throws InterruptedException
+    {
+        writers.values().forEach(PartitionWriter::pauseOrResume);
+        fullest = 0;
+        final long startBytes = source.bytesRead();
+        Duration wait = IDLE_WAIT;
+        while (fullest < settings.batchSize() && source.bytesRead() - startBytes < MAX_BYTES && !progress.isClosing &&
+            source.poll(Math.min(POLL_LIMIT, settings.batchSize() - fullest), wait) > 0)
+        {
+            wait = Duration.ZERO;
+        }
+    }
+
+    private void write() throws SQLException
+    {
+        for (final PartitionWriter<R> writer : List.copyOf(writers.values()))
+        {
+            try
+            {
+                if (hasTimedOut && isAnyOffsetLocked())
+                {
+                    return;
+                }
+                hasTimedOut = false;
+                if (writer.write())
+                {
+                    backoff.reset();
+                    progress.obstacle = null;
+                }
+            }
+            catch (final SQLException ex)
+            {
+                if (!offsets.isTransient(ex))
+                {
+                    throw ex;
+                }
+                retryLater(writer, ex);
+                return;
+            }
+        }
+    }
+
+    private boolean isAnyOffsetLocked() throws SQLException
+    {
+        boolean isAnyLocked = false;
+        for (final PartitionWriter<R> writer : writers.values())
+        {
+            isAnyLocked |= !progress.isClosing && writer.fence().probe();
+        }
+        return isAnyLocked;
+    }
+
+    private void retryLater(final PartitionWriter<R> writer, final SQLException cause)
+    {
+        hasTimedOut = SqlFailures.isTimeout(cause);
+        // A new connection also leaves a server that has become a read-only replica.
+        offsets.disconnect();
+        progress.obstacle = cause;
+        // A partition that keeps failing must not starve the others.
+        writers.remove(writer.partition());
+        writers.put(writer.partition(), writer);
+        LOGGER.log(Level.WARNING, settings + " tries again in " + backoff.begin().toMillis() + " ms: " + cause);
+    }
+
+    @Override
+    public void onAssigned(final int partition)
+    {
+        writers.put(partition, new PartitionWriter<>(partition, settings, source, offsets, progress));
+    }
+
+    @Override
+    public void onRevoked(final int partition)
+    {
+        writers.remove(partition);
+    }
+
+    @Override
+    public void onItem(final int partition, final Source.Item<R> item)
+    {
+        fullest = Math.max(fullest, writers.get(partition).add(item));
+    }
+
+    @Override
+    public void onTruncated(final int partition, final long firstSequence)
+    {
+        writers.get(partition).onTruncated(firstSequence);
+    }
+
+    /** Any thread may call this, to end a statement that hangs. */
+    void abort()
+    {
+        offsets.abort();
+    }
+
+    @Override
+    public void close()
+    {
+        offsets.disconnect();
+        source.close();
+    }
+}

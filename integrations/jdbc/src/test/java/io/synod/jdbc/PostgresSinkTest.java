@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.Codec;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.node.SynodClient;
+import io.synod.testing.LocalCluster;
+import io.synod.testkit.Postgres;
+import io.synod.testkit.TestDatabase;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** Also has the tests that do not depend on the database. */
+@Tag("slow")
+@Tag("once")
+class PostgresSinkTest extends AnyDatabaseTests
+{
+    @Override
+    TestDatabase launch()
+    {
+        assumeTrue(Postgres.isInstalled(), Postgres.NEEDS);
+        return Postgres.launch();
+    }
+
+    @Override
+    String waitingUpdates()
+    {
+        return "select pid from pg_stat_activity where wait_event_type = 'Lock' and query like 'update total%'";
+    }
+
+    @Test
+    void aTransientErrorIsNoAttemptButAFailedCommitIs() throws Exception
+    {
+        database.execute("alter table entries add unique (text) deferrable initially deferred");
+        append("twice");
+        append("twice");
+        final AtomicInteger calls = new AtomicInteger();
+        try (JdbcSink sink = builder().attempts(1).batchSize(1).start(dataSource, (connection, messages) ->
+        {
+            if (calls.incrementAndGet() == 1)
+            {
+                throw new IllegalStateException(new SQLTransientException("not now"));
+            }
+            Ledger.writeMessages(connection, messages);
+        }))
+        {
+            assertEquals(last, assertInstanceOf(SinkException.class, failureOf(sink)).sequence());
+            Ledger.assertHolds(database, List.of("twice"));
+        }
+    }
+
+    @Test
+    void stopsAtAGapAndAtAnotherLog() throws Exception
+    {
+        try (LocalCluster other = LocalCluster.builder(1).option("segmentLength", "1m").option("retention.bytes", "1m")
+            .option("limits.maxBatchLength", "64k").option("limits.maxCommandLength", "32k").start())
+        {
+            final SynodClient log = other.newClient();
+            append(1);
+            try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+            {
+                assertWritesAll(sink);
+            }
+            while (log.append("other", Codec.utf8()).get() <= last)
+            {
+                fill(log, 100, 1);
+            }
+            assertEquals(Reason.CLUSTER_REPLACED, stopOf(log).reason());
+
+            Ledger.await("truncation", () -> oldestAfter(fill(log, 30, 30_000), log) > last + 1);
+            final SinkException gap = stopOf(log);
+            assertEquals(Reason.TRUNCATED, gap.reason());
+            assertEquals(last + 1, gap.sequence());
+            assertTrue(gap.getMessage().contains("run: update synod_offsets set next_sequence"), gap::getMessage);
+            Ledger.assertHolds(database, texts);
+        }
+    }
+
+    private SinkException stopOf(final SynodClient log) throws Exception
+    {
+        try (JdbcSink sink = JdbcSink.ofLog("ledger", log, Codec.utf8()).start(dataSource, Ledger::writeMessages))
+        {
+            return assertInstanceOf(SinkException.class, failureOf(sink));
+        }
+    }
+
+    private static long fill(final SynodClient log, final int count, final int length) throws Exception
+    {
+        CompletableFuture<Long> appended = null;
+        for (int i = 0; i < count; i++)
+        {
+            appended = log.append(new byte[length]);
+        }
+        return appended.get();
+    }
+
+    private static long oldestAfter(final long end, final SynodClient log) throws InterruptedException
+    {
+        final long[] oldest = {end};
+        try (Subscription subscription =
+            log.subscribe(Start.beginning(), Codec.bytes(), message -> oldest[0] = message.sequence()))
+        {
+            subscription.poll(1, Ledger.LONG);
+        }
+        return oldest[0];
+    }
+
+    @Test
+    void anErrorStopsItAndRollsBack() throws Exception
+    {
+        append(1);
+        final Error error = new AssertionError("from the handler");
+        try (JdbcSink sink = builder().start(dataSource, (connection, messages) ->
+        {
+            Ledger.writeMessages(connection, messages);
+            throw error;
+        }))
+        {
+            assertSame(error, failureOf(sink));
+        }
+        Ledger.assertHolds(database, List.of());
+    }
+
+    @Test
+    void aHandlerMayCloseItsSinkButNotWaitForIt() throws Exception
+    {
+        final CompletableFuture<JdbcSink> self = new CompletableFuture<>();
+        self.complete(builder().from(Start.now()).start(dataSource, (connection, messages) ->
+        {
+            assertEquals(Reason.MISUSE, assertThrows(SynodException.class,
+                () -> self.get().awaitWritten(Long.MAX_VALUE, Duration.ofSeconds(Long.MAX_VALUE))).reason());
+            self.get().close();
+            Ledger.writeMessages(connection, messages);
+        }));
+        assertFalse(self.get().awaitWritten(first, Duration.ofSeconds(Long.MIN_VALUE)));
+        append(1);
+        self.get().completion().get();
+        Ledger.assertHolds(database, texts);
+    }
+
+    @Test
+    void closeEndsAStatementThatHangs() throws Exception
+    {
+        append(1);
+        final CountDownLatch inHandler = new CountDownLatch(1);
+        try (Connection blocker = database.connect())
+        {
+            Dialect.execute(blocker, "select pg_advisory_lock(1)");
+            final JdbcSink sink = builder().stallTimeout(Duration.ofSeconds(1)).start(dataSource, (connection, all) ->
+            {
+                inHandler.countDown();
+                Dialect.execute(connection, "set local lock_timeout = 0; select pg_advisory_xact_lock(1)");
+            });
+            inHandler.await();
+            sink.close();
+            sink.completion().get();
+        }
+    }
+
+    @Test
+    void closingTheLogStopsIt() throws Exception
+    {
+        append(1);
+        final SynodClient log = cluster.newClient();
+        try (JdbcSink sink = JdbcSink.ofLog("ledger", log, Codec.utf8()).from(Start.sequence(first))
+            .table("public.other_offsets").start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+            log.close();
+            sink.completion().get();
+        }
+    }
+
+    @Test
+    void rejectsBadSettings()
+    {
+        assertThrows(IllegalArgumentException.class, () -> JdbcSink.ofLog("it's", client, Codec.utf8()));
+        assertThrows(IllegalArgumentException.class, () -> JdbcSink.ofLog("a\\", client, Codec.utf8()));
+        assertThrows(IllegalArgumentException.class, () -> builder().table("a; b"));
+        assertThrows(IllegalArgumentException.class, () -> builder().batchSize(0));
+        assertThrows(IllegalArgumentException.class, () -> builder().stallTimeout(Duration.ofSeconds(Long.MAX_VALUE)));
+        final String message = assertThrows(SQLException.class,
+            () -> builder().table("total").start(dataSource, Ledger::writeMessages)).getMessage();
+        assertTrue(message.contains("can neither read the table total"), message);
+    }
+}

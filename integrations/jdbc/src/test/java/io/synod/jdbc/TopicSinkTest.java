@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.Codec;
+import io.synod.failure.Reason;
+import io.synod.testkit.Postgres;
+import io.synod.testkit.TestDatabase;
+import io.synod.topics.RecordId;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicRecord;
+import io.synod.topics.Topics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+@Tag("slow")
+@Tag("once")
+class TopicSinkTest extends SinkFixture
+{
+    private static final int PARTITIONS = 3;
+
+    private Topic topic;
+
+    @Override
+    TestDatabase launch()
+    {
+        assumeTrue(Postgres.isInstalled(), Postgres.NEEDS);
+        return Postgres.launch();
+    }
+
+    @Test
+    void instancesShareThePartitionsAndReportTheirOffsets() throws Exception
+    {
+        topic = Topics.on(client.logs()).create("shared", PARTITIONS).get();
+        final AtomicInteger ofSecond = new AtomicInteger();
+        try (JdbcSink one = ofTopic().batchSize(50).start(dataSource, Ledger::writeRecords))
+        {
+            send(300);
+            try (JdbcSink two = ofTopic().start(dataSource, (connection, records) ->
+            {
+                ofSecond.incrementAndGet();
+                Ledger.writeRecords(connection, records);
+            }))
+            {
+                Ledger.await("the second instance", () -> send(30) != null && ofSecond.get() > 0);
+                assertFalse(two.completion().isDone());
+            }
+            final RecordId lastRecord = send(300);
+            one.awaitWritten(lastRecord.partition(), lastRecord.sequence(), Ledger.LONG);
+            assertAllInOrder();
+            Ledger.await("no lag", () -> topic.group("ledger").status().orElseThrow().lag() == 0);
+        }
+    }
+
+    /** The paused process holds the total, so the successor's other partitions wait for a lock too. */
+    @Test
+    void takesOverFromAPausedProcessThatBlocksAllPartitions(@TempDir final Path directory) throws Exception
+    {
+        topic = Topics.on(client.logs()).create("paused", PARTITIONS).get();
+        topic.producer(Codec.utf8()).send(keyOf(PARTITIONS - 1), SinkProcess.STALL).get();
+        texts.add(SinkProcess.STALL);
+        try (SinkProcess paused = new SinkProcess(directory, cluster.members(), database.url(), topic.name()))
+        {
+            paused.awaitStalled();
+            paused.pause();
+            send(90);
+            try (JdbcSink sink = ofTopic().stallTimeout(Duration.ofSeconds(1)).start(dataSource, Ledger::writeRecords))
+            {
+                assertAllInOrder();
+                paused.resume();
+                paused.release();
+                assertFalse(sink.completion().isDone());
+            }
+            send(90);
+            assertAllInOrder();
+        }
+    }
+
+    @Test
+    void stopsAtABadRecordAndAtATopicThatWasCreatedAgain() throws Exception
+    {
+        final Topics topics = Topics.on(client.logs());
+        topic = topics.create("again", PARTITIONS).get();
+        final RecordId bad = topic.producer(Codec.bytes()).send(keyOf(1), new byte[] {(byte)0xff}).get();
+        send(30);
+        try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
+        {
+            final SinkException failure = assertInstanceOf(SinkException.class, failureOf(sink));
+            assertEquals(Reason.UNDECODABLE, failure.reason());
+            assertEquals(bad, new RecordId(failure.partition(), failure.sequence()));
+        }
+        final List<Long> skipped = new ArrayList<>();
+        try (JdbcSink sink = ofTopic().skipFailedRecords((connection, none, failure) -> skipped.add(failure.sequence()))
+            .start(dataSource, Ledger::writeRecords))
+        {
+            assertAllInOrder();
+            assertFalse(sink.completion().isDone());
+        }
+        assertEquals(List.of(bad.sequence()), skipped);
+
+        topics.drop("again").get();
+        topic = topics.create("again", PARTITIONS).get();
+        send(90);
+        try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
+        {
+            assertEquals(Reason.CLUSTER_REPLACED, assertInstanceOf(SinkException.class, failureOf(sink)).reason());
+        }
+        assertEquals(30, Ledger.total(database));
+    }
+
+    private SinkBuilder<TopicRecord<String>> ofTopic()
+    {
+        return JdbcSink.ofTopic(SinkProcess.GROUP, topic, Codec.utf8());
+    }
+
+    private String keyOf(final int partition)
+    {
+        return IntStream.range(0, 1000).mapToObj(Integer::toString).filter(
+            key -> topic.partitionOf(key.getBytes(StandardCharsets.UTF_8)) == partition)
+            .findFirst().orElseThrow();
+    }
+
+    /** Each text starts with its partition. */
+    private RecordId send(final int count) throws Exception
+    {
+        final List<CompletableFuture<RecordId>> sent = new ArrayList<>();
+        for (int i = 0; i < count; i++)
+        {
+            final String text = i % PARTITIONS + ":" + texts.size();
+            texts.add(text);
+            sent.add(topic.producer(Codec.utf8()).send(keyOf(i % PARTITIONS), text));
+        }
+        return sent.stream().map(CompletableFuture::join).toList().get(count - 1);
+    }
+
+    private void assertAllInOrder() throws Exception
+    {
+        Ledger.await("all records", () -> Ledger.total(database) >= texts.size());
+        final Comparator<String> byPartition = Comparator.comparing(text -> text.charAt(0));
+        assertEquals(texts.stream().sorted(byPartition).toList(),
+            Ledger.entries(database).stream().sorted(byPartition).toList());
+    }
+}
