@@ -8,8 +8,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import javax.sql.DataSource;
 
@@ -94,13 +92,14 @@ final class Ledger
         assertEquals(texts.size(), total(database));
     }
 
+    @SuppressWarnings("ThreadPriorityCheck")
     static void await(final Object what, final Callable<Boolean> condition) throws Exception
     {
         final long deadlineNs = System.nanoTime() + LONG.toNanos();
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, () -> "timed out waiting for " + what);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
+            Thread.yield();
         }
     }
 }
