@@ -87,6 +87,10 @@
             <choice name="automatic" description="The leader chose its successor, not an operator">0</choice>
         </set>
 
+        <set name="StandingFlags" encodingType="uint32">
+            <choice name="wantsEcho" description="The receiver has not echoed this serial yet">0</choice>
+        </set>
+
         <set name="RequestFlags" encodingType="uint32">
             <choice name="always" description="Also if the receiver still has the log from neededSlot on">0</choice>
         </set>
@@ -243,5 +247,23 @@
         <field name="formation" id="2" type="int64" description="Which cluster this is, for clients"/>
         <field name="checksum" id="3" type="Checksum" description="Of the body"/>
         <data name="membership" id="4" type="body" description="As in that entry"/>
+    </sbe:message>
+
+    <!-- Below: only between nodes with named logs. See docs/internals/idle-logs.md. -->
+
+    <sbe:message name="StandingHeartbeat" id="19" sinceVersion="3" blockLength="120"
+                 description="A heartbeat that pulses can repeat: these fields, then the block of a Heartbeat">
+        <field name="serial" id="1" type="int64" description="Grows with each new content for this receiver; not 0"/>
+        <field name="echoedSerial" id="2" type="int64" description="Of the receiver's last heartbeat; 0 for none"/>
+        <field name="flags" id="3" type="StandingFlags" description="Whether an echo is wanted"/>
+    </sbe:message>
+
+    <sbe:message name="Pulse" id="20" sinceVersion="3" description="Repeats the standing heartbeats of all logs">
+        <field name="linkId" id="1" type="int64"
+               description="Changes with each restart of the sender and each silence of the receiver; 0 during one"/>
+        <field name="revocations" id="2" type="int64" description="How many there were since the sender's start"/>
+        <group name="revoked" id="3" dimensionType="groupSize" description="The last 64 revocations, oldest first">
+            <field name="logId" id="4" type="int32" description="Whose earlier heartbeats are no longer repeated"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -338,6 +338,8 @@ public final class ApplierMailbox implements ReplySink
     {
         if (timeNs != awaitedTimeNs)
         {
+            // A sleeping replica has set its alarm by the old deadline.
+            hasNews |= timeNs < awaitedTimeNs;
             awaitedTimeNs = timeNs;
         }
     }
@@ -399,6 +401,11 @@ public final class ApplierMailbox implements ReplySink
     int readToReplica(final ControlledMessageHandler handler)
     {
         return toReplica.controlledRead(handler);
+    }
+
+    boolean hasMessagesToReplica()
+    {
+        return !toReplica.isEmpty();
     }
 
     /** The answer that belongs to a {@link #LONG} message. It is not changed any more. */

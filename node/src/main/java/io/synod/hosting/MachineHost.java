@@ -128,6 +128,18 @@ public final class MachineHost
         return workCount;
     }
 
+    /** For how long this host needs no step unless the applier wakes it, as in {@link Replica#restNs}. */
+    public long restNs()
+    {
+        if (queries.isWaiting() || mailbox.hasMessagesToReplica())
+        {
+            return 0;
+        }
+        final long awaitedNs = mailbox.awaitedTimeNs();
+        return replica.role() != Role.LEADER || awaitedNs == ApplierMailbox.NEVER ?
+            Replica.UNTIL_WOKEN : Math.max(awaitedNs, replica.timeNs()) - replica.timeNs();
+    }
+
     /**
      * Has the machine apply what is decided on this thread, if that takes microseconds. Call this before the clients
      * are told what is decided: then they hear that and the machine's answers at once.

@@ -215,6 +215,11 @@ final class PendingQueries
         return since;
     }
 
+    boolean isWaiting()
+    {
+        return waitingBytes > 0;
+    }
+
     private void passKnown(final long nowNs)
     {
         while (!ready.isEmpty() && tryPass(ready.peek()))

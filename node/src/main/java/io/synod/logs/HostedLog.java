@@ -211,6 +211,12 @@ public final class HostedLog
         return left;
     }
 
+    /** Has the replica do a step, so that it sees what another thread has changed. */
+    void wake()
+    {
+        replica.wake();
+    }
+
     public LogPlan plan()
     {
         return plan;

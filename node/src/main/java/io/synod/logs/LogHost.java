@@ -62,8 +62,8 @@ public final class LogHost
         nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
-        threads = new LogThreads(context.node(), replicaThread);
-        router = new ReplicaRouter(context.streams().peers(), threads.replicas);
+        threads = new LogThreads(context.node());
+        router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread);
     }
 
     public LogThreads threads()
@@ -276,6 +276,7 @@ public final class LogHost
             if (log.takesPart())
             {
                 log.member().use(NamedConfig.live(newOptions, log.plan().options()));
+                log.wake();
             }
         }
     }

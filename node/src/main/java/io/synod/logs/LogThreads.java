@@ -17,12 +17,11 @@ import io.synod.member.MemberConfig;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.Sleeper;
 
-/** The threads that all named logs of a node share. The process runs the agents, and lends its replica thread. */
+/** The threads that all named logs of a node share. The process runs the agents. */
 public final class LogThreads
 {
     private static final long AGENT_TICK_NS = 4_000_000L;
     private static final long SWEEP_NS = 1_000_000_000L;
-    private static final int TICKS_PER_HEARTBEAT = 6;
 
     /** Opening a log mostly waits for fsync, and the file system can commit several at once. */
     private static final int DISK_THREADS = 4;
@@ -33,7 +32,6 @@ public final class LogThreads
     {
     }
 
-    final Scheduler replicas;
     final Scheduler syncers;
     final Scheduler feeders;
     final Scheduler appliers;
@@ -46,11 +44,9 @@ public final class LogThreads
     /** Null until the host starts. */
     volatile WriteAhead writeAhead;
 
-    LogThreads(final MemberConfig node, final Sleeper replicaThread)
+    LogThreads(final MemberConfig node)
     {
         memberId = node.memberId();
-        replicas =
-            new Scheduler(replicaThread, node.replica().timing().heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, SWEEP_NS);
         appliers = addThread("applier", () -> 0);
         feeders = addThread("feeder", () -> 0);
         syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work());

@@ -1,41 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
+import java.security.SecureRandom;
 
+import org.agrona.DirectBuffer;
+
+import io.synod.member.MemberConfig;
+import io.synod.member.MemberMetrics;
+import io.synod.member.Metric;
 import io.synod.transport.FrameSink;
+import io.synod.transport.PeerAdapter;
+import io.synod.transport.PulseChannel;
+import io.synod.transport.aeron.Sleeper;
 
 /** The replica thread's side of the named logs: passes each frame to its log, and runs the replicas that have work. */
 public final class ReplicaRouter
 {
+    /** Sleeping replicas are visited this often, in case the wall clock has jumped past a timer. */
+    private static final long SWEEP_NS = 10_000_000_000L;
+
     final FrameSink peers;
-    private final Scheduler scheduler;
-    private final Int2ObjectHashMap<ReplicaTask> replicas = new Int2ObjectHashMap<>();
+    final SleepingReplicas replicas;
+    private final MemberMetrics nodes;
     private long timeNs;
     private long undecidedSlots;
 
-    ReplicaRouter(final FrameSink peers, final Scheduler scheduler)
+    /** The configuration and the metrics are those of log 0. */
+    ReplicaRouter(final MemberConfig node, final MemberMetrics nodes, final FrameSink peers, final Sleeper thread)
     {
         this.peers = peers;
-        this.scheduler = scheduler;
-    }
-
-    void add(final int id, final ReplicaTask replica)
-    {
-        replicas.put(id, replica);
-    }
-
-    void remove(final int id, final ReplicaTask replica)
-    {
-        replicas.remove(id, replica);
+        this.nodes = nodes;
+        replicas = new SleepingReplicas(new SleepingReplicas.Node(node.identity().clusterId(), node.memberId(),
+            node.replica().timing(), new SecureRandom().nextLong(), peers), thread, SWEEP_NS);
     }
 
     /** Takes a frame of a peer. It is dropped if this node does not host the log. */
     public void onPeerFrame(final int id, final DirectBuffer buffer, final int offset, final int length)
     {
-        final ReplicaTask replica = replicas.get(id);
-        if (replica != null)
+        if (id == PulseChannel.GROUP_ID && PeerAdapter.templateId(buffer, offset, length) == PulseChannel.TEMPLATE_ID)
+        {
+            replicas.onPulseFrame(buffer, offset, length);
+        }
+        else if (replicas.task(id) instanceof ReplicaTask replica)
         {
             replica.onPeerFrame(buffer, offset, length);
         }
@@ -44,8 +50,7 @@ public final class ReplicaRouter
     /** Takes a request, like {@link #onPeerFrame}. Returns false if the frame must be passed again later. */
     public boolean onClientFrame(final int id, final DirectBuffer buffer, final int offset, final int length)
     {
-        final ReplicaTask replica = replicas.get(id);
-        return replica == null || replica.onClientFrame(buffer, offset, length);
+        return !(replicas.task(id) instanceof ReplicaTask replica) || replica.onClientFrame(buffer, offset, length);
     }
 
     /** Runs replicas; {@code wallClockNs} is for replicated time. Returns 0 only if none has work left. */
@@ -53,7 +58,7 @@ public final class ReplicaRouter
     {
         timeNs = wallClockNs;
         undecidedSlots = 0;
-        return scheduler.work(nowNs);
+        return replicas.work(nodes.get(Metric.MEMBERS), nowNs);
     }
 
     long timeNs()
@@ -75,6 +80,6 @@ public final class ReplicaRouter
     /** Call this when no step follows. */
     public void onClose()
     {
-        scheduler.onThreadEnd();
+        replicas.scheduler.onThreadEnd();
     }
 }

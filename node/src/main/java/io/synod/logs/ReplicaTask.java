@@ -8,13 +8,16 @@ import org.agrona.DirectBuffer;
 
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
+import io.synod.replica.Replica;
 import io.synod.transport.FrameSink;
 
 /** The work of a named log's replica on the replica thread. Its first exception is a fault of that log. */
-final class ReplicaTask extends Task implements FrameSink
+final class ReplicaTask extends SleepingTask implements FrameSink
 {
+    /** A command gets the time of the replica's last step, which must be as recent as for log 0. */
+    private static final long MAX_CLOCK_AGE_NS = 1_000_000L;
+
     private final ReplicaRouter router;
-    private final int id;
     private final Consumer<Throwable> faults;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     /** Null once the replica takes part. */
@@ -29,9 +32,8 @@ final class ReplicaTask extends Task implements FrameSink
 
     ReplicaTask(final LogThreads threads, final ReplicaRouter router, final int id, final Consumer<Throwable> faults)
     {
-        super(threads.replicas);
+        super(router.replicas, id);
         this.router = router;
-        this.id = id;
         this.faults = faults;
         starting = new StartingReplica(threads.disk, this, this::onFault);
     }
@@ -39,6 +41,7 @@ final class ReplicaTask extends Task implements FrameSink
     void start(final Member opened, final MemberDuty openedDuty)
     {
         member = opened;
+        openedDuty.stand(standing());
         duty = openedDuty;
         wake();
     }
@@ -68,7 +71,7 @@ final class ReplicaTask extends Task implements FrameSink
 
     void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        schedule();
+        beforeInput(Long.MAX_VALUE);
         try
         {
             if (starting != null)
@@ -93,10 +96,10 @@ final class ReplicaTask extends Task implements FrameSink
         {
             return true;
         }
-        schedule();
+        beforeInput(MAX_CLOCK_AGE_NS);
         try
         {
-            return duty.onClientFrame(buffer, offset, length);
+            return !isRunning() || duty.onClientFrame(buffer, offset, length);
         }
         catch (final Throwable ex)
         {
@@ -123,21 +126,20 @@ final class ReplicaTask extends Task implements FrameSink
     }
 
     @Override
-    int work(final long nowNs)
+    protected int step(final long nowNs)
     {
         try
         {
-            if (others != null)
+            if (!isRunning())
             {
-                endIfUnused();
+                stop();
                 return 0;
             }
-            router.add(id, this);
-            if (duty == null || hasFailed)
+            if (duty == null)
             {
                 return 0;
             }
-            return starting == null ? step(nowNs) : begin(nowNs);
+            return starting == null ? stepMember(nowNs) : begin(nowNs);
         }
         catch (final Throwable ex)
         {
@@ -161,12 +163,12 @@ final class ReplicaTask extends Task implements FrameSink
         }
         starting = null;
         // The replica needs the time before its first message.
-        step(nowNs);
+        stepMember(nowNs);
         start.passRest(duty);
         return 1;
     }
 
-    private int step(final long nowNs)
+    private int stepMember(final long nowNs)
     {
         final MemberDuty present = duty;
         final int workCount = present.prepare(nowNs) + present.doWork(nowNs, router.timeNs());
@@ -179,14 +181,14 @@ final class ReplicaTask extends Task implements FrameSink
         return workCount;
     }
 
-    private void endIfUnused()
+    private void stop()
     {
-        if (!others.isDone() || starting != null && starting.isStepping())
+        onStopped();
+        if (isEnded || others == null || !others.isDone() || starting != null && starting.isStepping())
         {
             return;
         }
-        isEnded = true;
-        router.remove(id, this);
+        end();
         try
         {
             if (duty != null)
@@ -202,9 +204,17 @@ final class ReplicaTask extends Task implements FrameSink
     }
 
     @Override
-    boolean needsTicks(final long nowNs)
+    protected long restNs()
     {
-        return isRunning();
+        try
+        {
+            return starting != null ? 0 : isRunning() ? duty.restNs() : Replica.UNTIL_WOKEN;
+        }
+        catch (final Throwable ex)
+        {
+            onFault(ex);
+            return 0;
+        }
     }
 
     @Override

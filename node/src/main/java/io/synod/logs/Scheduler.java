@@ -11,8 +11,8 @@ import io.synod.transport.aeron.Sleeper;
 
 /**
  * Runs the tasks of many logs on one thread, in turn, and visits only those that may have work: the tasks that were
- * woken, those that had work at their last visit, and at each tick those that need ticks. A task joins when it is first
- * woken. Takes no lock, and allocates only when the number of tasks grows.
+ * woken, those that had work at their last visit, and at each tick those that need ticks or whose alarm is due. A
+ * task joins when it is first woken. Takes no lock, and allocates only when the number of tasks grows.
  */
 final class Scheduler
 {
@@ -25,6 +25,7 @@ final class Scheduler
     private final AtomicReference<Task> lastWoken = new AtomicReference<>();
     private final ArrayDeque<Task> ready = new ArrayDeque<>();
     private final ArrayList<Task> ticking = new ArrayList<>();
+    private final ArrayList<Task> alarms = new ArrayList<>();
     /** All tasks, in the order of the sweep. */
     private final ArrayDeque<Task> all = new ArrayDeque<>();
     private long tickedNs;
@@ -69,6 +70,28 @@ final class Scheduler
         }
     }
 
+    /** Has a task visited at the first tick after a delay, in place of its last alarm. */
+    void setAlarm(final Task task, final long nowNs, final long delayNs)
+    {
+        // The sweep comes sooner than a longer delay.
+        task.hasAlarm = delayNs < sweepNs;
+        task.alarmNs = nowNs + Math.min(delayNs, sweepNs);
+        if (task.hasAlarm && !task.isInAlarms)
+        {
+            task.isInAlarms = true;
+            alarms.add(task);
+        }
+    }
+
+    /** As {@link #setAlarm}, unless the task is due sooner. */
+    void advanceAlarm(final Task task, final long nowNs, final long delayNs)
+    {
+        if (!task.hasAlarm || task.alarmNs - nowNs > delayNs)
+        {
+            setAlarm(task, nowNs, delayNs);
+        }
+    }
+
     /** Visits ready tasks. Returns 0 only if no task is left ready, so that the thread may sleep. */
     int work(final long nowNs)
     {
@@ -83,6 +106,7 @@ final class Scheduler
         {
             tickedNs = nowNs;
             tick(nowNs);
+            ringAlarms(nowNs);
             sweep(nowNs);
         }
         for (int left = Math.min(VISITS, ready.size()); left > 0; left--)
@@ -119,6 +143,24 @@ final class Scheduler
             else
             {
                 ArrayListUtil.fastUnorderedRemove(ticking, i);
+            }
+        }
+    }
+
+    private void ringAlarms(final long nowNs)
+    {
+        for (int i = alarms.size() - 1; i >= 0; i--)
+        {
+            final Task task = alarms.get(i);
+            if (task.hasAlarm && nowNs - task.alarmNs >= 0)
+            {
+                task.hasAlarm = false;
+                makeReady(task);
+            }
+            if (!task.hasAlarm)
+            {
+                task.isInAlarms = false;
+                ArrayListUtil.fastUnorderedRemove(alarms, i);
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.synod.transport.aeron.Sleeper;
 
 /** One log's work on a thread that many logs share. To the rest of the log it looks like a thread that can be woken. */
-abstract class Task extends Sleeper
+public abstract class Task extends Sleeper
 {
     private final Scheduler scheduler;
     final AtomicBoolean isWoken = new AtomicBoolean();
@@ -18,6 +18,10 @@ abstract class Task extends Sleeper
     boolean isReady;
     boolean isTicking;
     boolean isEnded;
+    /** Whether the task is due at {@link #alarmNs}, and whether it is in the scheduler's list of alarms. */
+    boolean hasAlarm;
+    boolean isInAlarms;
+    long alarmNs;
 
     Task(final Scheduler scheduler)
     {

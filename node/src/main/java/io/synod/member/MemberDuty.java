@@ -10,6 +10,7 @@ import io.synod.flight.FlightEvents;
 import io.synod.hosting.ApplierMailbox;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
+import io.synod.role.StandingLinks;
 import io.synod.transport.AdmissionAdapter;
 import io.synod.transport.Admissions;
 import io.synod.transport.DigestAdapter;
@@ -48,6 +49,8 @@ public final class MemberDuty
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
+    /** Null for log 0. */
+    private StandingLinks standing;
 
     MemberDuty(
         final Member member,
@@ -102,6 +105,18 @@ public final class MemberDuty
         return workCount;
     }
 
+    /** Lets pulses stand in for unchanged heartbeats. Call this before the first step. */
+    public void stand(final StandingLinks newStanding)
+    {
+        standing = newStanding;
+    }
+
+    /** After a step without work: for how long no step is needed, as in {@code Replica.restNs}. */
+    public long restNs()
+    {
+        return state == null || isLeaving ? 0 : state.restNs();
+    }
+
     /** The number of entries that this member has proposed and that are not decided; 0 unless it leads. */
     public long undecidedSlots()
     {
@@ -127,6 +142,10 @@ public final class MemberDuty
         {
             state = new ReplicaState(member, beginning.members(), strangers, mailbox);
             state.membership.obey(member.metrics.control());
+            if (standing != null)
+            {
+                state.stand(standing);
+            }
             slotsAtStart = state.lastSlot();
             membersNotMet = 0;
             takingPart.countDown();

@@ -186,6 +186,23 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
+    /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
+    long restNs()
+    {
+        final boolean isChanging = group.epoch() != streams.followedEpoch() || writtenEpoch < group.epoch() ||
+            isToldGone() || replica.role() == Role.LEADER && hasNextVoters();
+        if (isChanging)
+        {
+            return patienceNs;
+        }
+        return view.isLeaderAlive() ? Replica.UNTIL_WOKEN : INTERVAL_NS;
+    }
+
+    private boolean hasNextVoters()
+    {
+        return group.membership().learners() != MemberSet.EMPTY && table().nextVoters() != MemberSet.EMPTY;
+    }
+
     /**
      * The next start may begin with a membership when the journal durably knows it to be decided. A removed member
      * begins with the one that it belonged to: its promise may still be needed.

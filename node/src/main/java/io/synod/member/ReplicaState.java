@@ -24,6 +24,7 @@ import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 import io.synod.retention.LogKeeper;
+import io.synod.role.StandingLinks;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
@@ -230,6 +231,23 @@ final class ReplicaState
             feeder.wake();
         }
         return workCount;
+    }
+
+    void stand(final StandingLinks standing)
+    {
+        replica.stand(standing);
+    }
+
+    /** After a step without work: for how long no step is needed, as in {@link Replica#restNs}. */
+    long restNs()
+    {
+        // The applier's progress is read before the metrics, and the metrics can make the replica ready to lead.
+        final long keeperNs = keeper.restNs();
+        // Without periodic heartbeats, a lost peer is no work that would publish the metrics.
+        publish();
+        final long hostedNs = host == null ? Replica.UNTIL_WOKEN : host.restNs();
+        final long partsNs = Math.min(Math.min(keeperNs, hostedNs), Math.min(service.restNs(), membership.restNs()));
+        return partsNs == 0 ? 0 : Math.min(partsNs, replica.restNs());
     }
 
     /** Whether this member leads, and its commands need votes of others. */

@@ -34,6 +34,7 @@ public final class LogKeeper extends KeeperPart
     private long leftBytes = -1;
     private LogHold hold = LogHold.NOTHING;
     private long heldNs = Long.MIN_VALUE / 2;
+    private long heldPosition;
     private long lookedPosition;
     private List<SnapshotInfo> lookedSnapshots = List.of();
 
@@ -93,6 +94,19 @@ public final class LogKeeper extends KeeperPart
         return workCount + findHold(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0);
     }
 
+    /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
+    public long restNs()
+    {
+        final boolean isMachineBehind = machine != null && machine.appliedThrough() < replica.decidedThrough();
+        if (taker.isAtWork() || fetch.isAtWork() || isMachineBehind)
+        {
+            return 0;
+        }
+        // A full disk is looked at, a released sequence repeated, and the hold brought up to date, once a second.
+        final boolean isHoldOld = heldPosition != log.tailPosition();
+        return log.isOutOfRoom() || released.isRepeated() || isHoldOld ? HOLD_INTERVAL_NS : Replica.UNTIL_WOKEN;
+    }
+
     /**
      * New files of the log must not take the room that the next snapshot needs. On a full disk that is mostly what an
      * older one had, and it is free while the new one is written.
@@ -139,6 +153,7 @@ public final class LogKeeper extends KeeperPart
             return 0;
         }
         heldNs = nowNs;
+        heldPosition = log.tailPosition();
         final LogHold before = hold;
         hold = whatHolds();
         return hold == before ? 0 : 1;

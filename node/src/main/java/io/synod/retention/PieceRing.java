@@ -75,6 +75,11 @@ final class PieceRing
         return true;
     }
 
+    boolean isEmpty()
+    {
+        return ring == null || ring.size() == 0;
+    }
+
     /** Returns the number of pieces that were taken. */
     int read(final Handler handler)
     {

@@ -61,6 +61,12 @@ final class ReleasedCommands
         countAll();
     }
 
+    /** Whether {@link #work} has something to repeat. */
+    boolean isRepeated()
+    {
+        return releasedBy[memberId] != 0;
+    }
+
     private void countAll()
     {
         final long members = group.membership().members();

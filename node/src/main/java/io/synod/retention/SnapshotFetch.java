@@ -107,6 +107,12 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         return workCount + (received == null ? fetch(nowNs) : install());
     }
 
+    /** Whether this member sends or needs a snapshot, or may need one because a peer is ahead of it. */
+    boolean isAtWork()
+    {
+        return received != null || !mailbox.toSend.isEmpty() || isCopying() || ahead(neededSlot()) != MemberSet.EMPTY;
+    }
+
     private boolean send(
         final int to, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
     {

@@ -30,6 +30,8 @@ import io.synod.transport.client.RequestInbox;
  */
 public final class ClientService implements RequestInbox
 {
+    private static final int STEPS_PER_TIMEOUT = 10;
+
     private final Replica replica;
     private final DeskConfig config;
     private final ConnectionTable connections;
@@ -89,6 +91,19 @@ public final class ClientService implements RequestInbox
         connections.onTime(nowNs);
         tellLeadership();
         return watch.work(nowNs) + starts.work() + connections.tell(replies, replica.isJournalFull());
+    }
+
+    /** For how long {@link #work} need not be called if no request arrives, as in {@link Replica#restNs}. */
+    public long restNs()
+    {
+        if (connections.isAnyBusy() || starts.isPending())
+        {
+            return 0;
+        }
+        final boolean watchesSessions = replica.role() == Role.LEADER && replica.sessions().openSessions() > 0;
+        // Often enough that the timeouts do not take the rest for a pause of the process, and start again.
+        return watchesSessions || connections.size() > 0 ?
+            config.sessionTimeoutNs() / STEPS_PER_TIMEOUT : Replica.UNTIL_WOKEN;
     }
 
     private void tellLeadership()

@@ -51,6 +51,12 @@ final class ConnectionTable
         return byId.size();
     }
 
+    /** Whether something is due to a client. */
+    boolean isAnyBusy()
+    {
+        return !busy.isEmpty();
+    }
+
     /**
      * The connection on which a message has just come; null if it is unknown. A client that does not read its results
      * counts as silent once there is no room for more, because the state machine waits for it.

@@ -88,6 +88,11 @@ final class StartLookups
         return workCount;
     }
 
+    boolean isPending()
+    {
+        return !pending.isEmpty();
+    }
+
     private int beginRead(final Lookup lookup)
     {
         final long read = replica.reads().start();

@@ -26,6 +26,9 @@ public final class Heartbeat extends LogReach
     private long echoNs;
     private int sendingLength;
     private int priority = NOT_READY;
+    private long serial;
+    private long echoedSerial;
+    private boolean wantsEcho;
 
     /**
      * Sets what the sender knows of leaders and links.
@@ -115,6 +118,59 @@ public final class Heartbeat extends LogReach
     public Heartbeat withoutLink()
     {
         return link(0, 0, 0).priority(NOT_READY);
+    }
+
+    /**
+     * Sets the fields of a standing heartbeat, which pulses can repeat.
+     *
+     * @param newSerial       grows with each new content for this receiver; 0 for an ordinary heartbeat.
+     * @param newEchoedSerial the serial of the receiver's last heartbeat that has arrived.
+     * @param newWantsEcho    whether the receiver has yet to echo {@code newSerial}.
+     */
+    public Heartbeat standing(final long newSerial, final long newEchoedSerial, final boolean newWantsEcho)
+    {
+        serial = newSerial;
+        echoedSerial = newEchoedSerial;
+        wantsEcho = newWantsEcho;
+        return this;
+    }
+
+    /** Copies the content: all fields except timestamps, serials and {@link #wantsEcho}. */
+    public Heartbeat copyContent(final Heartbeat other)
+    {
+        sendingLength = other.sendingLength;
+        return links(other.promisedBallot, other.leaderBallot, other.heard, other.leaderAlive, other.quorumConnected)
+            .log(other.chainBallot, other.acceptedThrough, other.decidedThrough)
+            .reads(other.readRound, other.answeredRound)
+            .holdsBack(other.holdsBackNs)
+            .lacksRoom(other.lacksRoom)
+            .priority(other.priority);
+    }
+
+    /** Whether {@link #copyContent} would change nothing. */
+    public boolean hasSameContent(final Heartbeat other)
+    {
+        final boolean hasSameLinks = promisedBallot == other.promisedBallot && leaderBallot == other.leaderBallot &&
+            heard == other.heard && leaderAlive == other.leaderAlive && quorumConnected == other.quorumConnected;
+        final boolean hasSameLog = chainBallot == other.chainBallot && acceptedThrough == other.acceptedThrough &&
+            decidedThrough == other.decidedThrough && sendingLength == other.sendingLength;
+        return hasSameLinks && hasSameLog && readRound == other.readRound && answeredRound == other.answeredRound &&
+            holdsBackNs == other.holdsBackNs && lacksRoom == other.lacksRoom && priority == other.priority;
+    }
+
+    public long serial()
+    {
+        return serial;
+    }
+
+    public long echoedSerial()
+    {
+        return echoedSerial;
+    }
+
+    public boolean wantsEcho()
+    {
+        return wantsEcho;
     }
 
     public long sentNs()

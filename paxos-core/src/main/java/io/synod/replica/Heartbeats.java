@@ -8,10 +8,12 @@ import io.synod.protocol.Role;
 import io.synod.role.Acceptor;
 import io.synod.role.FillSource;
 import io.synod.role.ReadRounds;
+import io.synod.role.StandingLinks;
 
 /**
  * Sends heartbeats: to each peer at intervals, at once when the role of this member changes, and from a leader also
- * when it has decided slots and no accept has told the peer so.
+ * when it has decided slots and no accept has told the peer so. With {@link StandingLinks}, it leaves out those that
+ * the peer holds already.
  */
 final class Heartbeats extends ReplicaPart
 {
@@ -30,6 +32,9 @@ final class Heartbeats extends ReplicaPart
     private boolean hadLost;
     private boolean isHostReady = true;
     private Role lastRole = Role.FOLLOWER;
+    /** Null if every heartbeat is sent. */
+    private StandingLinks standing;
+    private int standingEpoch;
 
     Heartbeats(
         final ReplicaPart replica,
@@ -51,6 +56,74 @@ final class Heartbeats extends ReplicaPart
         isHostReady = isReady;
     }
 
+    void stand(final StandingLinks newStanding)
+    {
+        standing = newStanding;
+        standingEpoch = group.epoch();
+    }
+
+    void onHeartbeat(final int from, final Heartbeat received)
+    {
+        if (standing != null)
+        {
+            standing.onHeartbeat(from, received);
+        }
+    }
+
+    /** The peers whose last heartbeats pulses repeat. */
+    long pulsing()
+    {
+        return standing == null ? MemberSet.EMPTY : standing.trusted();
+    }
+
+    /** Takes the pulses since the last step, and returns the peers whose heartbeats they have repeated. */
+    long takePulses()
+    {
+        return standing == null ? MemberSet.EMPTY : standing.repeat(links) & group.peersOf(memberId);
+    }
+
+    /** For how long no heartbeat is due and no peer times out, as in {@link Replica#restNs}. */
+    long restNs()
+    {
+        if (standing == null || due != MemberSet.EMPTY || memberRole.isLeader() && reads.isWaiting())
+        {
+            return 0;
+        }
+        fill();
+        long restNs = Replica.UNTIL_WOKEN;
+        final long peers = group.peersOf(memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            heartbeat.link(0, 0, sendingLength(peer));
+            final boolean isNeeded = isNeededBy(peer);
+            if (links.isHeard(peer, step.nowNs()) && (isNeeded || !standing.isStanding(peer)))
+            {
+                return 0;
+            }
+            // The node is alive, but its replica is not running, or messages were lost.
+            restNs = isNeeded ? config.timing().leaderTimeoutNs() : restNs;
+        }
+        return restNs;
+    }
+
+    /** Stamps the heartbeat for a peer. A former member gets it only while it is heard. */
+    private boolean isNeededBy(final int peer)
+    {
+        return standing.stamp(peer, heartbeat) &&
+            (group.membership().isMember(peer) || links.isHeard(peer, step.nowNs()));
+    }
+
+    private void workStanding()
+    {
+        due |= standing.overdue(step.nowNs()) & links.heard(step.nowNs());
+        if (group.epoch() != standingEpoch)
+        {
+            // Former peers get no more heartbeats, so pulses must not repeat the last one for ever.
+            standingEpoch = group.epoch();
+            standing.revoke();
+        }
+    }
+
     /** Returns 0 if nothing was sent, and nothing is left for the next step. */
     int work()
     {
@@ -66,6 +139,10 @@ final class Heartbeats extends ReplicaPart
             due = group.peersOf(memberId);
         }
         hadLost = hasLost;
+        if (standing != null)
+        {
+            workStanding();
+        }
         due |= fills.takeUninformed() & group.peersOf(memberId);
         if (memberRole.role() == Role.LEADER)
         {
@@ -117,10 +194,11 @@ final class Heartbeats extends ReplicaPart
         for (int peer = MemberSet.first(due); peer != MemberSet.NOBODY; peer = MemberSet.next(due, peer))
         {
             heartbeat.link(step.nowNs(), times.echoNs(peer, step.nowNs()), sendingLength(peer));
-            if (outbox.sendHeartbeat(peer, heartbeat))
+            final boolean isNeeded = standing == null || isNeededBy(peer);
+            if (!isNeeded || sendTo(peer))
             {
                 due = MemberSet.without(due, peer);
-                sent++;
+                sent += isNeeded ? 1 : 0;
                 if (memberRole.role() == Role.LEADER)
                 {
                     leader.toldDecided(peer);
@@ -128,6 +206,16 @@ final class Heartbeats extends ReplicaPart
             }
         }
         return sent;
+    }
+
+    private boolean sendTo(final int peer)
+    {
+        final boolean isSent = outbox.sendHeartbeat(peer, heartbeat);
+        if (isSent && standing != null)
+        {
+            standing.onSent(peer, step.nowNs());
+        }
+        return isSent;
     }
 
     private int sendingLength(final int peer)

@@ -326,6 +326,14 @@ final class Leader extends ReplicaPart
         return workCount + (handOver.isActive() ? workHandOver() : leaveIfFull());
     }
 
+    /** For how long this leader needs no step, as in {@link Replica#restNs}. */
+    long restNs()
+    {
+        final boolean isProposing = isFirstDue && !room.isFull() || proposer.isOpen() ||
+            pipeline.decidedThrough() < pipeline.proposedThrough();
+        return isProposing || handOver.isActive() || !streams.isDrained(pipeline) ? 0 : preference.restNs();
+    }
+
     /** Whether clients have to wait until somebody makes room on this member's disk: nobody can lead in its place. */
     boolean isJournalFull()
     {

@@ -21,6 +21,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
     private final Follower follower;
     private final Candidate candidate;
     private final Leader leader;
+    private final Heartbeats heartbeats;
 
     PeerInputs(
         final ReplicaPart replica,
@@ -28,7 +29,8 @@ final class PeerInputs extends ReplicaPart implements Inbox
         final MemberRole memberRole,
         final Follower follower,
         final Candidate candidate,
-        final Leader leader)
+        final Leader leader,
+        final Heartbeats heartbeats)
     {
         super(replica);
         this.fillSource = fillSource;
@@ -36,6 +38,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         this.follower = follower;
         this.candidate = candidate;
         this.leader = leader;
+        this.heartbeats = heartbeats;
     }
 
     @Override
@@ -142,14 +145,32 @@ final class PeerInputs extends ReplicaPart implements Inbox
             }
             links.onHeartbeat(from, heartbeat, step.nowNs());
             times.onHeartbeat(from, heartbeat);
-            final long ballot = heartbeat.leaderBallot();
-            if (ballot != Ballot.NONE && Ballot.memberId(ballot) == from && !follower.nacks(from, ballot))
-            {
-                memberRole.onHigherBallot(ballot);
-                follower.onLeader(ballot, heartbeat.decidedThrough());
-            }
+            heartbeats.onHeartbeat(from, heartbeat);
+            onLeaderNews(from, heartbeat.leaderBallot(), heartbeat.decidedThrough());
         }
         step.end();
+    }
+
+    /** A pulse has the effect of a copy of the peer's last heartbeat, which the network could also have made. */
+    void takePulses()
+    {
+        final long peers = heartbeats.takePulses();
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            if (links.isHeard(peer, step.nowNs()))
+            {
+                onLeaderNews(peer, links.leaderBallot(peer), links.decidedThrough(peer));
+            }
+        }
+    }
+
+    private void onLeaderNews(final int from, final long ballot, final long decidedThrough)
+    {
+        if (ballot != Ballot.NONE && Ballot.memberId(ballot) == from && !follower.nacks(from, ballot))
+        {
+            memberRole.onHigherBallot(ballot);
+            follower.onLeader(ballot, decidedThrough);
+        }
     }
 
     @Override

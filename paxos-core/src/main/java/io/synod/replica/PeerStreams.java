@@ -67,6 +67,20 @@ final class PeerStreams extends ReplicaPart
         return sent;
     }
 
+    /** Whether all peers that are heard have acknowledged their streams. */
+    boolean isDrained(final Pipeline pipeline)
+    {
+        final long heard = links.heard(step.nowNs());
+        for (int peer = MemberSet.first(heard); peer != MemberSet.NOBODY; peer = MemberSet.next(heard, peer))
+        {
+            if (isOpen(peer) && !cursorOf[peer].isDrained(pipeline))
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** False if the peer does not belong to the membership any more. */
     boolean isOpen(final int peer)
     {

@@ -88,6 +88,14 @@ final class Preference extends ReplicaPart
         return best;
     }
 
+    /** The time until the next review that can lead to a handover. */
+    long restNs()
+    {
+        reconsiderPassedOver();
+        return best() == MemberSet.NOBODY && favorite == MemberSet.NOBODY ?
+            Replica.UNTIL_WOKEN : Math.max(0, nextReviewNs - step.nowNs());
+    }
+
     /** The priority of a voter that could take over now; {@link Heartbeat#NOT_READY} for any other peer. */
     int priorityOf(final int peer)
     {

@@ -16,6 +16,7 @@ import io.synod.quorum.Group;
 import io.synod.role.FillSource;
 import io.synod.role.ReadRounds;
 import io.synod.role.ReplicatedClock;
+import io.synod.role.StandingLinks;
 import io.synod.session.Claimant;
 import io.synod.session.LogState;
 import io.synod.session.SavedPositions;
@@ -34,6 +35,9 @@ import io.synod.session.SessionTable;
 @Internal
 public final class Replica extends ReplicaPart
 {
+    /** The {@link #restNs} of a replica that has nothing to do until an input arrives. */
+    public static final long UNTIL_WOKEN = Long.MAX_VALUE;
+
     private final ReplicatedClock replicatedClock = new ReplicatedClock();
     private final FillSource fillSource;
     private final Follower follower;
@@ -43,6 +47,7 @@ public final class Replica extends ReplicaPart
     private final Heartbeats heartbeats;
     private final PeerInputs peerInputs;
     private final ReplicaSnapshots snapshots;
+    private final Rest rest;
 
     /** Starts a member from its journal, which is replayed here; everything in it counts as durable. */
     public Replica(final ReplicaConfig config, final Journal journal, final Outbox outbox)
@@ -89,7 +94,8 @@ public final class Replica extends ReplicaPart
             new ReadRounds(memberId, group, links, lease, config.timing().heartbeatIntervalNs());
         heartbeats = new Heartbeats(this, memberRole, leader, rounds, fillSource);
         reads = new ReplicaReads(memberRole, leader, rounds, lease);
-        peerInputs = new PeerInputs(this, fillSource, memberRole, follower, candidate, leader);
+        peerInputs = new PeerInputs(this, fillSource, memberRole, follower, candidate, leader, heartbeats);
+        rest = new Rest(this, memberRole, leader, heartbeats);
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
     }
 
@@ -118,6 +124,22 @@ public final class Replica extends ReplicaPart
     public void hostReady(final boolean isReady)
     {
         heartbeats.hostReady(isReady);
+    }
+
+    /** Lets pulses stand in for unchanged heartbeats. All members must do so. Call this before the first input. */
+    public void stand(final StandingLinks standing)
+    {
+        heartbeats.stand(standing);
+    }
+
+    /**
+     * For how long {@link #doWork} need not be called, after a call that returned 0. It is 0 if calls are needed at the
+     * usual short intervals, and always without {@link #stand}. A change of a peer's pulses ends the rest, and so does
+     * any input: call {@code doWork} before that input, so that the replica has the time.
+     */
+    public long restNs()
+    {
+        return rest.restNs();
     }
 
     /** The disk has the journal up to a position, which never falls: answers that waited for it may leave. */
@@ -269,13 +291,14 @@ public final class Replica extends ReplicaPart
         final long pauseNs = nowNs - step.nowNs();
         if (pauseNs >= config.timing().leaderTimeoutNs() / 2)
         {
-            links.onPause(step.nowNs(), nowNs);
+            links.onPause(step.nowNs(), nowNs, heartbeats.pulsing());
             memberRole.onPause(pauseNs);
             room.onPause(pauseNs);
         }
         room.watch(nowNs);
         times.work(nowNs);
         step.time(nowNs, replicatedClock.timeNs(nowNs, wallNs, log.learner.lastTimeNs()));
+        peerInputs.takePulses();
         int workCount = log.sendDurable();
         workCount += follower.sendGap();
         fillSource.abandonLost(times, nowNs);

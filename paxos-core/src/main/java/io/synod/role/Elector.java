@@ -257,6 +257,12 @@ public final class Elector
         return Advice.CAMPAIGN;
     }
 
+    /** Whether a follower that has lost its leader campaigns when its wait is over, unless new messages arrive. */
+    public boolean mayCampaign(final long nowNs)
+    {
+        return isQuorumConnectedCandidate(nowNs) && countLeaderLost(links.goodVoters(nowNs)) >= group.quorum().phase1();
+    }
+
     /**
      * The {@link MemberSet} of other voters that have room for commands and could lead; empty if those with room are
      * too few to decide anything.

@@ -101,7 +101,10 @@ public final class LinkTimes
     /** The {@link Heartbeat#echoNs} for a peer. */
     public long echoNs(final int peer, final long nowNs)
     {
-        return sentNs[peer] != 0 && links.isHeard(peer, nowNs) ? sentNs[peer] + (nowNs - arrivedNs[peer]) : 0;
+        final long heldNs = nowNs - arrivedNs[peer];
+        // Pulses keep a peer heard for hours, in which the two clocks drift apart by more than a round trip.
+        final boolean isRecent = heldNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs();
+        return sentNs[peer] != 0 && isRecent && links.isHeard(peer, nowNs) ? sentNs[peer] + heldNs : 0;
     }
 
     /** The estimated round trip; 0 if there is none. */

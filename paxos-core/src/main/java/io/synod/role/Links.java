@@ -83,14 +83,20 @@ public final class Links
         }
     }
 
+    /** A pulse has repeated a peer's last heartbeat. That is only a sign of life: it answers no read round. */
+    void onRepeat(final int from, final long pulseNs)
+    {
+        heardNs[from] = Math.max(pulseNs, heardNs[from]);
+    }
+
     /**
      * This member did not run for a while, and so could not hear its peers: that time does not count as their silence.
      * Only one pause is excused for each peer until it is heard again. Else a member that pauses often would never
-     * notice a lost peer.
+     * notice a lost peer. The silence of the peers in {@code pulsing} is judged by {@link Pulses} instead.
      */
-    public void onPause(final long sinceNs, final long nowNs)
+    public void onPause(final long sinceNs, final long nowNs, final long pulsing)
     {
-        final long toExcuse = heard(sinceNs) & group.peersOf(memberId) & ~excused;
+        final long toExcuse = heard(sinceNs) & group.peersOf(memberId) & ~pulsing & ~excused;
         for (int peer = MemberSet.first(toExcuse); peer != MemberSet.NOBODY; peer = MemberSet.next(toExcuse, peer))
         {
             heardNs[peer] += nowNs - sinceNs;

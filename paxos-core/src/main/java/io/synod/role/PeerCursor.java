@@ -169,6 +169,12 @@ public final class PeerCursor
         return toldDecided < decidedThrough && nowNs - sentNs >= LONE_DECIDED_NS;
     }
 
+    /** Whether the peer has acknowledged its whole stream. */
+    public boolean isDrained(final Pipeline pipeline)
+    {
+        return nextSlot >= pipeline.nextSlot() && Math.min(firstUnvouched(), expectedSlot) >= nextSlot;
+    }
+
     /** A message has told the peer how far the leader has decided. */
     public void toldDecided(final long decidedThrough)
     {

@@ -50,6 +50,12 @@ public final class ReadRounds
         return wanted;
     }
 
+    /** Whether a read waits for a round, or a round for its answers. */
+    public boolean isWaiting()
+    {
+        return answered < asked || confirmed < wanted;
+    }
+
     /** The round that heartbeats of a leader have; 0 before the first one. */
     public long current()
     {

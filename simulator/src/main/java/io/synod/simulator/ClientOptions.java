@@ -50,6 +50,18 @@ public record ClientOptions(
             own.chance(0.9) ? own.between(4, 40) : 0);
     }
 
+    ClientOptions oneAppender()
+    {
+        return new ClientOptions(
+            1, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, spoilt, faults / 4);
+    }
+
+    ClientOptions none()
+    {
+        return new ClientOptions(
+            0, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, 0, 0);
+    }
+
     /** The same clients, to which nothing happens. */
     public ClientOptions withoutFaults()
     {

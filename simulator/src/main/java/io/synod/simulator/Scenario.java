@@ -19,7 +19,9 @@ public enum Scenario
      */
     MEASURED(8, 1),
     /** Slow, distant links under overload: {@link WideAreaRun}. */
-    WIDE_AREA(31, 0);
+    WIDE_AREA(31, 0),
+    /** All faults, with several logs on each node that sleep when they are idle: {@link ManyLogsRun}. */
+    MANY_LOGS(7, 0);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -50,6 +52,7 @@ public enum Scenario
             case FAULTS -> SimRun.run(SimOptions.draw(seed), number -> true, lines);
             case MEASURED -> SimRun.runMeasured(measuredOptions(seed), lines);
             case WIDE_AREA -> WideAreaRun.run(seed, lines);
+            case MANY_LOGS -> ManyLogsRun.run(seed, lines);
         };
     }
 

@@ -33,6 +33,7 @@ final class SimClient extends SimPolled implements AckHandler
     private static final int WINDOW_REQUESTS = 8;
     /** With commands up to this length, the window is so small that it is often full. */
     private static final int MAX_SHORT_LENGTH = 60;
+    private static final double RARE_OFFERS = 0.05;
 
     private final int clientId;
     private final Deque<Request> requests = new ArrayDeque<>();
@@ -108,7 +109,8 @@ final class SimClient extends SimPolled implements AckHandler
         onSession(core.sessionId());
         Violation.check(core.inFlight() == requests.size(), "I14", "requests without an outcome that are forgotten",
             clientId, core.inFlight(), requests.size());
-        if (!isDone && !isClosing && core.inFlight() < options.clients().window())
+        if (!isDone && !isClosing && core.inFlight() < options.clients().window() &&
+            (!clients.areRare || random.chance(RARE_OFFERS)))
         {
             offer();
         }

@@ -226,19 +226,25 @@ final class SimClientService implements ResponseLinks, Feeds
     }
 
     /** Tells clients what there is to tell, after the replica has done its work. */
-    void work(final long nowNs)
+    int work(final long nowNs)
     {
         expiry.onWork(replica, nowNs);
         if (host != null)
         {
             host.work(nowNs);
         }
-        service.work(nowNs);
-        feeds.work(replica.decidedThrough(), nowNs);
+        final int workCount = service.work(nowNs) + feeds.work(replica.decidedThrough(), nowNs);
         if (host != null)
         {
             host.apply();
         }
+        return workCount;
+    }
+
+    /** For how long no step is needed. In a node, another thread serves the feeds. */
+    long restNs()
+    {
+        return feeds.feedCount() > 0 ? 0 : service.restNs();
     }
 
     /** Null without a state machine. */

@@ -27,6 +27,8 @@ final class SimClients
     private long connections;
     /** The bytes of all commands that appenders have offered. */
     long offeredBytes;
+    /** Whether appenders mostly only keep their sessions alive. */
+    boolean areRare;
 
     SimClients(
         final SimOptions options, final EventQueue events, final List<SimMember> members, final OrderChecker order)
@@ -113,6 +115,19 @@ final class SimClients
         owners.finish();
         releases.finish();
         all.forEach(SimParticipant::finish);
+    }
+
+    /** All appenders and subscribers stop for good. */
+    void leave()
+    {
+        appenders.forEach(SimPolled::leave);
+        subscribers.forEach(SimPolled::leave);
+    }
+
+    /** No application releases commands, as in named logs. */
+    void releaseNothing()
+    {
+        releases.finish();
     }
 
     /** Whether every request has its outcome, and every subscriber all there is. */

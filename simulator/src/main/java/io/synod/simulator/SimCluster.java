@@ -22,7 +22,10 @@ import io.synod.simulator.check.OrderChecker;
 final class SimCluster
 {
     final SimOptions options;
-    final EventQueue events = new EventQueue();
+    final EventQueue events;
+    /** Null if each member has a machine to itself. */
+    private final SimNodes nodes;
+    private final int logId;
     final ChosenLog chosen;
     private final Application application;
     final OrderChecker order;
@@ -43,13 +46,25 @@ final class SimCluster
     /** Members host the state machines of an application, if there is one. */
     SimCluster(final SimOptions options, final Application application, final Consumer<String> lines)
     {
+        this(options, application, null, lines);
+    }
+
+    /** One of several logs on the same nodes, unless those are null. */
+    SimCluster(
+        final SimOptions options, final Application application, final SimNodes nodes, final Consumer<String> lines)
+    {
         this.options = options;
+        this.nodes = nodes;
+        events = nodes == null ? new EventQueue() : nodes.events;
+        logId = nodes == null ? 0 : nodes.nextLogId();
         this.application = application;
         order = new OrderChecker(application == null);
         chosen = new ChosenLog(options.membership());
         trace = new Trace(events, lines);
         trace.options(options.membership());
-        network = new SimNetwork(options, events, (to, frame, length) -> members.get(to).onFrame(frame, length));
+        final SimNetwork.Receiver receiver = (to, frame, length) -> members.get(to).onFrame(frame, length);
+        network = nodes == null ?
+            new SimNetwork(options, events, receiver) : new SimNetwork(options, nodes.network, receiver);
         for (int i = 0; i < options.memberCount(); i++)
         {
             final int memberId = i;
@@ -60,13 +75,19 @@ final class SimCluster
         operator = new SimOperator(this);
         restores = new SimRestores(this);
         clients = new SimClients(options, events, members, order);
+        if (nodes != null)
+        {
+            clients.releaseNothing();
+        }
     }
 
     private SimMember born(final SimBirth birth)
     {
         final MemberChecker checker = new MemberChecker(
             birth.memberId(), birth.incarnation(), birth.digest(), chosen, order, runOfBallot, this::led);
-        return new SimMember(birth, options, events, network, checker, trace, services.get(birth.memberId()));
+        final SimMember.Place place =
+            new SimMember.Place(nodes == null ? null : nodes.all.get(birth.memberId()), logId, network);
+        return new SimMember(birth, options, events, place, checker, trace, services.get(birth.memberId()));
     }
 
     private void led(final int memberId, final ReplicaView view)

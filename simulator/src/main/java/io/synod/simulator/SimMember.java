@@ -7,6 +7,7 @@ import java.util.Queue;
 import org.agrona.DirectBuffer;
 
 import io.synod.journal.StorageFault;
+import io.synod.logs.SleepingTask;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.Outbox;
 import io.synod.protocol.Ballot;
@@ -46,6 +47,10 @@ final class SimMember extends SimPart
     private final LeaderWatch leaderWatch;
     final SimClientService clientSide;
 
+    /** Null if the member has a machine to itself. Otherwise the node runs it by a task, one for each life. */
+    private final SimNode node;
+    private final int logId;
+    private SleepingTask task;
     private Replica replica;
     private Group group;
     private PeerAdapter adapter;
@@ -53,16 +58,22 @@ final class SimMember extends SimPart
     private boolean isAlive;
     private boolean isDeadForGood;
     private boolean isMended;
+    private boolean isReading;
     private long pausedUntilNs;
     private long decidedBefore;
     private long crashes;
     private long steps;
 
+    /** Where a member runs. The node is null if the member has a machine to itself. */
+    record Place(SimNode node, int logId, SimNetwork network)
+    {
+    }
+
     SimMember(
         final SimBirth birth,
         final SimOptions options,
         final EventQueue events,
-        final SimNetwork network,
+        final Place place,
         final MemberChecker checker,
         final Trace trace,
         final SimClientService clientSide)
@@ -70,11 +81,13 @@ final class SimMember extends SimPart
         super(options, events, new SimRandom(options.seed(), "member" + birth.memberId()));
         memberId = birth.memberId();
         this.birth = birth;
-        wire = new SimWire(memberId, network, trace);
+        wire = new SimWire(memberId, place.network(), trace);
+        node = place.node();
+        logId = place.logId();
         this.checker = checker;
         this.trace = trace;
         this.clientSide = clientSide;
-        clock = new SimClock(options, events, random);
+        clock = node == null ? new SimClock(options, events, random) : node.clock;
         leaderWatch = new LeaderWatch(memberId, options);
         config = ReplicaConfig.defaults(memberId, options.membership())
             .withTiming(options.timing())
@@ -112,6 +125,10 @@ final class SimMember extends SimPart
             return;
         }
         isAlive = false;
+        if (task != null)
+        {
+            task.end();
+        }
         wire.network().onLife(memberId, false);
         crashes++;
         crashPoint.disarm();
@@ -146,9 +163,9 @@ final class SimMember extends SimPart
         crash(0);
     }
 
-    private void start()
+    void start()
     {
-        if (isAlive || isDeadForGood)
+        if (isAlive || isDeadForGood || node != null && !node.isAlive())
         {
             return;
         }
@@ -187,7 +204,44 @@ final class SimMember extends SimPart
         trace.start(memberId, disk.durableRecords(), replica);
         decidedBefore = replica.decidedThrough();
         checker.onStart(replica, disk.installedAtStart());
-        scheduleTick(life);
+        if (node == null)
+        {
+            scheduleTick(life);
+        }
+        else
+        {
+            task = new Hosted();
+            replica.stand(task.standing());
+            task.wake();
+        }
+    }
+
+    /** One life of this member on a node with several logs. */
+    private final class Hosted extends SleepingTask
+    {
+        Hosted()
+        {
+            super(node.replicas(), SimMember.this.logId);
+        }
+
+        @Override
+        protected int step(final long nowNs)
+        {
+            final int[] workCount = new int[1];
+            SimMember.this.step(() -> workCount[0] = work());
+            return workCount[0];
+        }
+
+        @Override
+        protected long restNs()
+        {
+            return Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
+        }
+    }
+
+    SleepingTask task()
+    {
+        return task;
     }
 
     /** The journal does not open: it may not, or there is no room for it now. */
@@ -226,23 +280,32 @@ final class SimMember extends SimPart
         });
     }
 
-    private void work()
+    private int work()
     {
         clientSide.poll();
         clientSide.begin(clock.localNs());
-        replica.doWork(clock.localNs(), clock.wallNs());
+        final int workCount = replica.doWork(clock.localNs(), clock.wallNs());
         if (replica.decidedThrough() > decidedBefore)
         {
             // What clients are told now must be known to be right, even if the machine dies while it tells them.
             checker.onStep(replica, disk.memory());
         }
-        if (options.hasReads())
+        if (options.hasReads() && (node == null || isReading))
         {
+            // Reads without end would keep a log awake.
+            isReading = node != null && random.chance(0.8);
             checker.read(replica);
         }
-        clientSide.work(clock.localNs());
-        snapshots.work(clock.localNs());
+        final int served = clientSide.work(clock.localNs());
+        final int kept = snapshots.work(clock.localNs());
         leaderWatch.check(replica, clock.localNs());
+        return workCount + served + kept;
+    }
+
+    /** Begins a few reads at a member on a node with several logs. */
+    void read()
+    {
+        input(() -> isReading = true);
     }
 
     /** Runs an input and then, mostly, the duty cycle; a paused machine takes it up when it goes on. */
@@ -250,6 +313,11 @@ final class SimMember extends SimPart
     {
         if (!isAlive)
         {
+            return;
+        }
+        if (node != null)
+        {
+            inputOnNode(input);
             return;
         }
         if (isPaused())
@@ -263,6 +331,23 @@ final class SimMember extends SimPart
             if (!random.chance(0.1))
             {
                 work();
+            }
+        });
+    }
+
+    private void inputOnNode(final Runnable input)
+    {
+        final long crashesBefore = crashes;
+        node.input(() ->
+        {
+            if (crashes == crashesBefore)
+            {
+                task.beforeInput(Long.MAX_VALUE);
+            }
+            // That step may have been its last.
+            if (crashes == crashesBefore)
+            {
+                step(input);
             }
         });
     }
@@ -339,14 +424,24 @@ final class SimMember extends SimPart
 
     void pause(final long durationNs)
     {
+        if (node != null)
+        {
+            node.pause(durationNs);
+            return;
+        }
         pausedUntilNs = events.nowNs() + durationNs;
         events.after(durationNs, this::goOn);
+        onPause();
+    }
+
+    void onPause()
+    {
         leaderWatch.onPause();
     }
 
     boolean isPaused()
     {
-        return events.nowNs() < pausedUntilNs;
+        return node == null ? events.nowNs() < pausedUntilNs : node.isPaused();
     }
 
     /** What came in meanwhile is taken up in the order in which it came. */

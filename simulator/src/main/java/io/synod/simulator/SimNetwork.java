@@ -49,6 +49,15 @@ public final class SimNetwork extends SimPart
         linkChanges = 0;
     }
 
+    /** A network for another log, whose links are cut and healed together with those of {@code shared}. */
+    SimNetwork(final SimOptions options, final SimNetwork shared, final Receiver receiver)
+    {
+        super(options, shared.events, new SimRandom(options.seed(), "network"));
+        this.receiver = receiver;
+        isUp = shared.isUp;
+        isMeasured = true;
+    }
+
     /** Takes a frame, or returns false if the outbox has no room now. */
     boolean send(final int from, final int to, final byte[] frame)
     {

@@ -37,6 +37,12 @@ final class SimOperator
         return isAtWork;
     }
 
+    /** Whether it keeps asking leaders to admit a machine. */
+    boolean isAdmitting()
+    {
+        return waiting != MemberSet.EMPTY;
+    }
+
     /** All machines are new, and vote. */
     void restore()
     {

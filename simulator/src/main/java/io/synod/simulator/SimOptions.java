@@ -110,6 +110,15 @@ public record SimOptions(
             crashes, linkChanges, otherFaults, campaigns, maxClockRate, crashInside, newDisks, hasTimeServer);
     }
 
+    /** For one of several logs on the same nodes: other clients, and another seed with the same features. */
+    SimOptions forLog(final int logId, final ClientOptions newClients)
+    {
+        return new SimOptions(
+            seed + ((long)logId << 56), membership, timing, limits, safetyNs, loss, copies, backPressure, delayNs,
+            heavyTail, diskNs, newClients, crashes, linkChanges, otherFaults, campaigns, maxClockRate, crashInside,
+            disks, hasTimeServer);
+    }
+
     /** Members differ in priority in every fourth seed. */
     int priorityOf(final int memberId)
     {

@@ -54,6 +54,12 @@ abstract class SimPolled extends SimPart implements SimParticipant
         pausedUntilNs = isDone ? 0 : events.nowNs() + durationNs;
     }
 
+    /** The client stops for good, without a word. */
+    final void leave()
+    {
+        pausedUntilNs = Long.MAX_VALUE;
+    }
+
     @Override
     public void finish()
     {

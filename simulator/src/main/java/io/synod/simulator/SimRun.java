@@ -20,7 +20,7 @@ public final class SimRun
 {
     private static final int LEADER_TIMEOUTS_TO_LEAD = 4;
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
-    private static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
+    static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
     static final int LEADER_TIMEOUTS_OF_PEACE = 10;
     /** A member with a higher promise may be met late: then the leader campaigns above it. */
     static final int MAX_ELECTIONS_IN_PEACE = 1;
@@ -33,11 +33,17 @@ public final class SimRun
     /** Waits are drawn by chance, so now and then candidates meet: counted; a failure when it takes twice as long. */
     private boolean isLeaderLate;
 
+    /** Only the waits of a run, for a cluster whose faults another class plans. */
+    SimRun(final SimCluster cluster)
+    {
+        options = cluster.options;
+        this.cluster = cluster;
+        random = new SimRandom(options.seed(), "simulation");
+    }
+
     private SimRun(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
-        this.options = options;
-        cluster = new SimCluster(options, lines);
-        random = new SimRandom(options.seed(), "simulation");
+        this(new SimCluster(options, lines));
         final FaultInjector injector = new FaultInjector(cluster);
         for (final Fault fault : FaultPlan.draw(options, isKept))
         {
@@ -188,7 +194,7 @@ public final class SimRun
         }
     }
 
-    private void awaitLeader(final long core, final long healedNs)
+    void awaitLeader(final long core, final long healedNs)
     {
         final double slack = options.maxClockRate() * options.maxClockRate();
         final double recovery = longestRecovery() / SLOTS_RECOVERED_IN_A_TIMEOUT;
@@ -223,7 +229,7 @@ public final class SimRun
     }
 
     /** The time starts again with every slot that a lagging member gains: a long hole takes as long as it takes. */
-    private void converge(final long core, final long healedNs)
+    void converge(final long core, final long healedNs)
     {
         long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
         long gained = progressOf(core);

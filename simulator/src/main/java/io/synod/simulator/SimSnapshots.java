@@ -197,7 +197,7 @@ final class SimSnapshots extends SimPart
         disk.room(options.disks().size() - othersLength);
     }
 
-    void work(final long nowNs)
+    int work(final long nowNs)
     {
         if (isDead)
         {
@@ -209,8 +209,12 @@ final class SimSnapshots extends SimPart
             store.makeReserve();
             damageNewest();
         }
-        keeper.work(nowNs);
-        courier.work(nowNs);
+        return keeper.work(nowNs) + courier.work(nowNs);
+    }
+
+    long restNs()
+    {
+        return keeper.restNs();
     }
 
     /** The disk keeps other bytes than were written, but of one snapshot at a time. */

@@ -15,6 +15,7 @@ import io.synod.codecs.peer.NackDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
 import io.synod.codecs.peer.ReAcceptDecoder;
+import io.synod.codecs.peer.StandingHeartbeatDecoder;
 import io.synod.port.Inbox;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
@@ -28,6 +29,7 @@ final class MessageReader
 {
     private static final int KNOWN_LINK_FLAGS = 0b111;
     private static final int KNOWN_HAND_OVER_FLAGS = 0b1;
+    private static final int KNOWN_STANDING_FLAGS = 0b1;
 
     private final PrepareDecoder prepare = new PrepareDecoder();
     private final AcceptDecoder accept = new AcceptDecoder();
@@ -36,6 +38,7 @@ final class MessageReader
     private final GapDecoder gap = new GapDecoder();
     private final NackDecoder nack = new NackDecoder();
     private final HeartbeatDecoder heartbeat = new HeartbeatDecoder();
+    private final StandingHeartbeatDecoder standing = new StandingHeartbeatDecoder();
     private final FetchDecoder fetch = new FetchDecoder();
     private final FillDecoder fill = new FillDecoder();
     private final HandOverDecoder handOver = new HandOverDecoder();
@@ -67,7 +70,8 @@ final class MessageReader
             case AcceptedDecoder.TEMPLATE_ID -> onAccepted(buffer, block, layout, from);
             case GapDecoder.TEMPLATE_ID -> onGap(buffer, block, layout, from);
             case NackDecoder.TEMPLATE_ID -> onNack(buffer, block, layout, from);
-            case HeartbeatDecoder.TEMPLATE_ID -> onHeartbeat(buffer, block, layout, from);
+            case HeartbeatDecoder.TEMPLATE_ID -> onPlainHeartbeat(buffer, block, layout, from);
+            case StandingHeartbeatDecoder.TEMPLATE_ID -> onStandingHeartbeat(buffer, block, layout, from);
             case FetchDecoder.TEMPLATE_ID -> onFetch(buffer, block, layout, from);
             case FillDecoder.TEMPLATE_ID -> onFill(buffer, offset, layout, from);
             case HandOverDecoder.TEMPLATE_ID -> onHandOver(buffer, block, layout, from);
@@ -219,9 +223,30 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onHeartbeat(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onPlainHeartbeat(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
     {
         heartbeat.wrap(buffer, block, layout.blockLength(), layout.version());
+        heartbeatRecord.standing(0, 0, false);
+        return onHeartbeat(layout, from);
+    }
+
+    private FrameError onStandingHeartbeat(
+        final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    {
+        standing.wrap(buffer, block, layout.blockLength(), layout.version());
+        if (!layout.isNewer() && (standing.flags().getRaw() & ~KNOWN_STANDING_FLAGS) != 0)
+        {
+            return FrameError.FLAGS;
+        }
+        heartbeat.wrap(buffer, block + PeerFormats.STANDING_LENGTH,
+            layout.blockLength() - PeerFormats.STANDING_LENGTH, layout.version());
+        heartbeatRecord.standing(standing.serial(), standing.echoedSerial(), standing.flags().wantsEcho());
+        return onHeartbeat(layout, from);
+    }
+
+    private FrameError onHeartbeat(final FrameLayout layout, final int from)
+    {
         final long promisedBallot = heartbeat.promisedBallot();
         final long leaderBallot = heartbeat.leaderBallot();
         final long chainBallot = heartbeat.chainBallot();

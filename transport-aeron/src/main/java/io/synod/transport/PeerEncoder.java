@@ -14,6 +14,7 @@ import io.synod.codecs.peer.NackEncoder;
 import io.synod.codecs.peer.PrepareEncoder;
 import io.synod.codecs.peer.PromiseEncoder;
 import io.synod.codecs.peer.ReAcceptEncoder;
+import io.synod.codecs.peer.StandingHeartbeatEncoder;
 import io.synod.port.Outbox;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
@@ -34,6 +35,7 @@ public final class PeerEncoder implements Outbox
     private final HeartbeatEncoder heartbeatEncoder = new HeartbeatEncoder();
     private final FetchEncoder fetch = new FetchEncoder();
     private final FillEncoder fill = new FillEncoder();
+    private final StandingHeartbeatEncoder standing = new StandingHeartbeatEncoder();
     private final HandOverEncoder handOver = new HandOverEncoder();
 
     private final FrameHead head;
@@ -151,7 +153,24 @@ public final class PeerEncoder implements Outbox
     @Override
     public boolean sendHeartbeat(final int to, final Heartbeat heartbeat)
     {
-        heartbeatEncoder.wrap(buffer, FrameHead.BLOCK)
+        if (heartbeat.serial() == 0)
+        {
+            encode(heartbeat, FrameHead.BLOCK);
+            return head.send(to, HeartbeatEncoder.TEMPLATE_ID, HeartbeatEncoder.BLOCK_LENGTH, heartbeatEncoder.limit());
+        }
+        standing.wrap(buffer, FrameHead.BLOCK)
+            .serial(heartbeat.serial())
+            .echoedSerial(heartbeat.echoedSerial())
+            .flags().clear()
+            .wantsEcho(heartbeat.wantsEcho());
+        encode(heartbeat, FrameHead.BLOCK + PeerFormats.STANDING_LENGTH);
+        final int limit = heartbeatEncoder.limit();
+        return head.send(to, StandingHeartbeatEncoder.TEMPLATE_ID, limit - FrameHead.BLOCK, limit);
+    }
+
+    private void encode(final Heartbeat heartbeat, final int offset)
+    {
+        heartbeatEncoder.wrap(buffer, offset)
             .promisedBallot(heartbeat.promisedBallot())
             .leaderBallot(heartbeat.leaderBallot())
             .heard(heartbeat.heard())
@@ -169,8 +188,6 @@ public final class PeerEncoder implements Outbox
             .leaderAlive(heartbeat.leaderAlive())
             .quorumConnected(heartbeat.quorumConnected())
             .lacksRoom(heartbeat.lacksRoom());
-        return head.send(
-            to, HeartbeatEncoder.TEMPLATE_ID, HeartbeatEncoder.BLOCK_LENGTH, heartbeatEncoder.limit());
     }
 
     @Override

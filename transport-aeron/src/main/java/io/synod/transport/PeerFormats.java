@@ -15,16 +15,23 @@ import io.synod.codecs.peer.HelloDecoder;
 import io.synod.codecs.peer.NackDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
+import io.synod.codecs.peer.PulseDecoder;
 import io.synod.codecs.peer.ReAcceptDecoder;
 import io.synod.codecs.peer.ReleasedDecoder;
 import io.synod.codecs.peer.SnapshotPieceDecoder;
 import io.synod.codecs.peer.SnapshotRequestDecoder;
+import io.synod.codecs.peer.StandingHeartbeatDecoder;
 import io.synod.codecs.peer.StateDigestDecoder;
 import io.synod.protocol.PromisePart;
+import io.synod.protocol.Pulse;
 
 /** The messages of the peer schema, grouped by their adapters. */
 final class PeerFormats
 {
+    /** The bytes of a standing heartbeat that precede the block of a heartbeat. */
+    static final int STANDING_LENGTH =
+        StandingHeartbeatDecoder.flagsEncodingOffset() + StandingHeartbeatDecoder.flagsEncodingLength();
+
     /** The messages for {@link PeerAdapter}. */
     static final FrameFormat CORE = format()
         .with(PrepareDecoder.TEMPLATE_ID, PrepareDecoder.BLOCK_LENGTH)
@@ -40,6 +47,7 @@ final class PeerFormats
             HeartbeatDecoder.readRoundEncodingOffset())
         .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.sentNsSinceVersion(),
             HeartbeatDecoder.sentNsEncodingOffset())
+        .with(StandingHeartbeatDecoder.TEMPLATE_ID, STANDING_LENGTH + HeartbeatDecoder.BLOCK_LENGTH)
         .with(FetchDecoder.TEMPLATE_ID, FetchDecoder.BLOCK_LENGTH)
         .withBody(FillDecoder.TEMPLATE_ID, FillDecoder.BLOCK_LENGTH)
         .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH)
@@ -67,6 +75,11 @@ final class PeerFormats
     static final FrameFormat ADMISSIONS = format()
         .withBody(ApplicationDecoder.TEMPLATE_ID, ApplicationDecoder.BLOCK_LENGTH)
         .withBody(AdmissionDecoder.TEMPLATE_ID, AdmissionDecoder.BLOCK_LENGTH);
+
+    /** The messages for {@link PulseChannel}. */
+    static final FrameFormat PULSES = format()
+        .withGroup(PulseDecoder.TEMPLATE_ID, PulseDecoder.BLOCK_LENGTH,
+            PulseDecoder.RevokedDecoder.sbeBlockLength(), Pulse.MAX_REVOKED);
 
     private PeerFormats()
     {

@@ -6,6 +6,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.codecs.peer.PulseDecoder;
+import io.synod.codecs.peer.StandingHeartbeatDecoder;
 import io.synod.transport.PeerAdapter;
 
 /**
@@ -44,7 +46,7 @@ final class PeerStreams implements AutoCloseable
         final int bodyOffset,
         final int bodyLength)
     {
-        if (PeerAdapter.templateId(head, 0, headLength) != HeartbeatDecoder.TEMPLATE_ID)
+        if (!isSignOfLife(PeerAdapter.templateId(head, 0, headLength)))
         {
             return ordered.offer(head, headLength, body, bodyOffset, bodyLength);
         }
@@ -55,6 +57,12 @@ final class PeerStreams implements AutoCloseable
         return heartbeats.isConnected() ?
             heartbeats.offer(head, headLength, body, bodyOffset, bodyLength) :
             ordered.overtake(head, headLength, body, bodyOffset, bodyLength);
+    }
+
+    private static boolean isSignOfLife(final int templateId)
+    {
+        return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == StandingHeartbeatDecoder.TEMPLATE_ID ||
+            templateId == PulseDecoder.TEMPLATE_ID;
     }
 
     /** Continues to open the streams if they are not connected. Cheap if they are. */

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+
+import io.synod.protocol.Pulse;
+import io.synod.role.Pulses;
+import io.synod.role.Timing;
+import io.synod.transport.FrameSink;
+import io.synod.transport.PulseChannel;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * The replicas of a node's named logs, and the pulses that let them sleep ({@code docs/internals/idle-logs.md}). Has no
+ * thread, socket or clock, so the simulator runs it too.
+ */
+public final class SleepingReplicas
+{
+    private static final int TICKS_PER_HEARTBEAT = 6;
+
+    /** After a change of a peer, so many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
+    private static final int WAKE_UPS_PER_HEARTBEAT = 150;
+
+    final Scheduler scheduler;
+    final Pulses pulses;
+    final long lingerNs;
+    private final Timing timing;
+    private final PulseChannel channel;
+    private final Int2ObjectHashMap<SleepingTask> tasks = new Int2ObjectHashMap<>();
+    private long nowNs;
+
+    /**
+     * What a node's pulses need.
+     *
+     * @param seed  must differ from one start of the node to the next.
+     * @param peers takes the frames for other nodes.
+     */
+    public record Node(long clusterId, int memberId, Timing timing, long seed, FrameSink peers)
+    {
+    }
+
+    /** Even a sleeping replica is visited once in {@code sweepNs}. */
+    public SleepingReplicas(final Node node, final Sleeper thread, final long sweepNs)
+    {
+        timing = node.timing();
+        lingerNs = timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT / 2;
+        scheduler = new Scheduler(thread, timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, sweepNs);
+        pulses = new Pulses(node.memberId(), timing, node.seed(), new PulseHost());
+        channel = new PulseChannel(
+            node.clusterId(), node.memberId(), node.peers(), (pulse, from) -> pulses.onPulse(from, pulse));
+    }
+
+    /** Takes a frame with the template id of a pulse. */
+    public void onPulseFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        channel.onFrame(buffer, offset, length);
+    }
+
+    /** Sends pulses to a {@code MemberSet} of nodes, and runs replicas. Returns 0 only if none has work left. */
+    public int work(final long nodes, final long now)
+    {
+        nowNs = now;
+        // Pulses go first, so that the replicas' frames cannot take all the capacity of a stream.
+        return pulses.work(nodes, now) + scheduler.work(now);
+    }
+
+    long nowNs()
+    {
+        return nowNs;
+    }
+
+    /** Returns null if no replica of the log runs. */
+    SleepingTask task(final int logId)
+    {
+        return tasks.get(logId);
+    }
+
+    void add(final SleepingTask task)
+    {
+        tasks.put(task.logId, task);
+    }
+
+    void remove(final SleepingTask task)
+    {
+        tasks.remove(task.logId, task);
+    }
+
+    /** Spreads the wake-ups, which limits the campaigns that compete for the disk at one time. */
+    private void wakeAll(final int peer, final long firstDelayNs)
+    {
+        long delayNs = firstDelayNs;
+        for (final SleepingTask task : tasks.values())
+        {
+            if (task.isAsleep() && task.standing.knows(peer))
+            {
+                scheduler.advanceAlarm(task, nowNs, delayNs);
+                delayNs += timing.heartbeatIntervalNs() / WAKE_UPS_PER_HEARTBEAT;
+            }
+        }
+    }
+
+    private final class PulseHost implements Pulses.Host
+    {
+        @Override
+        public boolean sendPulse(final int to, final Pulse pulse)
+        {
+            return channel.sendPulse(to, pulse);
+        }
+
+        @Override
+        public void onLost(final int peer)
+        {
+            // The logs that clients use are awake, and hold their elections first.
+            wakeAll(peer, timing.leaderTimeoutNs() / 2);
+        }
+
+        @Override
+        public void onRenewed(final int peer)
+        {
+            wakeAll(peer, 0);
+        }
+
+        @Override
+        public void onRevoked(final int peer, final int logId)
+        {
+            final SleepingTask task = tasks.get(logId);
+            if (task != null)
+            {
+                task.standing.onRevoked(peer);
+                task.schedule();
+            }
+        }
+    }
+}

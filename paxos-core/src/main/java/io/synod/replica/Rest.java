@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.replica;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
+
+/**
+ * Judges for how long a replica with standing heartbeats needs no step. It looks only at this replica, so peers need
+ * not agree, and any input or change of a node's pulses ends the rest ({@code docs/internals/idle-logs.md}).
+ */
+final class Rest extends ReplicaPart
+{
+    private final MemberRole memberRole;
+    private final Leader leader;
+    private final Heartbeats heartbeats;
+
+    Rest(final ReplicaPart replica, final MemberRole memberRole, final Leader leader, final Heartbeats heartbeats)
+    {
+        super(replica);
+        this.memberRole = memberRole;
+        this.leader = leader;
+        this.heartbeats = heartbeats;
+    }
+
+    long restNs()
+    {
+        if (isLogBusy() || isElecting() || farewell.isRemoved())
+        {
+            return 0;
+        }
+        final long roleNs = memberRole.isLeader() ? leader.restNs() : Replica.UNTIL_WOKEN;
+        if (roleNs == 0)
+        {
+            return 0;
+        }
+        final boolean isUnmarked = log.marks.markedThrough() < log.decidedThrough();
+        final long logNs = isUnmarked || room.isFull() ? config.timing().leaderTimeoutNs() : Replica.UNTIL_WOKEN;
+        return Math.min(Math.min(roleNs, logNs), heartbeats.restNs());
+    }
+
+    private boolean isLogBusy()
+    {
+        final boolean isBehind = links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
+        return log.gate.isWaiting() || (room.isLacking() ? !room.isFull() : isBehind);
+    }
+
+    private boolean isElecting()
+    {
+        final long nowNs = step.nowNs();
+        if (memberRole.role() == Role.CANDIDATE || elector.hasJustHelped(nowNs) || hearsOutdatedLeader())
+        {
+            return true;
+        }
+        return !elector.isLeaderAlive(nowNs) && (memberRole.isLeader() || elector.mayCampaign(nowNs));
+    }
+
+    /** Each pulse of a leader below the promise is answered with a nack, until one arrives. */
+    private boolean hearsOutdatedLeader()
+    {
+        final long peers = MemberSet.without(links.heard(step.nowNs()), memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            final long ballot = links.leaderBallot(peer);
+            if (ballot != Ballot.NONE && Ballot.memberId(ballot) == peer && ballot < log.acceptor.promisedBallot())
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+}

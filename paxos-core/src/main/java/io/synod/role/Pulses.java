@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.role;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.Pulse;
+
+/**
+ * Exchanges a {@link Pulse} with each other node once per heartbeat interval, however many logs there are, and judges
+ * for all of them which nodes are alive ({@code docs/internals/idle-logs.md}). Belongs to the replicas' thread.
+ */
+@Internal
+public final class Pulses
+{
+    /** The node around the pulses. It must not call back. */
+    public interface Host
+    {
+        /** Returns false under back pressure. */
+        boolean sendPulse(int to, Pulse pulse);
+
+        /** A node has fallen silent: the replicas that know it must run. */
+        void onLost(int peer);
+
+        /** A node is back, or may have lost its state: the replicas that know it must run. */
+        void onRenewed(int peer);
+
+        /** Pulses of a node no longer repeat its heartbeat for one log. */
+        void onRevoked(int peer, int logId);
+    }
+
+    private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
+    private static final long ID_LIMIT = 1L << 62;
+
+    private final int memberId;
+    private final Timing timing;
+    private final Host host;
+    private final Jitter ids;
+    private final Pulse own = new Pulse();
+    private final long[] ownLinkIds = new long[LIMIT];
+    private final long[] peersLinkIds = new long[LIMIT];
+    private final long[] revocations = new long[LIMIT];
+    private final long[] heardNs = new long[LIMIT];
+    private final long[] linkedNs = new long[LIMIT];
+    private final int[] renewals = new int[LIMIT];
+    /** The nodes whose pulses arrive; and those among them whose pulses say that they hear this node. */
+    private long heard;
+    private long linked;
+    private long excused;
+    private long due;
+    private boolean isStarted;
+    private long nowNs;
+    private long nextNs;
+
+    /** The seed must differ from one start of the node to the next. */
+    public Pulses(final int memberId, final Timing timing, final long seed, final Host host)
+    {
+        this.memberId = memberId;
+        this.timing = timing;
+        this.host = host;
+        ids = new Jitter(seed);
+    }
+
+    /** Takes a pulse. It counts as received at the last call of {@link #work}. */
+    public void onPulse(final int from, final Pulse pulse)
+    {
+        if (!isStarted)
+        {
+            return;
+        }
+        boolean isRenewed = !isHeard(from);
+        if (isRenewed)
+        {
+            ownLinkIds[from] = newId();
+            due = MemberSet.with(due, from);
+        }
+        heard = MemberSet.with(heard, from);
+        heardNs[from] = nowNs;
+        if (pulse.linkId() != Pulse.NO_LINK)
+        {
+            isRenewed |= !isLinked(from);
+            isRenewed |= checkRenewal(from, pulse);
+            linked = MemberSet.with(linked, from);
+            linkedNs[from] = nowNs;
+            excused = MemberSet.without(excused, from);
+        }
+        if (isRenewed)
+        {
+            host.onRenewed(from);
+        }
+    }
+
+    /** Passes on the new revocations. Returns true if all heartbeats of the peer are in doubt. */
+    private boolean checkRenewal(final int from, final Pulse pulse)
+    {
+        if (pulse.linkId() != peersLinkIds[from] || revocations[from] < pulse.firstRevocation())
+        {
+            peersLinkIds[from] = pulse.linkId();
+            revocations[from] = pulse.revocations();
+            renewals[from]++;
+            return true;
+        }
+        while (revocations[from] < pulse.revocations())
+        {
+            host.onRevoked(from, pulse.revokedLog(revocations[from]++));
+        }
+        return false;
+    }
+
+    /** Tells the other nodes that pulses no longer repeat the heartbeats that a log has sent so far. */
+    public void revoke(final int logId)
+    {
+        own.revoke(logId);
+    }
+
+    /** Sends the pulses that are due to a {@link MemberSet} of nodes, and notices silent ones. */
+    public int work(final long nodes, final long now)
+    {
+        if (!isStarted)
+        {
+            isStarted = true;
+            nextNs = now;
+        }
+        else if (now - nowNs >= timing.leaderTimeoutNs() / 2)
+        {
+            excuse(now - nowNs);
+        }
+        nowNs = now;
+        for (int peer = MemberSet.first(heard); peer != MemberSet.NOBODY; peer = MemberSet.next(heard, peer))
+        {
+            watch(peer);
+        }
+        if (nowNs - nextNs >= 0)
+        {
+            nextNs = nowNs + timing.heartbeatIntervalNs();
+            due = nodes;
+        }
+        due &= MemberSet.without(nodes, memberId);
+        return due == MemberSet.EMPTY ? 0 : send();
+    }
+
+    /** As in {@link Links#onPause}: one pause of this process does not count as a peer's silence. */
+    private void excuse(final long pauseNs)
+    {
+        final long peers = heard & ~excused;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            heardNs[peer] += pauseNs;
+            linkedNs[peer] += pauseNs;
+        }
+        excused |= peers;
+    }
+
+    private void watch(final int peer)
+    {
+        if (nowNs - heardNs[peer] >= timing.leaderTimeoutNs())
+        {
+            heard = MemberSet.without(heard, peer);
+            ownLinkIds[peer] = Pulse.NO_LINK;
+        }
+        if (isLinked(peer) && nowNs - linkedNs[peer] >= timing.leaderTimeoutNs())
+        {
+            linked = MemberSet.without(linked, peer);
+            host.onLost(peer);
+        }
+    }
+
+    private int send()
+    {
+        int sent = 0;
+        for (int peer = MemberSet.first(due); peer != MemberSet.NOBODY; peer = MemberSet.next(due, peer))
+        {
+            if (host.sendPulse(peer, own.linkId(ownLinkIds[peer])))
+            {
+                due = MemberSet.without(due, peer);
+                sent++;
+            }
+        }
+        return sent;
+    }
+
+    /** Whether pulses of a node arrive. Only then do this node's pulses repeat its heartbeats to that node. */
+    public boolean isHeard(final int peer)
+    {
+        return MemberSet.contains(heard, peer);
+    }
+
+    /** Whether pulses of a node arrive, and repeat its heartbeats. */
+    public boolean isLinked(final int peer)
+    {
+        return MemberSet.contains(linked, peer);
+    }
+
+    /** When the last pulse of a node arrived that repeats its heartbeats. */
+    long linkedNs(final int peer)
+    {
+        return linkedNs[peer];
+    }
+
+    /** How often all heartbeats of a node came into doubt. */
+    int renewals(final int peer)
+    {
+        return renewals[peer];
+    }
+
+    /** A positive number that is far from all others that this node has used, in this or an earlier process. */
+    long newId()
+    {
+        return 1 + ids.below(ID_LIMIT);
+    }
+
+    /** The timing that the pulses follow. */
+    public Timing timing()
+    {
+        return timing;
+    }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
+import io.synod.replica.Replica;
+import io.synod.replica.ReplicaView;
+import io.synod.simulator.check.Violation;
+
+/**
+ * The rules for logs that sleep:
+ * <ul>
+ * <li>V10: a log gets a leader while a quorum is connected, also if no client touches it.
+ * <li>V11: every replica notices a dead node half a leader timeout after a busy one would.
+ * <li>V12: a doubt about heartbeats, or a pause of all nodes, causes no election.
+ * <li>B5: a log without clients falls asleep, and then has no steps and no messages.
+ * <li>B6: a log sleeps only when its work is done, and each replica knows the present state of its peers.
+ * </ul>
+ */
+final class IdleChecks
+{
+    private static final int TIMEOUTS_TO_LEAD = 10;
+    /** A leader may wait for 640 reviews before it hands over to a better priority. */
+    private static final int TIMEOUTS_TO_SLEEP = 1500;
+    private static final long LONGEST_ALARM_NS = 1_000_000_000L;
+
+    private final SimOptions options;
+    private final SimNodes nodes;
+    /** The leader timeout on the slowest clock. */
+    private final long timeoutNs;
+
+    IdleChecks(final SimOptions options, final SimNodes nodes)
+    {
+        this.options = options;
+        this.nodes = nodes;
+        timeoutNs = slowest(options.timing().leaderTimeoutNs());
+    }
+
+    private long slowest(final long durationNs)
+    {
+        return (long)(durationNs * options.maxClockRate());
+    }
+
+    /** Clients that are there keep their sessions, although their logs sleep between keep-alives. */
+    void keepSessions()
+    {
+        nodes.pass(SimRun.LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
+        final long lost = sum(log -> log.clients.sessionsLost());
+        nodes.pass(2 * slowest(options.clients().sessionTimeoutNs()));
+        Violation.check(sum(log -> log.clients.sessionsLost()) == lost, "V5", "a session ended in a log that sleeps");
+    }
+
+    void awaitNotice(final int dead)
+    {
+        nodes.pass(3 * timeoutNs / 2 + 2 * slowest(options.timing().heartbeatIntervalNs()));
+        for (final SimCluster log : nodes.logs)
+        {
+            final boolean isHeard =
+                log.members.stream().anyMatch(member -> member.isAlive() && member.replica().view().isHeard(dead));
+            check(!isHeard, "V11", "a dead node is still heard", log);
+        }
+    }
+
+    void awaitLeaders(final long connected)
+    {
+        nodes.logs.forEach(log -> awaitLeader(log, connected));
+    }
+
+    /** Waits until the connected members follow one of them, if they are a quorum. */
+    void awaitLeader(final SimCluster log, final long connected)
+    {
+        final Membership membership = log.chosen.membership();
+        final long running = log.setOf(member -> member.isAlive() && log.isIn(connected, member));
+        final boolean isAnyCutOff = log.setOf(SimMember::isAlive) != running;
+        if (membership.countVoters(running) >= membership.quorum().both() &&
+            // A leader that decides alone may continue where it is cut off.
+            !(isAnyCutOff && membership.quorum().phase2() == 1))
+        {
+            check(await(TIMEOUTS_TO_LEAD, () -> isLed(log, running)), "V10", "no leader", log);
+        }
+    }
+
+    private static boolean isLed(final SimCluster log, final long running)
+    {
+        return log.membersOf(running).filter(SimMember::leads).anyMatch(leader -> log.membersOf(running).allMatch(
+            member -> member.isLeaderAlive() && member.replica().leaderBallot() == leader.replica().leaderBallot()));
+    }
+
+    void keepLeaders(final Runnable disturbance)
+    {
+        final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();
+        final long before = logs.stream().mapToLong(log -> log.trace.elections()).sum();
+        disturbance.run();
+        nodes.pass(6 * timeoutNs);
+        final long elections = logs.stream().mapToLong(log -> log.trace.elections()).sum() - before;
+        Violation.check(elections == 0, "V12", "elections though no leader has failed", elections);
+    }
+
+    /** Waits until no replica on the running nodes has had a step for a while, and then checks what they know. */
+    void awaitSleep(final long running)
+    {
+        final long limitNs = nodes.events.nowNs() + TIMEOUTS_TO_SLEEP * timeoutNs / (hasPriorities() ? 1 : 25);
+        final long quietNs = Math.max(timeoutNs, slowest(LONGEST_ALARM_NS)) + timeoutNs;
+        final long[] steps = new long[nodes.logs.size()];
+        long stepNs = nodes.events.nowNs();
+        while (nodes.events.nowNs() - stepNs < quietNs)
+        {
+            nodes.pass(timeoutNs / 2);
+            for (int i = 0; i < steps.length; i++)
+            {
+                final SimCluster log = nodes.logs.get(i);
+                if (canSleep(log) && steps[i] != stepsOf(log))
+                {
+                    check(nodes.events.nowNs() < limitNs, "B5", "a log without clients does not sleep", log);
+                    steps[i] = stepsOf(log);
+                    stepNs = nodes.events.nowNs();
+                }
+            }
+        }
+        nodes.logs.stream().filter(this::canSleep)
+            .forEach(log -> log.membersOf(running).forEach(member -> checkDone(log, member, running)));
+    }
+
+    private boolean hasPriorities()
+    {
+        return options.priorityOf(1) != 0;
+    }
+
+    /** Peers keep asking a member whose node runs without it, and a removed member keeps asking its former peers. */
+    private boolean canSleep(final SimCluster log)
+    {
+        final long members = log.chosen.membership().members();
+        return !log.operator.isAdmitting() && log.members.stream().allMatch(member ->
+            !nodes.all.get(member.memberId).isAlive() ||
+            (member.isAlive() ? log.isIn(members, member) : !MemberSet.contains(members, member.memberId)));
+    }
+
+    private static long stepsOf(final SimCluster log)
+    {
+        return log.members.stream().mapToLong(SimMember::steps).sum();
+    }
+
+    private void checkDone(final SimCluster log, final SimMember member, final long running)
+    {
+        final Replica replica = member.replica();
+        final ReplicaView view = replica.view();
+        check(view.markedThrough() == replica.decidedThrough(), "B6", "decided slots are not marked", log);
+        check(member.clientSide.connectionCount() == 0, "B6", "connections of clients that are gone", log);
+        check(!member.leads() || view.isLeaderAlive(), "B6", "a leader without a quorum", log);
+        check(!member.leads() || replica.sessions().openSessions() == 0, "B6", "sessions of clients that are gone",
+            log);
+        check(!member.leads() || view.proposedThrough() == replica.decidedThrough(), "B6", "undecided slots", log);
+        log.membersOf(MemberSet.without(running, member.memberId)).forEach(peer ->
+        {
+            final int id = peer.memberId;
+            check(view.isHeard(id) && view.leaderBallotOf(id) == peer.replica().leaderBallot() &&
+                view.acceptedThroughOf(id) == peer.replica().view().acceptedThrough() &&
+                view.decidedThroughOf(id) == peer.replica().decidedThrough(), "B6", "an outdated heartbeat", log);
+            check(replica.decidedThrough() == peer.replica().decidedThrough(), "B6", "a member lags", log);
+        });
+    }
+
+    private boolean await(final int timeouts, final BooleanSupplier isDone)
+    {
+        final long limitNs = nodes.events.nowNs() + timeouts * timeoutNs;
+        while (!isDone.getAsBoolean() && nodes.events.nowNs() < limitNs)
+        {
+            nodes.pass(options.timing().heartbeatIntervalNs());
+        }
+        return isDone.getAsBoolean();
+    }
+
+    private long sum(final ToLongFunction<SimCluster> count)
+    {
+        return nodes.logs.stream().mapToLong(count).sum();
+    }
+
+    private void check(final boolean holds, final String rule, final String what, final SimCluster log)
+    {
+        if (!holds)
+        {
+            throw new Violation(rule, what + " in log " + (nodes.logs.indexOf(log) + 1) + "; " +
+                log.describe(options.membership().members()));
+        }
+    }
+}

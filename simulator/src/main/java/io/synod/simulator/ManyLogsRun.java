@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.InvariantViolation;
+import io.synod.protocol.MemberSet;
+import io.synod.simulator.check.Violation;
+
+/**
+ * A run of three logs on the same nodes, with pulses and sleeping replicas: a busy log, one that is used now and then,
+ * and one that no client touches. First all faults of {@link SimRun} strike. Then the clients leave, and single faults
+ * strike logs that sleep. {@link IdleChecks} has the rules beyond those of every run.
+ */
+@Internal
+public final class ManyLogsRun
+{
+    private static final int ROUNDS = 3;
+    private static final int MAX_NODES = 5;
+    private static final int BURST = 70;
+    private static final long FOR_GOOD_NS = 1L << 50;
+
+    private final SimOptions options;
+    private final SimNodes nodes;
+    private final SimRandom random;
+    private final IdleChecks checks;
+    private final long everybody;
+
+    private ManyLogsRun(final long seed, final Consumer<String> lines)
+    {
+        options = options(seed);
+        random = new SimRandom(seed, "many logs");
+        nodes = new SimNodes(options);
+        checks = new IdleChecks(options, nodes);
+        everybody = options.membership().members();
+        final List<ClientOptions> clients =
+            List.of(options.clients(), options.clients().oneAppender(), options.clients().none());
+        // With fewer faults, logs sleep between them, and fewer mistakes are repaired by the next one.
+        final double share = random.pick(100, 30, 10) / 100.0;
+        for (final ClientOptions ofLog : clients)
+        {
+            final int logId = nodes.nextLogId();
+            final SimCluster log = nodes.addLog(options.forLog(logId, ofLog), lines == null ? null :
+                line -> lines.accept("{\"log\":" + logId + "," + line.substring(1)));
+            planFaults(log, logId == 1, share);
+        }
+        nodes.logs.get(1).clients.areRare = true;
+        nodes.logs.get(2).clients.finish();
+    }
+
+    /** Named logs have few replicas, and the cost of a run grows with the square of their number. */
+    private static SimOptions options(final long seed)
+    {
+        long next = seed;
+        while (SimOptions.draw(next).memberCount() > MAX_NODES || SimOptions.draw(next).memberCount() == 1)
+        {
+            next += 1L << 52;
+        }
+        return SimOptions.draw(next);
+    }
+
+    /** Runs a seed. */
+    public static SimReport run(final long seed)
+    {
+        return run(seed, null);
+    }
+
+    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    static SimReport run(final long seed, final Consumer<String> lines)
+    {
+        final ManyLogsRun run = new ManyLogsRun(seed, lines);
+        String failure = null;
+        try
+        {
+            run.runPhases();
+        }
+        catch (final Violation found)
+        {
+            failure = found.getMessage();
+        }
+        catch (final InvariantViolation found)
+        {
+            failure = "Verify: " + found.getMessage();
+        }
+        catch (final RuntimeException | AssertionError found)
+        {
+            failure = "Exception: " + found + SimRun.at(found);
+        }
+        return run.report(seed, failure);
+    }
+
+    private SimReport report(final long seed, final String failure)
+    {
+        final List<SimReport> logs = nodes.logs.stream().map(log -> SimRun.report(log, null, false)).toList();
+        final ToLongFunction<ToLongFunction<SimReport>> sum = count -> logs.stream().mapToLong(count).sum();
+        return new SimReport(
+            seed,
+            failure,
+            nodes.trace.digest() + sum.applyAsLong(SimReport::digest),
+            nodes.events.nowNs(),
+            sum.applyAsLong(SimReport::steps),
+            sum.applyAsLong(SimReport::elections),
+            sum.applyAsLong(SimReport::crashes),
+            nodes.network.linkChanges() + sum.applyAsLong(SimReport::linkChanges),
+            sum.applyAsLong(SimReport::commands),
+            sum.applyAsLong(SimReport::slots),
+            nodes.network.sent() + sum.applyAsLong(SimReport::messages),
+            sum.applyAsLong(SimReport::truncations),
+            sum.applyAsLong(SimReport::installs),
+            sum.applyAsLong(SimReport::memberships),
+            false);
+    }
+
+    /** The plan of the first log has the faults of the nodes and links. In the others, a crash stops one replica. */
+    private void planFaults(final SimCluster log, final boolean isFirst, final double share)
+    {
+        final FaultInjector injector = new FaultInjector(log);
+        for (final Fault fault : FaultPlan.draw(log.options, number -> random.chance(share)))
+        {
+            if (isFirst && fault.kind() == Fault.Kind.CRASH)
+            {
+                nodes.events.after(fault.timeNs(), () -> nodes.all.get(fault.member()).crash(fault.amount()));
+            }
+            else if (isFirst && fault.kind() == Fault.Kind.CRASH_ALL)
+            {
+                nodes.events.after(fault.timeNs(), () -> nodes.all.forEach(node -> node.crash(fault.amount())));
+            }
+            else if (isFirst || !isShared(fault.kind()))
+            {
+                nodes.events.after(fault.timeNs(), () -> injector.inject(fault));
+            }
+        }
+        for (int i = log.options.hasReads() ? 20 * options.memberCount() : 0; i > 0; i--)
+        {
+            final int memberId = i % options.memberCount();
+            nodes.events.after(random.between(0L, options.safetyNs()), () -> log.member(memberId).read());
+        }
+    }
+
+    private static boolean isShared(final Fault.Kind kind)
+    {
+        return switch (kind)
+        {
+            case PAUSE, CLOCK_STEP, CUT_ONE_WAY, CUT, CUT_LEADER, SHAPE, HEAL, HEAL_ALL, FLAP -> true;
+            default -> false;
+        };
+    }
+
+    private void runPhases()
+    {
+        nodes.pass(options.safetyNs());
+        nodes.network.calm(everybody);
+        nodes.all.forEach(SimNode::mend);
+        for (final SimCluster log : nodes.logs)
+        {
+            log.network.calm(everybody);
+            log.members.forEach(SimMember::mend);
+            log.clients.finish();
+        }
+        final long healedNs = nodes.events.nowNs();
+        nodes.logs.forEach(log -> new SimRun(log).awaitLeader(everybody, healedNs));
+        nodes.logs.forEach(log -> new SimRun(log).converge(everybody, healedNs));
+        nodes.logs.forEach(log -> log.clients.checkEnd());
+        checks.keepSessions();
+        nodes.logs.forEach(log -> log.clients.leave());
+        checks.awaitSleep(everybody);
+        for (int i = 0; i < ROUNDS; i++)
+        {
+            final SimCluster log = nodes.logs.get(random.between(0, nodes.logs.size() - 1));
+            final SimMember leader = log.leader().orElseThrow();
+            strike(log, random.chance(0.7) ? leader : log.member(random.between(0, options.memberCount() - 1)));
+            checks.awaitLeaders(everybody);
+            checks.awaitSleep(everybody);
+        }
+    }
+
+    private void strike(final SimCluster log, final SimMember member)
+    {
+        final SimNode node = nodes.all.get(member.memberId);
+        final long others = MemberSet.without(everybody, member.memberId);
+        switch (random.between(0, 5))
+        {
+            case 0, 1 ->
+            {
+                node.crash(FOR_GOOD_NS);
+                checks.awaitNotice(member.memberId);
+                checks.awaitLeaders(others);
+                checks.awaitSleep(others);
+                node.mend();
+            }
+            case 2 -> cutOff(member.memberId, others);
+            case 3 ->
+            {
+                member.crash(FOR_GOOD_NS);
+                revokeMany(member.memberId, random.pick(0, BURST));
+                checks.awaitLeader(log, others);
+                member.mend();
+            }
+            case 4 -> checks.keepLeaders(() -> revokeMany(member.memberId, random.pick(1, BURST)));
+            default ->
+            {
+                // Too short for a timeout, unless the node mistakes its own pause for a silence.
+                checks.keepLeaders(() -> nodes.all.forEach(each -> each.pause(3 * options.timing().leaderTimeoutNs())));
+            }
+        }
+    }
+
+    /** Cuts the links to a node, from it, or both. */
+    private void cutOff(final int memberId, final long others)
+    {
+        final int directions = random.between(1, 3);
+        for (int peer = 0; peer < options.memberCount(); peer++)
+        {
+            nodes.network.set(peer, memberId, (directions & 1) == 0);
+            nodes.network.set(memberId, peer, (directions & 2) == 0);
+        }
+        checks.awaitLeaders(others);
+        nodes.network.healAll();
+    }
+
+    /** More revocations than a pulse names, as when many logs are dropped at once, put all logs in doubt. */
+    private void revokeMany(final int memberId, final int count)
+    {
+        nodes.logs.stream().map(log -> log.member(memberId)).filter(SimMember::isAlive).findFirst().ifPresent(member ->
+        {
+            for (int i = 0; i < count; i++)
+            {
+                member.task().standing().revoke();
+            }
+        });
+    }
+}
