@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +56,7 @@ public final class ConsumerGroup
      */
     public void reset(final Start start) throws InterruptedException
     {
-        reset(IntStream.range(0, topic.partitions()), start);
+        reset(topic.allPartitions(), start);
     }
 
     /**
@@ -65,25 +66,24 @@ public final class ConsumerGroup
      */
     public void reset(final int partition, final Start start) throws InterruptedException
     {
-        reset(IntStream.of(topic.checked(partition)), start);
+        reset(new int[]{topic.checked(partition)}, start);
     }
 
-    private void reset(final IntStream partitions, final Start start) throws InterruptedException
+    private void reset(final int[] partitions, final Start start) throws InterruptedException
     {
-        Objects.requireNonNull(start, "start must not be null");
-        runIfIdle("reset", partitions.mapToObj(partition -> resetStep(partition, start)).toArray(Op[]::new));
-    }
-
-    private Op resetStep(final int partition, final Start start)
-    {
-        final long offset = firstOffset(partition, start);
-        final long end = start.kind() == Start.Kind.SEQUENCE ? topic.offsetOf(partition, Start.now()) : offset;
-        if (offset > end)
+        final long[] offsets = topic.offsetsOf(partitions, Objects.requireNonNull(start, "start must not be null"));
+        final long[] ends = start.kind() == Start.Kind.SEQUENCE ? topic.offsetsOf(partitions, Start.now()) : offsets;
+        final Op[] steps = new Op[partitions.length];
+        for (int index = 0; index < partitions.length; index++)
         {
-            throw new IllegalArgumentException("the next record of partition " + partition + " will be " + end +
-                ", so a reset to " + offset + " would skip records that do not exist yet");
+            if (offsets[index] > ends[index])
+            {
+                throw new IllegalArgumentException("the next record of partition " + partitions[index] + " will be " +
+                    ends[index] + ", so a reset to " + offsets[index] + " would skip records that do not exist yet");
+            }
+            steps[index] = keys.putOffset(partitions[index], offsets[index]);
         }
-        return keys.putOffset(partition, offset);
+        runIfIdle("reset", steps);
     }
 
     /**
@@ -128,23 +128,17 @@ public final class ConsumerGroup
         {
             final Set<String> stored = Futures.await(store.list(keys.offsets()), action).stream()
                 .map(KeyValue::key).collect(Collectors.toSet());
-            final Op[] steps = IntStream.range(0, topic.partitions())
-                .filter(partition -> !stored.contains(keys.offset(partition)))
-                .mapToObj(partition -> Txn.when(Condition.isMissing(keys.offset(partition)))
-                    .then(keys.putOffset(partition, firstOffset(partition, start))))
-                .toArray(Op[]::new);
-            if (steps.length > 0)
+            final int[] missing =
+                IntStream.of(topic.allPartitions()).filter(each -> !stored.contains(keys.offset(each))).toArray();
+            if (missing.length > 0)
             {
+                final long[] offsets = topic.offsetsOf(missing, start);
+                final Op[] steps = new Op[missing.length];
+                Arrays.setAll(steps, index -> Txn.when(Condition.isMissing(keys.offset(missing[index])))
+                    .then(keys.putOffset(missing[index], offsets[index])));
                 Futures.await(store.commit(Txn.of(steps)), action);
             }
         }
-    }
-
-    /** An empty partition gets an exact offset, so that the group notices if retention deletes its first records. */
-    private long firstOffset(final int partition, final Start start)
-    {
-        final long offset = topic.offsetOf(partition, start);
-        return offset == GroupKeys.BEGINNING && topic.offsetOf(partition, Start.now()) == 1 ? 1 : offset;
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.synod.failure.SynodFailure;
 final class Futures
 {
     /** The limit of a blocking request, as for {@link OrderedLog#subscribe(Start, CommandHandler)}. */
-    private static final long TIMEOUT_S = 30;
+    static final long TIMEOUT_S = 30;
 
     private Futures()
     {
@@ -29,20 +29,20 @@ final class Futures
         {
             return future.get(TIMEOUT_S, TimeUnit.SECONDS);
         }
-        catch (final ExecutionException ex)
+        catch (final ExecutionException | TimeoutException ex)
         {
             throw failure(action, ex);
-        }
-        catch (final TimeoutException ex)
-        {
-            throw new SynodException(Reason.TIMED_OUT, "cannot " + action + ": no result within " + TIMEOUT_S +
-                " s. Check the cluster with 'synod doctor'", ex);
         }
     }
 
     static SynodException failure(final String action, final Throwable thrown)
     {
         final Throwable cause = causeOf(thrown);
+        if (cause instanceof TimeoutException)
+        {
+            return new SynodException(Reason.TIMED_OUT, "cannot " + action + ": no result within " + TIMEOUT_S +
+                " s. Check the cluster with 'synod doctor'", cause);
+        }
         return new SynodException(reasonOf(cause), "cannot " + action + ": " + cause.getMessage(), cause);
     }
 

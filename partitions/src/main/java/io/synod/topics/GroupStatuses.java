@@ -2,11 +2,11 @@
 package io.synod.topics;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 import io.synod.Start;
 import io.synod.store.KeyRange;
@@ -39,8 +39,8 @@ final class GroupStatuses
         {
             return List.of();
         }
-        final long[] lastSequences = new long[topic.partitions()];
-        Arrays.setAll(lastSequences, partition -> topic.offsetOf(partition, Start.now()) - 1);
+        final long[] lastSequences =
+            LongStream.of(topic.offsetsOf(topic.allPartitions(), Start.now())).map(end -> end - 1).toArray();
         return groups.stream().map(group -> statusOf(topic, new GroupKeys(group), stored, lastSequences)).toList();
     }
 

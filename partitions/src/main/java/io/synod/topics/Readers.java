@@ -18,6 +18,7 @@ import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.client.aeron.RemoteSubscription;
 import io.synod.failure.Reason;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.RecordFormat;
@@ -149,7 +150,7 @@ final class Readers<T>
         {
             if (!isWoken)
             {
-                LockSupport.parkNanos(this, subscriptions.isEmpty() ? maxNs : Math.min(maxNs, 1_000_000));
+                RemoteSubscription.awaitAny(subscriptions, maxNs);
             }
         }
         finally

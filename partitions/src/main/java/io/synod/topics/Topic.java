@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -15,6 +17,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.lag.LogEnd;
 
 /**
  * An open topic, from {@link Topics}. It is thread-safe and need not be closed. It is usable until its client or node
@@ -121,8 +124,11 @@ public final class Topic
         final Readers<T> readers = new Readers<>(this, codec, onRecord, options.listener());
         if (options.group().isEmpty())
         {
-            readers.assign(IntStream.range(0, partitions()).mapToObj(partition ->
-                new Assignment(partition, offsetOf(partition, options.start()), null, null, 0)).toList());
+            // The beginning needs no lookup, so a partition without a leader can be read.
+            final long[] offsets = options.start().kind() == Start.Kind.BEGINNING ?
+                new long[partitions()] : offsetsOf(allPartitions(), options.start());
+            readers.assign(IntStream.range(0, partitions())
+                .mapToObj(partition -> new Assignment(partition, offsets[partition], null, null, 0)).toList());
             return new TopicConsumer(this, readers, null);
         }
         group(options.group().get()).createIfAbsent(options.start());
@@ -176,22 +182,38 @@ public final class Topic
         return partition;
     }
 
-    /** Blocks to look up {@link Start#now} or {@link Start#time}. */
-    long offsetOf(final int partition, final Start start)
+    /** Looks up the offset of a start in each of these partitions. */
+    long[] offsetsOf(final int[] selected, final Start start) throws InterruptedException
     {
-        if (start.kind() == Start.Kind.BEGINNING)
-        {
-            return GroupKeys.BEGINNING;
-        }
         if (start.kind() == Start.Kind.SEQUENCE)
         {
-            return start.sequence();
+            return IntStream.of(selected).mapToLong(partition -> start.sequence()).toArray();
         }
-        try (Subscription lookup = partitionLog(partition).subscribe(start, Topic::ignore))
+        final List<CompletableFuture<Long>> ends = IntStream.of(selected)
+            .mapToObj(partition -> LogEnd.of(partitionLog(partition), Duration.ofSeconds(Futures.TIMEOUT_S))).toList();
+        final long[] offsets = new long[selected.length];
+        for (int index = 0; index < selected.length; index++)
+        {
+            final long end =
+                Futures.await(ends.get(index), "find the end of partition " + selected[index] + " of " + this);
+            // An empty partition gets an exact offset, so that a group notices if retention deletes its first records.
+            offsets[index] = end == 1 || start.kind() == Start.Kind.NOW ? end :
+                start.kind() == Start.Kind.TIME ? offsetAt(selected[index], start) : GroupKeys.BEGINNING;
+        }
+        return offsets;
+    }
+
+    int[] allPartitions()
+    {
+        return IntStream.range(0, partitions()).toArray();
+    }
+
+    private long offsetAt(final int partition, final Start time)
+    {
+        try (Subscription lookup = partitionLog(partition).subscribe(time, Topic::ignore))
         {
             // A time before the oldest retained record is reported as 1.
-            final long sequence = lookup.nextSequence();
-            return start.kind() == Start.Kind.TIME && sequence == 1 ? GroupKeys.BEGINNING : sequence;
+            return lookup.nextSequence() == 1 ? GroupKeys.BEGINNING : lookup.nextSequence();
         }
     }
 

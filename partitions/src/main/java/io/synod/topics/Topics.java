@@ -30,7 +30,7 @@ import io.synod.topics.format.TopicLogs;
  * }</pre>
  * A topic {@code t} consists of the named logs {@code t/0}, {@code t/1} and so on, and of {@code t/groups} for its
  * consumer groups. Its name follows the rules of {@link NamedLogs}, and has at most 193 characters; methods throw
- * {@link IllegalArgumentException} for any other name. Members need the artifact {@code synod-state-machines}.
+ * {@link IllegalArgumentException} for any other name. Members need the artifact {@code synod-partitions}.
  * <p>
  * Instances are thread-safe and hold no resources.
  */

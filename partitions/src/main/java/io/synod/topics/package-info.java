@@ -4,7 +4,7 @@
  * the partition, so records with the same key keep their order. The consumers of a group share the partitions, and
  * the cluster stores how far the group has got.
  *
- * <p>May import {@code io.synod.topics.format}, {@code io.synod}, {@code io.synod.failure}, {@code io.synod.handle},
- * {@code io.synod.store} and {@code io.synod.recipes}.
+ * <p>May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.store},
+ * {@code io.synod.recipes} and the client of {@code node}.
  */
 package io.synod.topics;

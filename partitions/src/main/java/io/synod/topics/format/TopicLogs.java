@@ -22,6 +22,7 @@ import io.synod.NamedLogs;
 public record TopicLogs(String topic)
 {
     public static final int MAX_PARTITIONS = 1024;
+    public static final String GROUPS_KIND = "consumer-groups";
 
     private static final String PARTITIONS = "topic.partitions";
     private static final String TOPIC_ID = "topic.id";
@@ -92,7 +93,7 @@ public record TopicLogs(String topic)
         final LogOptions options = first.options().withProperty(TOPIC_ID, id);
         final Map<String, LogOptions> others = new LinkedHashMap<>();
         IntStream.range(1, partitionsOf(first)).forEach(partition -> others.put(partition(partition), options));
-        others.put(groups(), LogOptions.defaults().withReplicas(options.replicas()).withMachine("store")
+        others.put(groups(), LogOptions.defaults().withReplicas(options.replicas()).withMachine(GROUPS_KIND)
             .withRetentionBytes(0).withProperty(TOPIC_ID, id));
         return others;
     }

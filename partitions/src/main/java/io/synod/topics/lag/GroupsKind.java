@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics.lag;
+
+import io.synod.MachineContext;
+import io.synod.MachineKind;
+import io.synod.ReplicatedStateMachine;
+import io.synod.store.StoreMachine;
+import io.synod.topics.format.TopicLogs;
+
+/** The state machine of a topic's groups: a store, whose leader reports the lag of each group. */
+public final class GroupsKind implements MachineKind
+{
+    @Override
+    public String name()
+    {
+        return TopicLogs.GROUPS_KIND;
+    }
+
+    @Override
+    public ReplicatedStateMachine create(final MachineContext context)
+    {
+        TopicLogs.withGroupsIn(context.logName(), context.options())
+            .ifPresent(topic -> new LagReporter(context, topic).start());
+        return new StoreMachine();
+    }
+}
