@@ -14,6 +14,7 @@ import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 import io.synod.node.ClientConfig;
 import io.synod.node.NodeSetup;
+import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 
 /**
@@ -97,6 +98,12 @@ public final class SynodContender implements Contender
     public Client connect(final ClusterSetup setup)
     {
         return SynodLoadClient.connect(ClientConfig.load(clientProperties(setup)));
+    }
+
+    /** Connects a client to the whole cluster. */
+    public static SynodClient newClient(final ClusterSetup setup)
+    {
+        return SynodClient.connect(ClientConfig.load(clientProperties(setup)));
     }
 
     /** Of a client of the whole cluster. */

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.kafka;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import kafka.tools.StorageTool;
+import org.apache.kafka.common.utils.AppInfoParser;
+import org.apache.kafka.common.utils.Time;
+
+import io.synod.bench.system.Client;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.Contender;
+import io.synod.bench.system.Member;
+
+/** Kafka in KRaft mode. Each member process is a broker and a controller. */
+public final class KafkaContender implements Contender
+{
+    private static final String CLUSTER_ID = "c3lub2QtYmVuY2gta2Fma2";
+    private static final int CONTROLLER_PORT = 1;
+
+    @Override
+    public String name()
+    {
+        return "kafka";
+    }
+
+    @Override
+    public boolean survivesItsLeader()
+    {
+        return false;
+    }
+
+    @Override
+    public String settings(final ClusterSetup setup)
+    {
+        return "Kafka " + AppInfoParser.getVersion() + ", acks=all, min.insync.replicas=" + majority(setup) + ", " +
+            (setup.isForced() ? "fsync before each acknowledgement (flush.messages=1)" : "no fsync (its default)") +
+            "; idempotent producer with linger.ms=0, one consumer in a group";
+    }
+
+    private static int majority(final ClusterSetup setup)
+    {
+        return setup.members() / 2 + 1;
+    }
+
+    @Override
+    public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
+    {
+        final Properties options = brokerOptions(setup, memberId);
+        final Path file = Files.createDirectories(setup.directoryOf(memberId)).resolve("server.properties");
+        try (Writer writer = Files.newBufferedWriter(file))
+        {
+            options.store(writer, null);
+        }
+        final String[] format = {"format", "--ignore-formatted", "-t", CLUSTER_ID, "-c", file.toString()};
+        if (StorageTool.execute(format, System.err) != 0)
+        {
+            throw new IOException("Kafka cannot format " + setup.directoryOf(memberId));
+        }
+        final KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
+        server.startup();
+        return new Member()
+        {
+            /** Every broker leads some partitions. */
+            @Override
+            public boolean isLeader()
+            {
+                return memberId == 0;
+            }
+
+            @Override
+            public void close()
+            {
+                server.shutdown();
+            }
+        };
+    }
+
+    private static Properties brokerOptions(final ClusterSetup setup, final int memberId)
+    {
+        final Properties options = new Properties();
+        options.putAll(Map.of(
+            "process.roles", "broker,controller",
+            "node.id", Integer.toString(memberId),
+            "controller.quorum.voters", IntStream.range(0, setup.members())
+                .mapToObj(id -> id + "@" + address(setup, id, CONTROLLER_PORT)).collect(Collectors.joining(",")),
+            "listeners", "PLAINTEXT://" + address(setup, memberId, 0) +
+                ",CONTROLLER://" + address(setup, memberId, CONTROLLER_PORT),
+            "controller.listener.names", "CONTROLLER",
+            "log.dirs", setup.directoryOf(memberId).resolve("kafka").toString(),
+            "min.insync.replicas", Integer.toString(majority(setup)),
+            "offsets.topic.replication.factor", Integer.toString(setup.members()),
+            // Both only shorten the start and the end of a run.
+            "group.initial.rebalance.delay.ms", "0",
+            "controlled.shutdown.enable", "false"));
+        options.put("offsets.topic.num.partitions", "1");
+        if (setup.isForced())
+        {
+            options.put("log.flush.interval.messages", "1");
+        }
+        return options;
+    }
+
+    static String address(final ClusterSetup setup, final int memberId, final int offset)
+    {
+        return "127.0.0.1:" + (setup.port(memberId) + offset);
+    }
+
+    @Override
+    public Client connect(final ClusterSetup setup) throws Exception
+    {
+        return new KafkaLoad(setup).ready();
+    }
+}

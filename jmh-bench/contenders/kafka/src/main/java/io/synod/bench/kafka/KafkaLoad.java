@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.kafka;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.TopicLoad;
+
+/** Kafka's Java producer, and its consumer on a dedicated thread. */
+final class KafkaLoad extends TopicLoad
+{
+    private static final String SERVERS = "bootstrap.servers";
+    private static final Duration WAIT = Duration.ofMillis(500);
+
+    private final KafkaProducer<byte[], byte[]> producer;
+    private final String servers;
+    private volatile boolean isClosed;
+
+    KafkaLoad(final ClusterSetup setup) throws Exception
+    {
+        servers = IntStream.range(0, setup.members()).mapToObj(id -> KafkaContender.address(setup, id, 0))
+            .collect(Collectors.joining(","));
+        try (Admin admin = Admin.create(Map.<String, Object>of(SERVERS, servers)))
+        {
+            admin.createTopics(List.of(new NewTopic(NAME, PARTITIONS, (short)setup.members()))).all()
+                .get(1, TimeUnit.MINUTES);
+        }
+        // The default of 5 ms would be most of the latency.
+        producer = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers, "acks", "all", "linger.ms", "0"),
+            new ByteArraySerializer(), new ByteArraySerializer());
+        final Thread thread = new Thread(this::consume, "bench-consumer");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void consume()
+    {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+            Map.<String, Object>of(SERVERS, servers, "group.id", NAME, "auto.offset.reset", "earliest"),
+            new ByteArrayDeserializer(), new ByteArrayDeserializer()))
+        {
+            consumer.subscribe(List.of(NAME));
+            while (!isClosed)
+            {
+                consumer.poll(WAIT).forEach(record -> onConsumed(record.value()));
+            }
+        }
+    }
+
+    @Override
+    protected void send(final byte[] key, final byte[] value)
+    {
+        final Future<?> unused = producer.send(new ProducerRecord<>(NAME, key, value), this::onSent);
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        producer.close(WAIT);
+    }
+}

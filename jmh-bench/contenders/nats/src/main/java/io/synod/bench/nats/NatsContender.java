@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.nats;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.agrona.CloseHelper;
+
+import io.synod.bench.system.Client;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.Contender;
+import io.synod.bench.system.Member;
+
+/** NATS JetStream: a server as a child of each member process, and the Java client. */
+public final class NatsContender implements Contender
+{
+    /** An option of the setup: the path of the server. */
+    private static final String PROGRAM = "nats.program";
+    private static final String DEBIAN_PROGRAM = "/usr/sbin/nats-server";
+    private static final int ROUTE_PORT = 1;
+    /** The pipe to its input closes when this process exits, for whatever reason. */
+    private static final String DIES_WITH_ITS_INPUT = "\"$@\" & server=$!; cat > /dev/null; kill -9 $server";
+
+    @Override
+    public String name()
+    {
+        return "nats";
+    }
+
+    @Override
+    public boolean survivesItsLeader()
+    {
+        return false;
+    }
+
+    @Override
+    public String settings(final ClusterSetup setup)
+    {
+        return "one file stream per partition, " + (setup.isForced() ?
+            "fsync before each acknowledgement (sync_interval: always, which needs NATS 2.10)" :
+            "fsync every 2 minutes (its default)") +
+            "; publishAsync, and a durable push consumer per stream that acknowledges cumulatively once a second";
+    }
+
+    @Override
+    public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
+    {
+        final String program = setup.options().getOrDefault(PROGRAM, DEBIAN_PROGRAM);
+        if (!Files.isExecutable(Path.of(program)))
+        {
+            throw new IOException(program + " is missing: install nats-server, or use --set " + PROGRAM + "=PATH");
+        }
+        final Path directory = Files.createDirectories(setup.directoryOf(memberId));
+        final Path config = Files.writeString(directory.resolve("nats.conf"), config(setup, memberId));
+        final Process process =
+            new ProcessBuilder("/bin/sh", "-c", DIES_WITH_ITS_INPUT, "sh", program, "-c", config.toString())
+                .directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(directory.resolve("nats.log").toFile()).start();
+        return new Member()
+        {
+            /** Every server leads some streams. */
+            @Override
+            public boolean isLeader()
+            {
+                return memberId == 0;
+            }
+
+            @Override
+            public void close()
+            {
+                CloseHelper.quietClose(process.getOutputStream());
+                process.onExit().join();
+            }
+        };
+    }
+
+    private static String config(final ClusterSetup setup, final int memberId)
+    {
+        final String routes = IntStream.range(0, setup.members()).filter(id -> id != memberId)
+            .mapToObj(id -> "\"nats://" + address(setup, id, ROUTE_PORT) + "\"").collect(Collectors.joining(", "));
+        return "server_name: member" + memberId + "\nlisten: \"" + address(setup, memberId, 0) + "\"\n" +
+            "jetstream { store_dir: \"store\"" + (setup.isForced() ? ", sync_interval: always" : "") + " }\n" +
+            "cluster { name: bench, listen: \"" + address(setup, memberId, ROUTE_PORT) + "\", routes: [" + routes +
+            "] }\n";
+    }
+
+    static String address(final ClusterSetup setup, final int memberId, final int offset)
+    {
+        return "127.0.0.1:" + (setup.port(memberId) + offset);
+    }
+
+    @Override
+    public Client connect(final ClusterSetup setup) throws Exception
+    {
+        return new NatsLoad(setup).ready();
+    }
+}

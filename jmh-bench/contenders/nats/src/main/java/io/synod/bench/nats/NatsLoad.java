@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.nats;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import io.nats.client.Connection;
+import io.nats.client.Dispatcher;
+import io.nats.client.JetStream;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.Message;
+import io.nats.client.MessageHandler;
+import io.nats.client.Nats;
+import io.nats.client.PushSubscribeOptions;
+import io.nats.client.api.AckPolicy;
+import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.StorageType;
+import io.nats.client.api.StreamConfiguration;
+
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.TopicLoad;
+
+/** JetStream has no partitions, so each is a replicated stream, and the client hashes the key. */
+final class NatsLoad extends TopicLoad
+{
+    private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long START_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long RETRY_MS = 100;
+
+    private final String[] subjects = new String[PARTITIONS];
+    private final Connection connection;
+    private final JetStream streams;
+
+    NatsLoad(final ClusterSetup setup) throws Exception
+    {
+        connection = retry(() -> Nats.connect("nats://" + NatsContender.address(setup, 0, 0)));
+        streams = connection.jetStream();
+        final Dispatcher dispatcher = connection.createDispatcher();
+        Arrays.setAll(subjects, partition -> NAME + partition);
+        for (final String subject : subjects)
+        {
+            retry(() -> connection.jetStreamManagement().addStream(StreamConfiguration.builder().name(subject)
+                .subjects(subject).storageType(StorageType.File).replicas(setup.members()).build()));
+            // A redelivery would count as a second acknowledgement.
+            final ConsumerConfiguration consumer = ConsumerConfiguration.builder().durable(NAME)
+                .ackPolicy(AckPolicy.All).maxAckPending(-1).ackWait(Duration.ofHours(1)).build();
+            retry(() -> streams.subscribe(subject, dispatcher, new Handler(), false,
+                PushSubscribeOptions.builder().stream(subject).configuration(consumer).build()));
+        }
+    }
+
+    /** The servers reject requests until they have elected a leader. */
+    private static <T> T retry(final Callable<T> request) throws Exception
+    {
+        final long startNs = System.nanoTime();
+        while (true)
+        {
+            try
+            {
+                return request.call();
+            }
+            catch (final IOException | JetStreamApiException ex)
+            {
+                if (System.nanoTime() - startNs > START_NS)
+                {
+                    throw ex;
+                }
+                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+            }
+        }
+    }
+
+    @Override
+    protected void send(final byte[] key, final byte[] value)
+    {
+        final Future<?> unused = streams.publishAsync(subjects[Math.floorMod(Arrays.hashCode(key), PARTITIONS)], value)
+            .whenComplete(this::onSent);
+    }
+
+    @Override
+    public void close()
+    {
+        try
+        {
+            connection.close();
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Handler implements MessageHandler
+    {
+        private long ackedNs = System.nanoTime();
+
+        @Override
+        public void onMessage(final Message message)
+        {
+            onConsumed(message.getData());
+            final long nowNs = System.nanoTime();
+            if (nowNs - ackedNs >= ACK_INTERVAL_NS)
+            {
+                ackedNs = nowNs;
+                message.ack();
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+import io.synod.LogOptions;
+
+import static io.synod.bench.run.LogsCluster.format;
+
+/** Measures the rate of several busy logs, and how their work spreads over the members. */
+record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
+{
+    private static final int WINDOW = 1024;
+    private static final int FEW = 16;
+    private static final int MANY = 64;
+    /** Divisible by 3 and by 6, so that leaders can be even. */
+    private static final int SPREAD = 12;
+    /** Low enough for six members on two cores. */
+    private static final int PACED_RATE = 1000;
+    private static final int LATER_WARM_UP_DIVISOR = 4;
+
+    void measureRates(final LogsCluster cluster) throws InterruptedException
+    {
+        final List<String> names = cluster.create("log", MANY, LogOptions.defaults());
+        rate(cluster, names.subList(0, FEW), WINDOW / FEW, warmUp, Duration.ZERO);
+        final Duration later = warmUp.dividedBy(LATER_WARM_UP_DIVISOR);
+        final double one = rate(cluster, names.subList(0, 1), WINDOW, later, time);
+        rows.accept("1 named log, 1,024 commands in flight", format("%,.0f/s", one));
+        final double few = rate(cluster, names.subList(0, FEW), WINDOW / FEW, later, time);
+        rows.accept("16 logs, 1,024 commands in flight in total",
+            format("%,.0f/s, %.0f %% of one log", few, 100 * few / one));
+        rows.accept("64 logs, one command in flight each", format("%,.0f/s", rate(cluster, names, 1, later, time)));
+    }
+
+    private static double rate(
+        final LogsCluster cluster, final List<String> names, final int windowEach, final Duration warmUp,
+        final Duration time)
+    {
+        try (LogsLoad load = cluster.load(names, windowEach))
+        {
+            load.run(warmUp);
+            return load.run(time) * 1e9 / Math.max(1, time.toNanos());
+        }
+    }
+
+    /** The JIT compilers are left out, because six members on few cores take minutes to finish compiling. */
+    void measureCpu(final LogsCluster cluster) throws InterruptedException
+    {
+        final List<Child> members = cluster.processes().members();
+        try (LogsLoad load = cluster.load(cluster.create("log", SPREAD, LogOptions.defaults()), WINDOW))
+        {
+            load.pace(PACED_RATE);
+            load.run(warmUp);
+            final long[] beforeNs = members.stream().mapToLong(BusyLogs::cpuNs).toArray();
+            final long commands = load.run(time);
+            final double[] micros = IntStream.range(0, members.size())
+                .mapToDouble(id -> (cpuNs(members.get(id)) - beforeNs[id]) / 1e3 / commands).toArray();
+            final int[] leaders = new int[members.size()];
+            load.leaders().forEach(leader -> leaders[leader]++);
+            rows.accept(format("CPU per command and member, %d logs with 3 replicas on %d members, %,d/s",
+                SPREAD, members.size(), commands / time.toSeconds()),
+                format("mean %.0f us, from %.0f to %.0f; leaders %s", Arrays.stream(micros).average().orElse(0),
+                    Arrays.stream(micros).min().orElse(0), Arrays.stream(micros).max().orElse(0),
+                    Arrays.toString(leaders)));
+        }
+    }
+
+    private static long cpuNs(final Child member)
+    {
+        return member.userAndSystemTime().totalNs() - member.compilersNs();
+    }
+}

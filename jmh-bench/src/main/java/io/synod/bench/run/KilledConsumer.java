@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BiConsumer;
+
+import io.synod.Codec;
+import io.synod.bench.synod.ConsumerMain;
+import io.synod.topics.Producer;
+import io.synod.topics.RecordId;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicListener;
+import io.synod.topics.Topics;
+
+import static io.synod.bench.run.LogsCluster.await;
+import static io.synod.bench.run.LogsCluster.format;
+
+/** Measures how long the partitions of a killed consumer wait for the surviving one. */
+final class KilledConsumer
+{
+    private static final int PARTITIONS = 16;
+    private static final int KILLS = 3;
+
+    private KilledConsumer()
+    {
+    }
+
+    static void measure(final LogsCluster cluster, final BiConsumer<String, String> rows) throws InterruptedException
+    {
+        final Topic topic = await(Topics.on(cluster.client().logs()).create(ConsumerMain.TOPIC, PARTITIONS));
+        final Producer<byte[]> producer = topic.producer(Codec.bytes());
+        final AtomicLongArray handled = new AtomicLongArray(PARTITIONS);
+        final StringJoiner seconds = new StringJoiner(", ");
+        try (TopicListener survivor = topic.listen(
+            ConsumerMain.OPTIONS, Codec.bytes(), record -> handled.set(record.partition(), record.sequence())))
+        {
+            for (int kill = 0; kill < KILLS; kill++)
+            {
+                final Child victim = cluster.processes().startOther(ConsumerMain.class, "consumer-" + kill);
+                victim.await(ConsumerMain.ASSIGNED, Processes.START_LIMIT);
+                victim.letRun(Duration.ofSeconds(1));
+                final long killedNs = System.nanoTime();
+                victim.kill();
+                final List<CompletableFuture<RecordId>> sent = new ArrayList<>();
+                for (int each = 0; each < PARTITIONS; each++)
+                {
+                    sent.add(producer.send(null, new byte[CompareCommand.SHORT]));
+                }
+                for (final CompletableFuture<RecordId> each : sent)
+                {
+                    awaitHandled(await(each), handled, survivor, killedNs);
+                }
+                seconds.add(format("%.2f s", (System.nanoTime() - killedNs) / 1e9));
+            }
+        }
+        rows.accept("consumer with a lease of " + ConsumerMain.LEASE.toSeconds() + " s killed: all partitions resume",
+            seconds.toString());
+    }
+
+    private static void awaitHandled(
+        final RecordId record, final AtomicLongArray handled, final TopicListener survivor, final long killedNs)
+        throws InterruptedException
+    {
+        while (handled.get(record.partition()) < record.sequence())
+        {
+            if (survivor.completion().isDone() || System.nanoTime() - killedNs > Processes.START_LIMIT.toNanos())
+            {
+                throw new RunFailure("partition " + record.partition() + " has not resumed");
+            }
+            TimeUnit.MILLISECONDS.sleep(1);
+        }
+    }
+}

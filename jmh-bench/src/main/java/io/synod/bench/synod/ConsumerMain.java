@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.synod;
+
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import io.synod.Codec;
+import io.synod.bench.load.RunSpec;
+import io.synod.node.SynodClient;
+import io.synod.topics.Assignment;
+import io.synod.topics.AssignmentListener;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.TopicListener;
+import io.synod.topics.Topics;
+
+/** A consumer in a separate process. It prints {@link #ASSIGNED} when it has partitions, and runs until input ends. */
+public final class ConsumerMain
+{
+    public static final String TOPIC = "bench";
+    public static final String ASSIGNED = "ASSIGNED";
+    public static final Duration LEASE = Duration.ofSeconds(2);
+    public static final ConsumerOptions OPTIONS = ConsumerOptions.group("bench").withLease(LEASE);
+
+    private ConsumerMain()
+    {
+    }
+
+    /** The argument is the file that {@link RunSpec#write} wrote. */
+    public static void main(final String[] args) throws Exception
+    {
+        final ConsumerOptions options = OPTIONS.withListener(new AssignmentListener()
+        {
+            @Override
+            public void onAssigned(final List<Assignment> assignments)
+            {
+                System.out.println(ASSIGNED);
+            }
+        });
+        try (SynodClient client = SynodContender.newClient(RunSpec.read(Path.of(args[0])).setup()))
+        {
+            final TopicListener listener =
+                Topics.on(client.logs()).open(TOPIC).get().listen(options, Codec.bytes(), record -> {});
+            System.in.transferTo(OutputStream.nullOutputStream());
+            listener.close();
+        }
+    }
+}
