@@ -14,6 +14,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cluster.AppendCommand;
 import io.synod.tools.cluster.BackupCommand;
 import io.synod.tools.cluster.CommandGroup;
+import io.synod.tools.cluster.ConsumerGroupCommand;
 import io.synod.tools.cluster.DoctorCommand;
 import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
@@ -29,6 +30,7 @@ import io.synod.tools.cluster.StatusCommand;
 import io.synod.tools.cluster.SubscriptionsCommand;
 import io.synod.tools.cluster.TailCommand;
 import io.synod.tools.cluster.TopCommand;
+import io.synod.tools.cluster.TopicCommand;
 import io.synod.tools.demo.DemoCommand;
 
 /** The {@code synod} command. Each tool is a subcommand with a class of its own. */
@@ -42,9 +44,9 @@ import io.synod.tools.demo.DemoCommand;
 public final class SynodCommand extends CommandGroup
 {
     private static final List<String> NAMES = List.of(
-        "demo", "node", "append", "tail", "log", "status", "doctor", "top", "subscriptions", "backup", "restore",
-        "recover", "journal", "snapshot", "member", "keys", "simulate", "etcd", "zookeeper", "bench", "warm-up",
-        "help");
+        "demo", "node", "append", "tail", "log", "topic", "group", "status", "doctor", "top", "subscriptions",
+        "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "simulate", "etcd", "zookeeper",
+        "bench", "warm-up", "help");
 
     /** Ends the process with the exit code of the subcommand. */
     public static void main(final String[] args)
@@ -141,6 +143,8 @@ public final class SynodCommand extends CommandGroup
             case "append" -> new AppendCommand();
             case "tail" -> new TailCommand();
             case "log" -> new LogCommand();
+            case "topic" -> new TopicCommand();
+            case "group" -> new ConsumerGroupCommand();
             case "status" -> new StatusCommand();
             case "doctor" -> new DoctorCommand();
             case "top" -> new TopCommand();

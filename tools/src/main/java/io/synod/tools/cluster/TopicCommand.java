@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.LogOptions;
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.Options;
+import io.synod.topics.TopicInfo;
+import io.synod.topics.Topics;
+
+/** Manages topics. */
+@Command(
+    name = "topic",
+    description = "Creates, lists and drops topics, and produces and consumes records.",
+    subcommands = {
+        TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Drop.class, ProduceCommand.class,
+        ConsumeCommand.class
+    },
+    footer = {
+        "",
+        "The members must run with namedLogs=true. Example:",
+        "  synod topic create orders --partitions 16 --members $M",
+        "  echo ann:pear | synod topic produce orders --separator : --members $M",
+        "  synod topic consume orders --group billing --members $M"
+    })
+public final class TopicCommand extends CommandGroup
+{
+    @Command(name = "create", description = "Creates a topic, unless it exists with the same number of partitions.")
+    static final class Create extends TopicsTool
+    {
+        @Parameters(paramLabel = "TOPIC", description = TOPIC)
+        private String name;
+
+        @Option(names = "--partitions", paramLabel = "N", required = true, description = "From 1 to 1024. It " +
+            "cannot change later, and limits the number of consumers in a group.")
+        private int partitions;
+
+        @Option(names = "--replicas", paramLabel = "N", description = "Replicas of each partition. Default: 3.")
+        private int replicas = LogOptions.DEFAULT_REPLICAS;
+
+        @Option(names = "--retention-bytes", paramLabel = "SIZE", description = "Retains at least this much of " +
+            "each partition, for example 1g. Without either retention option, no record is deleted.")
+        private String retentionBytes;
+
+        @Option(names = "--retention-age", paramLabel = "TIME", description = "Retains records at least this " +
+            "long, for example 7d.")
+        private String retentionAge;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            LogOptions options = LogOptions.defaults().withReplicas(replicas);
+            if (retentionBytes != null)
+            {
+                options = options.withRetentionBytes(Options.size("--retention-bytes", retentionBytes));
+            }
+            if (retentionAge != null)
+            {
+                options = options.withRetentionAge(Duration.ofNanos(Options.duration("--retention-age", retentionAge)));
+            }
+            printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
+            return Exit.OK;
+        }
+    }
+
+    @Command(name = "list", description = "Lists the topics.")
+    static final class ListAll extends TopicsTool
+    {
+        private static final List<String> HEADER = List.of("topic", "partitions", "replicas", "retention");
+
+        @Option(names = "--json", description = "Prints a JSON object for each topic.")
+        private boolean isJsonWanted;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            final List<TopicInfo> all = await(topics.list());
+            if (isJsonWanted)
+            {
+                final JsonLines lines = new JsonLines(out());
+                all.forEach(topic -> lines.print(json ->
+                {
+                    json.writeStringField("topic", topic.name());
+                    json.writeNumberField("id", topic.id());
+                    json.writeNumberField("partitions", topic.partitions());
+                    json.writeNumberField("replicas", topic.options().replicas());
+                }));
+            }
+            else if (all.isEmpty())
+            {
+                out().println("there are no topics");
+            }
+            else
+            {
+                printTable(Stream.concat(Stream.of(HEADER), all.stream().map(ListAll::rowOf)).toList());
+            }
+            return Exit.OK;
+        }
+
+        private static List<String> rowOf(final TopicInfo topic)
+        {
+            final StringJoiner retention = new StringJoiner(", ").setEmptyValue("unlimited");
+            topic.options().retentionBytes().ifPresent(bytes -> retention.add(StatusWords.bytes(bytes)));
+            topic.options().retentionAge().ifPresent(age -> retention.add(StatusWords.duration(age.toSeconds())));
+            return List.of(topic.name(), Integer.toString(topic.partitions()),
+                Integer.toString(topic.options().replicas()), retention.toString());
+        }
+    }
+
+    @Command(name = "drop", description = "Deletes a topic with all its records and consumer groups.")
+    static final class Drop extends TopicsTool
+    {
+        @Parameters(paramLabel = "TOPIC", description = TOPIC)
+        private String name;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            await(topics.drop(name));
+            out().println("dropped the topic " + name);
+            return Exit.OK;
+        }
+    }
+}
