@@ -36,7 +36,7 @@ public final class MemberControl
         orders.add(new Order(epoch, order));
     }
 
-    /** Makes the replica campaign without the usual random wait, unless it finds a leader first. */
+    /** Makes a founder campaign as soon as its log is formed, unless another has done so. */
     public void leadFirst()
     {
         leadsFirst = true;

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.Heartbeat;
@@ -81,6 +82,7 @@ final class MembershipManager implements Admissions, Greetings
     private int goneEpoch;
     private long nowNs;
     private MemberControl control;
+    private boolean isLeadingFirst;
 
     MembershipManager(
         final MemberConfig config,
@@ -118,10 +120,7 @@ final class MembershipManager implements Admissions, Greetings
     {
         control = newControl;
         control.durable = begun;
-        if (control.leadsFirst)
-        {
-            replica.campaignSoon();
-        }
+        isLeadingFirst = control.leadsFirst;
     }
 
     /** Who the members are; null if that has not changed since the cluster was formed. */
@@ -138,6 +137,15 @@ final class MembershipManager implements Admissions, Greetings
 
     void work(final long now)
     {
+        if (isLeadingFirst && nowNs != 0)
+        {
+            // In the second step, when the replica knows the time. An election would first wait for two heartbeats.
+            isLeadingFirst = false;
+            if (view.promisedBallot() == Ballot.NONE)
+            {
+                replica.campaign();
+            }
+        }
         nowNs = now;
         while (!control.orders.isEmpty())
         {

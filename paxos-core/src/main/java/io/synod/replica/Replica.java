@@ -275,12 +275,6 @@ public final class Replica extends ReplicaPart
         return result;
     }
 
-    /** Leaves out the random wait before the next campaign, unless this member hears of a leader first. */
-    public void campaignSoon()
-    {
-        elector.campaignAtOnce();
-    }
-
     /**
      * Does what is due at a time: sends answers, entries and heartbeats, and starts or ends campaigns. The work of one
      * call is bounded. The wall clock is in nanoseconds since 1970, and may step. Returns 0 if there was nothing to do.

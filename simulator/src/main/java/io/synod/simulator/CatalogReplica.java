@@ -207,7 +207,8 @@ final class CatalogReplica
         if (leadsFirst)
         {
             leadsFirst = false;
-            replica.campaignSoon();
+            work();
+            replica.campaign();
         }
     }
 
