@@ -43,6 +43,8 @@ public final class CatalogAgent
     /** The agent acts only on a catalog of at least this revision, which it asks for when it starts. */
     private long leastRevision;
     private boolean wasLeader;
+    /** Shrinks after a failure, because {@code limits.maxCommandLength} may be small. */
+    private int batchLimit = MAX_UPDATES;
     /** The revision that includes this node's last updates. */
     private long updatedRevision;
     private long seenRevision = -1;
@@ -191,7 +193,7 @@ public final class CatalogAgent
         pending.removeIf(id -> !look(catalog, id, updates, nowNs));
         if (maySend && !updates.isEmpty())
         {
-            submit(updates.subList(0, Math.min(updates.size(), MAX_UPDATES)));
+            submit(updates.subList(0, Math.min(updates.size(), batchLimit)));
         }
     }
 
@@ -253,6 +255,7 @@ public final class CatalogAgent
         final boolean wasAsking = isAsking;
         request = null;
         isAsking = false;
+        batchLimit = bytes == null ? Math.max(1, batchLimit / 4) : Math.min(MAX_UPDATES, batchLimit + 8);
         if (bytes == null)
         {
             removals.onFailed();

@@ -272,14 +272,24 @@ final class ReplicaState
         final long peers = MemberSet.without(group.voters(), config.memberId());
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            final boolean isBetter = best == MemberSet.NOBODY || rank(peer) < rank(best) ||
-                rank(peer) == rank(best) && view.acceptedThroughOf(peer) > view.acceptedThroughOf(best);
-            if (view.isHeard(peer) && isBetter)
+            if (view.isHeard(peer) && (best == MemberSet.NOBODY || isBetter(peer, best)))
             {
                 best = peer;
             }
         }
         return best != MemberSet.NOBODY && replica.handOver(best) >= 0;
+    }
+
+    /** Among equal peers each named log has its own choice, so that a node that stops spreads its logs. */
+    private boolean isBetter(final int peer, final int other)
+    {
+        if (rank(peer) != rank(other))
+        {
+            return rank(peer) < rank(other);
+        }
+        final long lead = view.acceptedThroughOf(peer) - view.acceptedThroughOf(other);
+        final long hash = config.identity().groupId() * 0x9E3779B97F4A7C15L;
+        return lead == 0 ? Long.rotateLeft(hash, 7 * peer) > Long.rotateLeft(hash, 7 * other) : lead > 0;
     }
 
     private int rank(final int peer)

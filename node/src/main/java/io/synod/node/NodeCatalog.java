@@ -73,7 +73,10 @@ final class NodeCatalog implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            host.stopNode(ex);
+            if (!isClosed)
+            {
+                host.stopNode(ex);
+            }
         }
     }
 
