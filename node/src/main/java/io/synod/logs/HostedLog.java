@@ -141,7 +141,10 @@ public final class HostedLog
     {
         if (fault.compareAndSet(null, error))
         {
-            if (!isRemoved())
+            // A new node that finds a catalog in place of founding one joins it next.
+            final boolean isLate = plan.id() == LogPlan.CATALOG && !plan.isJoining() && duty != null &&
+                !takesPart() && error instanceof ConfigException;
+            if (!isRemoved() && !isLate)
             {
                 context.reports().accept(new IllegalStateException("this member's replica of log " + plan.name() +
                     " has stopped until the member restarts: " + error.getMessage(), error));

@@ -21,7 +21,9 @@ public enum Scenario
     /** Slow, distant links under overload: {@link WideAreaRun}. */
     WIDE_AREA(31, 0),
     /** All faults, with several logs on each node that sleep when they are idle: {@link ManyLogsRun}. */
-    MANY_LOGS(7, 0);
+    MANY_LOGS(7, 0),
+    /** Named logs are created, dropped and moved under faults: {@link CatalogRun}. */
+    CATALOG(17, 5);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -53,6 +55,7 @@ public enum Scenario
             case MEASURED -> SimRun.runMeasured(measuredOptions(seed), lines);
             case WIDE_AREA -> WideAreaRun.run(seed, lines);
             case MANY_LOGS -> ManyLogsRun.run(seed, lines);
+            case CATALOG -> CatalogRun.run(seed, lines);
         };
     }
 

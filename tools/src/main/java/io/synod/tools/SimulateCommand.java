@@ -77,7 +77,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--scenario",
         paramLabel = "NAME",
-        description = "Runs only this scenario: faults, measured, wide-area, many-logs or transactions. " +
+        description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog or transactions. " +
             "Default: faults for a single seed, else all except transactions.")
     private String scenarioName;
 
@@ -113,7 +113,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
-                " must be faults, measured, wide-area, many-logs or transactions"));
+                " must be faults, measured, wide-area, many-logs, catalog or transactions"));
         if (!isSingle)
         {
             return runMany(List.of(scenario));
