@@ -53,6 +53,7 @@ final class SimClientService implements ResponseLinks, Feeds
     private final SimRandom random;
     /** In every fourth run almost every answer of a state machine is long, and cut into parts. */
     private final int maxWholeReply;
+    private final boolean isNamedLog;
     /** Null without a state machine. */
     private SimHost host;
     /** The bytes in the bodies of all requests that clients have sent to this member. */
@@ -63,8 +64,13 @@ final class SimClientService implements ResponseLinks, Feeds
      * {@code wake} makes it do its work soon.
      */
     SimClientService(
-        final int memberId, final SimOptions options, final Application application, final Runnable wake)
+        final int memberId,
+        final SimOptions options,
+        final Application application,
+        final boolean isNamedLog,
+        final Runnable wake)
     {
+        this.isNamedLog = isNamedLog;
         this.memberId = memberId;
         this.application = application;
         random = new SimRandom(options.seed(), "host" + memberId);
@@ -104,7 +110,7 @@ final class SimClientService implements ResponseLinks, Feeds
         }
         requests = new RequestAdapter(SimLink.IDENTITY, memberId, service);
         feeds = new FeedTable(
-            entries, options.clients().maxPartLength(), options.timing().heartbeatIntervalNs());
+            entries, options.clients().maxPartLength(), options.timing().heartbeatIntervalNs(), isNamedLog);
         links.forEach(SimLink::onMemberStart);
     }
 
@@ -280,6 +286,12 @@ final class SimClientService implements ResponseLinks, Feeds
     }
 
     @Override
+    public boolean isNamedLog()
+    {
+        return isNamedLog;
+    }
+
+    @Override
     public boolean isFailed(final long connectionId)
     {
         return false;
@@ -297,6 +309,12 @@ final class SimClientService implements ResponseLinks, Feeds
     public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
         feeds.subscribe(connectionId, outboxes.get(connectionId), subscriptionId, fromSequence);
+    }
+
+    @Override
+    public void credit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        feeds.credit(connectionId, subscriptionId, byteLimit);
     }
 
     @Override

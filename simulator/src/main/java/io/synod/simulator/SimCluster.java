@@ -68,7 +68,8 @@ final class SimCluster
         for (int i = 0; i < options.memberCount(); i++)
         {
             final int memberId = i;
-            services.add(new SimClientService(i, options, application, () -> members.get(memberId).pollClients()));
+            services.add(new SimClientService(
+                i, options, application, logId != 0, () -> members.get(memberId).pollClients()));
             services.get(i).formation(1);
             members.add(born(SimBirth.first(i, options.membership())));
         }

@@ -196,6 +196,8 @@ final class SimLink extends SimPart
             final long acceptedBefore = adapter.count(FrameError.NONE);
             if (frame == null || !adapter.onFrame(frame.bytes(), 0, frame.bytes().capacity()))
             {
+                Violation.check(frame == null || !member.isNamedLog(), "isolation",
+                    "a named log leaves a frame in the stream that it shares with other logs", connectionId);
                 return;
             }
             requests.remove();

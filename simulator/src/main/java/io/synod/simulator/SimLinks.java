@@ -20,7 +20,11 @@ final class SimLinks implements MemberLinks
     /** A few commands. Three of four clients send each alone: members have more undecided slots to differ in then. */
     private static final int BATCH_LENGTH = 128;
 
+    /** A few parts, so that credit runs out often. */
+    private static final int CREDIT_WINDOW = 1024;
+
     private final long connectionId;
+    private final boolean isNamedLog;
     private final int[] memberIds;
     private final List<SimLink> links = new ArrayList<>();
     private final List<RequestOutbox> outboxes = new ArrayList<>();
@@ -34,6 +38,7 @@ final class SimLinks implements MemberLinks
         final long connectionId)
     {
         this.connectionId = connectionId;
+        isNamedLog = members.get(0).clientSide.isNamedLog();
         memberIds = new int[members.size()];
         for (int i = 0; i < memberIds.length; i++)
         {
@@ -50,6 +55,18 @@ final class SimLinks implements MemberLinks
     public int[] memberIds()
     {
         return memberIds;
+    }
+
+    @Override
+    public boolean isNamedLog()
+    {
+        return isNamedLog;
+    }
+
+    @Override
+    public int creditWindow()
+    {
+        return isNamedLog ? CREDIT_WINDOW : 0;
     }
 
     @Override
