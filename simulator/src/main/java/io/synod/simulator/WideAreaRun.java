@@ -219,6 +219,10 @@ public final class WideAreaRun
     private void pass(final long durationNs)
     {
         cluster.runUntil(cluster.events.nowNs() + durationNs);
-        lagged |= cluster.setOf(member -> member.replica().view().hasHole());
+        // A member that fetches from a faster peer can close its hole before the leader's new stream shows it.
+        final long windowStart = cluster.leader().map(leader -> leader.replica().decidedThrough()).orElse(0L) -
+            options.limits().windowSlots();
+        lagged |= cluster.setOf(
+            member -> member.replica().view().hasHole() || member.replica().decidedThrough() <= windowStart);
     }
 }

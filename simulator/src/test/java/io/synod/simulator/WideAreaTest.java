@@ -33,7 +33,8 @@ final class WideAreaTest
     @Test
     void seedsThatOnceFailedDoNotFailAgain()
     {
-        final LongStream seeds = LongStream.of(1934, 2015, 1_798_287_697_247_284L, 1_798_288_660_595_069L);
+        final LongStream seeds = LongStream.of(
+            1934, 2015, 1_798_287_697_247_284L, 1_798_288_660_595_069L, 1_798_293_151_730_268L);
 
         assertEquals(List.of(), failures(seeds, WideAreaRun::run));
     }
