@@ -78,6 +78,21 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final Path file, final Path directory, final JournalConfig config, final long throughSequence)
         throws IOException
     {
+        return restore(file, directory, config, throughSequence, () -> {});
+    }
+
+    /** Writes further files into a directory that is being restored. */
+    @FunctionalInterface
+    public interface Rest
+    {
+        void write() throws IOException;
+    }
+
+    /** As above. The directory counts as complete only when the rest is written too. */
+    public static BackupSummary restore(
+        final Path file, final Path directory, final JournalConfig config, final long throughSequence, final Rest rest)
+        throws IOException
+    {
         refuseUsed(directory);
         final BackupSummary backup = BackupReader.verify(file);
         checkThrough(backup, throughSequence);
@@ -97,6 +112,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
             BackupReader.read(file, restore);
             nextSlot = restore.log.nextSlot();
         }
+        rest.write();
         new RestoreMark(originOf(backup, throughSequence), backup.epoch(), nextSlot).finish(directory);
         return backup;
     }

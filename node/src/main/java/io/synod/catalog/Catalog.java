@@ -29,6 +29,9 @@ public final class Catalog
     public static final String NAME = "(catalog)";
 
     private static final LogOptions OPTIONS = LogOptions.defaults().withSnapshotInterval(4 << 20);
+    /** Restored state machines may remember the ids of logs that are not in the backup, so new ids skip ahead. */
+    private static final int IDS_SKIPPED = 1_000_000;
+
     private static final int FORMAT = 1;
     private static final int MAX_FAILURES = 256;
 
@@ -196,9 +199,23 @@ public final class Catalog
         {
             note(entries.get(apply.id()), apply);
         }
+        else if (update instanceof Update.Restored restored)
+        {
+            restore(restored);
+        }
         else if (update instanceof Update.Fail fail && fail.id() != ID && entries.containsKey(fail.id()))
         {
             fail(entries.get(fail.id()), fail.cause());
+        }
+    }
+
+    private void restore(final Update.Restored log)
+    {
+        if (log.id() > ID && !entries.containsKey(log.id()) && !ids.containsKey(log.name()) && !isDropped(log.id()))
+        {
+            put(new CatalogEntry(log.id(), log.name(), log.options(), log.id(), revision, log.placement(),
+                new Roll(1, log.placement().voters(), MemberSet.EMPTY), MemberSet.EMPTY, MemberSet.EMPTY));
+            nextId = (int)Math.min(Integer.MAX_VALUE, Math.max(nextId, (long)log.id() + IDS_SKIPPED));
         }
     }
 

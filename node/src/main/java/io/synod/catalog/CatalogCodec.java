@@ -33,6 +33,7 @@ final class CatalogCodec
     private static final int APPLY = 3;
     private static final int FAIL = 4;
     private static final int DRAIN = 5;
+    private static final int RESTORED = 16;
 
     @FunctionalInterface
     interface Writer<T>
@@ -196,6 +197,14 @@ final class CatalogCodec
             out.writeBoolean(apply.isAbsent());
             out.writeBoolean(apply.isApplying());
         }
+        else if (update instanceof Update.Restored restored)
+        {
+            out.writeByte(RESTORED);
+            out.writeInt(restored.id());
+            out.writeUTF(restored.name());
+            out.writeUTF(restored.options().toString());
+            writePlacement(out, restored.placement());
+        }
         else if (update instanceof Update.Fail fail)
         {
             out.writeByte(FAIL);
@@ -218,6 +227,8 @@ final class CatalogCodec
             case PLACE -> new Update.Place(in.readInt(), in.readLong(), readPlacement(in));
             case REPORT -> new Update.Report(in.readInt(), readRoll(in));
             case APPLY -> new Update.Apply(in.readInt(), readNode(in), in.readBoolean(), in.readBoolean());
+            case RESTORED ->
+                new Update.Restored(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), readPlacement(in));
             case FAIL -> new Update.Fail(in.readInt(), in.readUTF());
             case DRAIN -> new Update.Drain(readNode(in), in.readBoolean(), in.readLong());
             default -> throw new IOException("unknown update");

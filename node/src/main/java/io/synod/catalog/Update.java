@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.catalog;
 
+import io.synod.LogOptions;
+
 /** What a node tells the catalog. An update that is repeated or out of date does no harm. */
 sealed interface Update
 {
@@ -16,6 +18,11 @@ sealed interface Update
 
     /** A node reports whether it lacks a replica, and if so, whether an empty one waits to be admitted. */
     record Apply(int id, int node, boolean isAbsent, boolean isApplying) implements Update
+    {
+    }
+
+    /** A restore has written the replicas of a log. Only the catalog of a restored cluster starts with these. */
+    record Restored(int id, String name, LogOptions options, Placement placement) implements Update
     {
     }
 

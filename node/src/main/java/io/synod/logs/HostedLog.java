@@ -15,6 +15,7 @@ import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.backup.RestoreMark;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.hosting.ApplierMailbox;
@@ -52,6 +53,7 @@ public final class HostedLog
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<String, Long> lags = new ConcurrentHashMap<>();
+    private volatile boolean isRestored;
     private volatile MappedJournal journal;
     private volatile Member member;
     private volatile MemberDuty duty;
@@ -73,6 +75,7 @@ public final class HostedLog
     void open(final MemberConfig config, final ReplicatedStateMachine machine)
     {
         final NanoClock clock = SystemNanoClock.INSTANCE;
+        isRestored = RestoreMark.read(config.directory()).origin() != 0;
         journal = Member.openJournal(config);
         journal.shareForces(threads.writeAhead, replica::wake);
         journal.syncer().onNeeded(syncer::wake);
@@ -237,10 +240,13 @@ public final class HostedLog
         return duty != null && duty.takesPart();
     }
 
-    /** Whether the replica is opening its files or replaying its journal, and not waiting for other members. */
+    /**
+     * Whether the replica is opening its files or replaying its journal, and not waiting for other members. A restored
+     * replica that waits counts too, because it must not be taken for an empty one.
+     */
     public boolean isRecovering()
     {
-        return duty == null || (!duty.isFirstStart() && !duty.takesPart());
+        return duty == null || ((isRestored || !duty.isFirstStart()) && !duty.takesPart());
     }
 
     /** As {@link io.synod.member.MemberControl#change}. */

@@ -25,7 +25,7 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClientIdentity;
 
 /** Derives the configuration of a named log's replica from that of log 0. */
-final class NamedConfig
+public final class NamedConfig
 {
     private static final long ALL_MEMBERS = -1;
     private static final int SEGMENT_LENGTH = 4 << 20;
@@ -61,7 +61,7 @@ final class NamedConfig
     }
 
     /** Short segments that still hold two of the longest batches. Other sizes grow on demand, up to the node's. */
-    static JournalConfig journal(final JournalConfig node, final Limits limits, final int id)
+    public static JournalConfig journal(final JournalConfig node, final Limits limits, final int id)
     {
         final int needed = Math.max(SEGMENT_LENGTH, BitUtil.findNextPositivePowerOfTwo(3 * limits.maxBatchLength()));
         return new JournalConfig(node.clusterId(), node.memberId(), id, Math.min(node.segmentLength(), needed),

@@ -23,14 +23,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
+import io.synod.LogOptions;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
+import io.synod.backup.Restore;
 import io.synod.client.aeron.BackupClient;
 import io.synod.client.aeron.ClientConnection;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.Options;
+import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.KeyFile;
@@ -43,6 +46,7 @@ import io.synod.transport.keys.Party.Right;
         "Backs up a running cluster's log and latest snapshot to a file.",
         "The backup contains every command that was acknowledged before it started, and is verified as it is " +
             "written. The file is named FILE.new until it is complete and synced to disk.",
+        "With namedLogs=true, FILE is a directory that holds all logs.",
         "If FILE is -, the backup goes to standard output and messages go to standard error. Unless the exit code is " +
             "0, the output is incomplete and 'synod restore' rejects it."
     },
@@ -107,6 +111,15 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     private boolean isReplacing;
 
     @Option(
+        names = "--log",
+        paramLabel = "NAME",
+        description = "Backs up only this named log, or this topic or partitioned store. Can be repeated.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--main-only", description = "Leaves out the named logs, and writes a single file.")
+    private boolean isMainOnly;
+
+    @Option(
         names = "--keep",
         paramLabel = "N",
         description = "Treats FILE as a directory and writes a timestamped backup into it. Afterwards, deletes all " +
@@ -144,28 +157,13 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         refuseMistakes();
         try (StopSignal stop = new StopSignal(); BackupWriter writer = open(folder, target))
         {
-            final List<ClusterAdmin.Answer> answers;
-            final ClientConfig present;
-            try (ClusterAdmin admin = ClusterAdmin.connect(config))
+            final Path partial = folder == null ? Path.of(target + ".partial") : folder.partialSet();
+            final int exitCode = names.isEmpty() ? backUpAll(config, writer, target, partial, stop) :
+                backUpSet(config, null, target, partial, stop);
+            if (exitCode != Exit.OK)
             {
-                answers = ask(admin, stop);
-                present = admin.config();
+                return exitCode;
             }
-            if (answers.isEmpty())
-            {
-                complain(Silence.probe(config).causeOr(
-                    "no member of " + config.members() + " responds; run 'synod doctor' to find the cause"));
-                return Exit.UNREACHABLE;
-            }
-            if (memberId != null && !present.members().contains(memberId))
-            {
-                throw new ConfigException("--from=" + memberId + " must be the id of one of " + present.members());
-            }
-            if (!copy(present, answers, writer, stop))
-            {
-                return Exit.FINDING;
-            }
-            finish(writer);
         }
         catch (final FileAlreadyExistsException existing)
         {
@@ -178,8 +176,93 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         return folder == null ? Exit.OK : removeOld(folder, target);
     }
 
+    private int backUpAll(
+        final ClientConfig config,
+        final BackupWriter writer,
+        final Path target,
+        final Path partial,
+        final StopSignal stop) throws IOException, InterruptedException
+    {
+        final List<ClusterAdmin.Answer> answers;
+        final ClientConfig present;
+        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        {
+            answers = ask(admin, stop);
+            present = admin.config();
+        }
+        if (answers.isEmpty())
+        {
+            return complain(Silence.probe(config).causeOr(
+                "no member of " + config.members() + " responds; run 'synod doctor' to find the cause"),
+                Exit.UNREACHABLE);
+        }
+        if (memberId != null && !present.members().contains(memberId))
+        {
+            throw new ConfigException("--from=" + memberId + " must be the id of one of " + present.members());
+        }
+        // The number of logs in a status may be out of date, so only the option counts.
+        if (!isMainOnly && answers.stream().anyMatch(answer -> answer.status().namedLogs != null))
+        {
+            if (isPiped())
+            {
+                throw new ConfigException("named logs cannot go to standard output: name a FILE, or add --main-only");
+            }
+            return backUpSet(present, answers, target, partial, stop);
+        }
+        if (!copy(present, answers, writer, stop))
+        {
+            return Exit.FINDING;
+        }
+        finish(writer);
+        return Exit.OK;
+    }
+
+    /**
+     * Writes a directory. The writer of the single file stays empty, and its lock keeps a second backup away.
+     *
+     * @param answers the statuses of log 0; null to leave that log out.
+     */
+    private int backUpSet(
+        final ClientConfig config,
+        final List<ClusterAdmin.Answer> answers,
+        final Path target,
+        final Path partial,
+        final StopSignal stop) throws IOException, InterruptedException
+    {
+        final long writtenMs = System.currentTimeMillis();
+        try (SynodClient client = SynodClient.connect(config);
+            PartialSet set = new PartialSet(target, partial, isReplacing))
+        {
+            final NamedLogsBackup named = new NamedLogsBackup(client.logs(), rate, timeoutNs, stop::isAsked);
+            final List<BackupSet.Log> logs = new ArrayList<>(named.copy(names, set.directory()));
+            long length = named.length();
+            if (answers != null)
+            {
+                try (BackupWriter main = BackupWriter.create(BackupSet.fileOf(set.directory(), 0), false))
+                {
+                    if (!copy(config, answers, main, stop))
+                    {
+                        return Exit.FINDING;
+                    }
+                    final BackupSummary summary = main.finish();
+                    logs.add(0, new BackupSet.Log(0, Restore.ALL, summary.digest(), "(main)", LogOptions.defaults()));
+                    length += summary.length();
+                }
+            }
+            final BackupSet whole = new BackupSet(writtenMs, logs);
+            set.finish(whole);
+            out().println(target + ": " + whole.describe(length));
+            out().flush();
+            return Exit.OK;
+        }
+    }
+
     private void refuseMistakes()
     {
+        if (!names.isEmpty() && (isPiped() || isMainOnly || memberId != null))
+        {
+            throw new ConfigException("--log cannot be combined with --main-only, --from or standard output");
+        }
         if (kept != null && kept < 1)
         {
             throw new ConfigException("--keep=" + kept + " must be at least 1");
@@ -188,7 +271,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         {
             throw new ConfigException("with --keep, " + file + " must be a directory that exists");
         }
-        if (kept == null && Files.isDirectory(file))
+        if (kept == null && Files.isDirectory(file) && !BackupSet.isOne(file))
         {
             throw new ConfigException(file + " is a directory: name a file in it, or add --keep");
         }

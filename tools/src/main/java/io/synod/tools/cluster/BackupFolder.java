@@ -44,6 +44,12 @@ record BackupFolder(Path directory, String clusterName, int kept)
         return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);
     }
 
+    /** The directory of a set until it is complete. */
+    Path partialSet()
+    {
+        return directory.resolve(prefix() + "backup.partial");
+    }
+
     /**
      * Deletes the oldest backups of this cluster. The newest stays, even if the clock was set back and it seems the
      * oldest.
@@ -60,7 +66,7 @@ record BackupFolder(Path directory, String clusterName, int kept)
         }
         for (final Path file : old)
         {
-            Files.deleteIfExists(file);
+            BackupSet.deleteAny(file);
         }
     }
 }

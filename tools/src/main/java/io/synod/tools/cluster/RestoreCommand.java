@@ -6,7 +6,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
@@ -63,14 +62,18 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     @Override
     public Integer call()
     {
-        if (!Files.isRegularFile(file))
+        if (!Files.isRegularFile(file) && !BackupSet.isOne(file))
         {
             throw new ConfigException("there is no file " + file + ": specify a file written by 'synod backup'");
         }
         final PrintWriter out = out();
         try
         {
-            if (isOnlyChecked)
+            if (BackupSet.isOne(file))
+            {
+                restoreSet(out);
+            }
+            else if (isOnlyChecked)
             {
                 out.println(file + " is sound: " + BackupWords.describe(BackupReader.verify(file)));
             }
@@ -91,10 +94,32 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         }
     }
 
+    private NodeConfig config()
+    {
+        return ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
+    }
+
+    private void restoreSet(final PrintWriter out) throws IOException
+    {
+        if (isOnlyChecked)
+        {
+            out.println(file + " is sound: " + BackupSet.read(file).verify(file));
+            return;
+        }
+        if (through != Restore.ALL)
+        {
+            throw new ConfigException("--through is only for the backup of a single log, such as " +
+                BackupSet.fileOf(file, 0));
+        }
+        final NodeConfig config = config();
+        out.println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
+            StatusWords.number(SetRestore.restore(file, config)) + " of the named logs");
+        out.println("Restore every member with the same --members, and then start them with namedLogs=true.");
+    }
+
     private void restore(final PrintWriter out) throws IOException
     {
-        final Properties properties = settings.read(Map.of());
-        final NodeConfig config = ServerOptions.ofMember(properties, values -> values).member().config();
+        final NodeConfig config = config();
         final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
         out.println(config.dataDirectory() + " has all commands up to " +
             StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.synod.LogOptions;
+import io.synod.protocol.MemberSet;
+
+/**
+ * The catalog of a restored cluster. The old catalog names the old members, so it is not backed up. Each new member
+ * derives the same places from the list of restored logs instead, and the same commands for its catalog.
+ */
+public final class RestoredCatalog
+{
+    private final int[] members;
+    private final List<byte[]> commands = new ArrayList<>();
+
+    /** Takes the {@link MemberSet} of the new cluster. */
+    public RestoredCatalog(final long members)
+    {
+        this.members = IntStream.range(0, Long.SIZE).filter(id -> MemberSet.contains(members, id)).toArray();
+    }
+
+    /** Places the next log, and returns the {@link MemberSet} of its replicas. */
+    public long add(final int id, final String name, final LogOptions options)
+    {
+        long voters = MemberSet.EMPTY;
+        for (int i = 0; i < Math.min(options.replicas(), members.length); i++)
+        {
+            voters = MemberSet.with(voters, members[(commands.size() + i) % members.length]);
+        }
+        final Placement placement = new Placement(voters, MemberSet.EMPTY, members[commands.size() % members.length]);
+        commands.add(CatalogCodec.encode(
+            new Request.Updates(List.of(new Update.Restored(id, LogNames.check(name), options, placement)))));
+        return voters;
+    }
+
+    /** The commands that the catalog's log starts with. */
+    public List<byte[]> commands()
+    {
+        return List.copyOf(commands);
+    }
+}

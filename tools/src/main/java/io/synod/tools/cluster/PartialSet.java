@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+import io.synod.journal.DiskStorage;
+
+/** The directory of a {@link BackupSet} while it is written. It gets its name only when it is complete and synced. */
+final class PartialSet implements AutoCloseable
+{
+    private final Path target;
+    private final Path directory;
+    private final boolean isReplacing;
+
+    /** Deletes what a killed backup has left. The caller keeps other backups with this directory away. */
+    PartialSet(final Path target, final Path directory, final boolean isReplacing) throws IOException
+    {
+        this.target = target;
+        this.directory = directory;
+        this.isReplacing = isReplacing;
+        if (Files.exists(directory))
+        {
+            BackupSet.delete(directory);
+        }
+        DiskStorage.makeDirectory(directory);
+    }
+
+    Path directory()
+    {
+        return directory;
+    }
+
+    void finish(final BackupSet set) throws IOException
+    {
+        set.write(directory);
+        final Path former = target.resolveSibling(target.getFileName() + ".old");
+        final boolean hasFormer = isReplacing && Files.exists(target);
+        if (hasFormer)
+        {
+            // A directory cannot be replaced in one step. After a crash in between, both are there under other names.
+            Files.move(target, former);
+        }
+        Files.move(directory, target);
+        try (FileChannel parent = FileChannel.open(target.toAbsolutePath().getParent(), StandardOpenOption.READ))
+        {
+            parent.force(true);
+        }
+        if (hasFormer)
+        {
+            BackupSet.deleteAny(former);
+        }
+    }
+
+    @Override
+    public void close() throws IOException
+    {
+        if (Files.exists(directory))
+        {
+            BackupSet.delete(directory);
+        }
+    }
+}

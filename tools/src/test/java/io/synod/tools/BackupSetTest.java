@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
+import io.synod.testing.LocalCluster;
+import io.synod.tools.Processes.Run;
+import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.Transaction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Backs up a cluster with named logs under load, and restores it onto other members. */
+@Tag("once")
+@Tag("slow")
+final class BackupSetTest
+{
+    private static final int ACCOUNTS = 8;
+    private static final long OPENING_BALANCE = 1000;
+
+    private final List<AutoCloseable> open = new ArrayList<>();
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close()
+    {
+        Collections.reverse(open);
+        CloseHelper.closeAll(open);
+    }
+
+    private <T extends AutoCloseable> T keep(final T resource)
+    {
+        open.add(resource);
+        return resource;
+    }
+
+    private static String synod(final int exitCode, final String words)
+    {
+        final Run run = Processes.synod(words.split(" "));
+        assertEquals(exitCode, run.exitCode(), run.out() + run.err());
+        return run.out() + run.err();
+    }
+
+    private static void assertHolds(final String text, final String part)
+    {
+        assertTrue(text.contains(part), text);
+    }
+
+    private static long balance(final Transaction tx, final int account)
+    {
+        return tx.get("a" + account).map(found -> Long.parseLong(found.text())).orElse(OPENING_BALANCE);
+    }
+
+    private static void transfer(final PartitionedStore bank, final int round)
+    {
+        final int from = round % ACCOUNTS;
+        final int to = (round + 3) % ACCOUNTS;
+        bank.transact(tx ->
+        {
+            tx.put("a" + from, Long.toString(balance(tx, from) - round));
+            tx.put("a" + to, Long.toString(balance(tx, to) + round));
+            return null;
+        });
+    }
+
+    private SynodClient restore(final Path backup, final String name, final int size)
+    {
+        final String members = String.join(",", Processes.addresses(size));
+        for (int id = 0; id < size; id++)
+        {
+            assertHolds(synod(0, "restore " + backup + " --id " + id + " --dir " + directory.resolve(name + id) +
+                " --members " + members + " --set segmentLength=4m"), "namedLogs=true");
+        }
+        for (int id = 0; id < size; id++)
+        {
+            keep(SynodNode.builder(id, members, directory.resolve(name + id)).namedLogs().start());
+        }
+        return keep(SynodClient.builder(members).connect());
+    }
+
+    @Test
+    void aRestoredClusterHasAllLogsAndTheBankHasItsTotal() throws IOException, InterruptedException
+    {
+        final LocalCluster old = keep(LocalCluster.builder(3).namedLogs().start());
+        final SynodClient client = old.newClient();
+        final Path all = directory.resolve("all.synod");
+        final Path one = directory.resolve("one.synod");
+        final String backUp = "backup --timeout 100s --members " + old.members() + " ";
+        client.append(new byte[]{ 1 }).join();
+        client.logs().create("empty", LogOptions.defaults()).join();
+        client.logs().create("orders", LogOptions.defaults().withReplicas(1)).join();
+        client.log("orders").append(new byte[]{ 2 }).join();
+        backUpUnderLoad(PartitionedStore.create(client.logs(), "bank", LogOptions.defaults(), "a3", "a6").join()
+            .withTimeout(Duration.ofSeconds(100)), () -> assertHolds(synod(0, backUp + all), "main log and 5 named"));
+
+        assertHolds(synod(2, backUp + all), "already exists");
+        assertHolds(synod(1, backUp + one + " --log order"), "there is no log or topic 'order'");
+        synod(0, backUp + one + " --log empty");
+        assertHolds(synod(0, backUp + one + " --log orders --replace"), ": 1 named log of");
+        assertEquals(List.of(all, one), list(directory));
+        old.close();
+
+        final SynodClient restored = restore(all, "all", 4);
+        final PartitionedStore bank =
+            PartitionedStore.open(restored.logs(), "bank").join().withTimeout(Duration.ofSeconds(100));
+        IntStream.range(0, ACCOUNTS).forEach(round -> transfer(bank, round));
+        final long total = bank.transact(tx -> IntStream.range(0, ACCOUNTS).mapToLong(i -> balance(tx, i)).sum());
+        assertEquals(ACCOUNTS * OPENING_BALANCE, total);
+        assertEquals(2, restored.append(new byte[1]).join());
+        assertEquals(2, restored.log("orders").append(new byte[1]).join());
+        assertEquals(1, restored.log("empty").append(new byte[1]).join());
+        assertTrue(restored.logs().create("new", LogOptions.defaults()).join().id() > 1_000_000);
+
+        final SynodClient single = restore(one, "one", 1);
+        assertEquals(List.of("orders"), single.logs().list("").join().stream().map(LogInfo::name).toList());
+        assertEquals(2, single.log("orders").append(new byte[1]).join());
+        assertEquals(1, single.append(new byte[1]).join());
+        aSetWithAForeignFileIsRejected(all);
+    }
+
+    private static void backUpUnderLoad(final PartitionedStore bank, final Runnable backup)
+    {
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final AtomicInteger rounds = new AtomicInteger();
+        final CompletableFuture<?>[] clients = Stream.generate(() -> CompletableFuture.runAsync(() ->
+        {
+            while (!isOver.get())
+            {
+                transfer(bank, rounds.incrementAndGet());
+            }
+        }, task -> new Thread(task).start())).limit(3).toArray(CompletableFuture<?>[]::new);
+        try
+        {
+            Processes.await("money moves", () -> rounds.get() > 20);
+            backup.run();
+        }
+        finally
+        {
+            isOver.set(true);
+            CompletableFuture.allOf(clients).join();
+        }
+    }
+
+    private void aSetWithAForeignFileIsRejected(final Path set) throws IOException
+    {
+        assertHolds(synod(0, "restore --check " + set), "is sound");
+        Files.copy(set.resolve("2.synod"), set.resolve("3.synod"), StandardCopyOption.REPLACE_EXISTING);
+        final Path refused = directory.resolve("refused");
+
+        assertHolds(synod(1, "restore " + set + " --id 0 --members 0=127.0.0.1:20110 --dir " + refused),
+            "3.synod belongs to another backup");
+        assertFalse(Files.exists(refused));
+    }
+
+    private static List<Path> list(final Path parent) throws IOException
+    {
+        try (Stream<Path> files = Files.list(parent))
+        {
+            return files.sorted().toList();
+        }
+    }
+}
