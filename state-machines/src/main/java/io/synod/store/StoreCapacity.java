@@ -4,18 +4,27 @@ package io.synod.store;
 /** How much memory a store takes, and how much it may take: {@link Store#capacity()}. */
 public final class StoreCapacity
 {
+    /** A restore jumps at least this far. */
+    private static final long LEAST_RESTORED_REVISION = 1L << 32;
+
     private final StoreStatus status;
     private final long heapBytes;
     private final long heapLimit;
     private final int longestValue;
+    private final long restoredAt;
 
     private StoreCapacity(
-        final StoreStatus status, final long heapBytes, final long heapLimit, final int longestValue)
+        final StoreStatus status,
+        final long heapBytes,
+        final long heapLimit,
+        final int longestValue,
+        final long restoredAt)
     {
         this.status = status;
         this.heapBytes = heapBytes;
         this.heapLimit = heapLimit;
         this.longestValue = longestValue;
+        this.restoredAt = restoredAt;
     }
 
     /** What the store holds, as of the same moment. */
@@ -45,6 +54,15 @@ public final class StoreCapacity
         return longestValue;
     }
 
+    /**
+     * The revision that the last restore from a backup jumped to, or 0 if the cluster was never restored. Changes with
+     * lower revisions may have been lost. A member of an earlier release yields an upper bound.
+     */
+    public long restoredAt()
+    {
+        return restoredAt;
+    }
+
     /** Whether puts are refused. They are accepted again once enough has been deleted. */
     public boolean isFull()
     {
@@ -55,7 +73,9 @@ public final class StoreCapacity
     static StoreCapacity read(final long revision, final MessageReader in)
     {
         final StoreStatus status = StoreStatus.read(revision, in);
-        return in.isAtEnd() ? new StoreCapacity(status, 0, Long.MAX_VALUE, 0) :
-            new StoreCapacity(status, in.readLong(), in.readLong(), in.isAtEnd() ? 0 : in.readInt());
+        final long bound = status.revision() < LEAST_RESTORED_REVISION ? 0 : status.oldestRevision();
+        return in.isAtEnd() ? new StoreCapacity(status, 0, Long.MAX_VALUE, 0, bound) : new StoreCapacity(
+            status, in.readLong(), in.readLong(), in.isAtEnd() ? 0 : in.readInt(),
+            in.isAtEnd() ? bound : in.readLong());
     }
 }

@@ -409,6 +409,7 @@ public final class StoreMachine implements ReplicatedStateMachine
                 answer.writeLong(limit.share().used());
                 answer.writeLong(limit.share().limit());
                 answer.writeInt(keyspace.longestValue());
+                answer.writeLong(keyspace.restoredAt());
             }
             case Request.VALUE -> reader.value(in.readBytes(), in.readLong(), in.readLong(), in.readInt(), answer);
             default -> throw unknown("query", kind);

@@ -93,6 +93,12 @@ public final class Keyspace
         return changes.revision(told);
     }
 
+    /** The revision that the last restore from a backup jumped to; 0 if there was none. */
+    public long restoredAt()
+    {
+        return firstRevision == FIRST_REVISION ? 0 : firstRevision;
+    }
+
     /** Above all numbers of leases that were granted before the cluster was restored from a backup. */
     public long leaseBase()
     {
