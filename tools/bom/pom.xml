@@ -72,6 +72,11 @@
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-xa</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-micrometer</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -31,6 +31,7 @@ import io.synod.tools.cluster.SubscriptionsCommand;
 import io.synod.tools.cluster.TailCommand;
 import io.synod.tools.cluster.TopCommand;
 import io.synod.tools.cluster.TopicCommand;
+import io.synod.tools.cluster.XaCommand;
 import io.synod.tools.demo.DemoCommand;
 
 /** The {@code synod} command. Each tool is a subcommand with a class of its own. */
@@ -45,7 +46,7 @@ public final class SynodCommand extends CommandGroup
 {
     private static final List<String> NAMES = List.of(
         "demo", "node", "append", "tail", "log", "topic", "group", "status", "doctor", "top", "subscriptions",
-        "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "simulate", "etcd", "zookeeper",
+        "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "xa", "simulate", "etcd", "zookeeper",
         "bench", "warm-up", "help");
 
     /** Ends the process with the exit code of the subcommand. */
@@ -156,6 +157,7 @@ public final class SynodCommand extends CommandGroup
             case "snapshot" -> new SnapshotCommand();
             case "keys" -> new KeysCommand();
             case "member" -> new MemberCommand();
+            case "xa" -> new XaCommand();
             case "simulate" -> new SimulateCommand();
             case "etcd" -> ElsewhereCommand.of(
                 "Serves etcd clients, from a member or as a client of the members.",

@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.io.PrintWriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTransientConnectionException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import javax.sql.DataSource;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAResource;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+
+/** A bounded pool whose connections join the calling thread's transaction: one physical connection for each. */
+final class ConnectionPool implements DataSource
+{
+    private static final int DEFAULT_WAIT_SECONDS = 30;
+
+    private final String name;
+    private final XADataSource source;
+    private final int size;
+    private final TransactionManager manager;
+    private final Function<PooledConnection, XAResource> resourceOf;
+    private final Semaphore permits;
+    private final Map<Transaction, Loan> loans = new ConcurrentHashMap<>();
+    /** Guarded by itself, as the next one. */
+    private final Deque<PooledConnection> idle = new ArrayDeque<>();
+    private boolean isClosed;
+    private volatile int waitSeconds = DEFAULT_WAIT_SECONDS;
+
+    /** A connection that belongs to a transaction until that completes. */
+    private final class Loan implements Synchronization
+    {
+        private final Transaction transaction;
+        private final PooledConnection pooled;
+        private final List<ConnectionHandle> handles = new ArrayList<>();
+        private boolean isOver;
+
+        Loan(final Transaction transaction, final PooledConnection pooled)
+        {
+            this.transaction = transaction;
+            this.pooled = pooled;
+        }
+
+        synchronized Connection newHandle() throws SQLException
+        {
+            if (isOver)
+            {
+                throw new SQLException("the transaction has ended, probably by its timeout", "25000");
+            }
+            final ConnectionHandle handle = new ConnectionHandle(pooled, () ->
+            {
+            });
+            handles.removeIf(ConnectionHandle::isClosed);
+            handles.add(handle);
+            return handle.proxy();
+        }
+
+        @Override
+        public void beforeCompletion()
+        {
+        }
+
+        @Override
+        public synchronized void afterCompletion(final int status)
+        {
+            if (!isOver)
+            {
+                isOver = true;
+                loans.remove(transaction);
+                handles.forEach(ConnectionHandle::close);
+                giveBack(pooled);
+            }
+        }
+    }
+
+    ConnectionPool(
+        final String name,
+        final XADataSource source,
+        final int size,
+        final TransactionManager manager,
+        final Function<PooledConnection, XAResource> resourceOf)
+    {
+        this.name = name;
+        this.source = source;
+        this.size = size;
+        this.manager = manager;
+        this.resourceOf = resourceOf;
+        permits = new Semaphore(size, true);
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException
+    {
+        try
+        {
+            final Transaction transaction = manager.getTransaction();
+            if (transaction == null)
+            {
+                final PooledConnection pooled = take();
+                return new ConnectionHandle(pooled, () -> giveBack(pooled)).proxy();
+            }
+            final Loan loan = loans.get(transaction);
+            return (loan != null ? loan : enlist(transaction)).newHandle();
+        }
+        catch (final RollbackException | SystemException | IllegalStateException ex)
+        {
+            throw new SQLException(name + " cannot join the transaction, which has failed or timed out", "25000", ex);
+        }
+    }
+
+    private Loan enlist(final Transaction transaction) throws SQLException, RollbackException, SystemException
+    {
+        final Loan loan = new Loan(transaction, take());
+        loans.put(transaction, loan);
+        boolean isEnlisted = false;
+        try
+        {
+            // Interposed, because a JPA provider may ask for its first connection while it flushes before the commit.
+            Narayana.registry().registerInterposedSynchronization(loan);
+            isEnlisted = transaction.enlistResource(resourceOf.apply(loan.pooled));
+        }
+        finally
+        {
+            if (!isEnlisted)
+            {
+                loan.pooled.discard();
+                loan.afterCompletion(Status.STATUS_ROLLEDBACK);
+            }
+        }
+        if (!isEnlisted)
+        {
+            throw new SQLTransientConnectionException(
+                name + " cannot start its branch, probably because the connection broke; retry the transaction");
+        }
+        return loan;
+    }
+
+    private PooledConnection take() throws SQLException
+    {
+        acquire();
+        PooledConnection taken = null;
+        try
+        {
+            while (taken == null)
+            {
+                final PooledConnection next = nextIdle();
+                if (next == null || next.isUsable())
+                {
+                    taken = next == null ? PooledConnection.open(source) : next;
+                }
+                else
+                {
+                    next.discard();
+                }
+            }
+            return taken;
+        }
+        finally
+        {
+            if (taken == null)
+            {
+                permits.release();
+            }
+        }
+    }
+
+    private void acquire() throws SQLException
+    {
+        try
+        {
+            if (!permits.tryAcquire(waitSeconds, TimeUnit.SECONDS))
+            {
+                throw new SQLTransientConnectionException("all " + size + " connections to " + name + " have been in " +
+                    "use for " + waitSeconds + " s: close them sooner, or raise SynodXa.Builder.maxConnections");
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted while waiting for a connection to " + name, ex);
+        }
+    }
+
+    private PooledConnection nextIdle() throws SQLException
+    {
+        synchronized (idle)
+        {
+            if (isClosed)
+            {
+                throw new SQLException("SynodXa was closed", "08003");
+            }
+            return idle.pollFirst();
+        }
+    }
+
+    private void giveBack(final PooledConnection pooled)
+    {
+        try
+        {
+            if (pooled.reset())
+            {
+                synchronized (idle)
+                {
+                    if (!isClosed)
+                    {
+                        idle.addFirst(pooled);
+                        return;
+                    }
+                }
+            }
+            pooled.close();
+        }
+        finally
+        {
+            permits.release();
+        }
+    }
+
+    /** Closes the idle connections now, and the others when they come back. */
+    void close()
+    {
+        final List<PooledConnection> all;
+        synchronized (idle)
+        {
+            isClosed = true;
+            all = List.copyOf(idle);
+            idle.clear();
+        }
+        all.forEach(PooledConnection::close);
+    }
+
+    @Override
+    public Connection getConnection(final String user, final String password) throws SQLException
+    {
+        throw new SQLFeatureNotSupportedException("set the user and password in the XADataSource: recovery needs them");
+    }
+
+    @Override
+    public int getLoginTimeout()
+    {
+        return waitSeconds;
+    }
+
+    @Override
+    public void setLoginTimeout(final int seconds)
+    {
+        waitSeconds = seconds > 0 ? seconds : DEFAULT_WAIT_SECONDS;
+    }
+
+    @Override
+    public PrintWriter getLogWriter() throws SQLException
+    {
+        return source.getLogWriter();
+    }
+
+    @Override
+    public void setLogWriter(final PrintWriter out) throws SQLException
+    {
+        source.setLogWriter(out);
+    }
+
+    @Override
+    public java.util.logging.Logger getParentLogger() throws SQLFeatureNotSupportedException
+    {
+        return source.getParentLogger();
+    }
+
+    @Override
+    public <T> T unwrap(final Class<T> type) throws SQLException
+    {
+        if (!isWrapperFor(type))
+        {
+            throw new SQLException("the data source " + name + " is no " + type.getName());
+        }
+        return type.cast(this);
+    }
+
+    @Override
+    public boolean isWrapperFor(final Class<?> type)
+    {
+        return type.isInstance(this);
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.Xid;
+
+import io.synod.branches.BranchRecord;
+import io.synod.branches.BranchRecord.Verdict;
+import io.synod.store.Condition;
+import io.synod.store.Op;
+
+/**
+ * The branches that this process is completing, from just before their prepare until their commit or rollback has been
+ * tried. Recovery leaves these alone.
+ */
+final class Coordinator
+{
+    /** The resource name in the record of a {@link StoreBranch}. It is not valid for a database. */
+    static final String STORE = "(store)";
+
+    final DecisionLog log;
+    final LongAdder commits = new LongAdder();
+    final LongAdder refusals = new LongAdder();
+    final LongAdder recoveredCommits = new LongAdder();
+    final LongAdder recoveredRollbacks = new LongAdder();
+    private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+    private final Consumer<String> onUnfinished;
+    private volatile Owner owner;
+
+    /** One transaction. Narayana makes its calls one at a time, under the transaction's lock. */
+    private static final class Attempt
+    {
+        private final Owner owner;
+        private final Map<String, BranchRecord> open = new LinkedHashMap<>();
+        private final List<String> committed = new ArrayList<>();
+        private final List<Condition> conditions = new ArrayList<>();
+        private final List<Op> ops = new ArrayList<>();
+        private DecisionLog.Result result;
+
+        Attempt(final Owner owner)
+        {
+            this.owner = owner;
+        }
+    }
+
+    /** The listener gets the name of a resource in which a branch was left to recovery. */
+    Coordinator(final DecisionLog log, final Owner owner, final Consumer<String> onUnfinished)
+    {
+        this.log = log;
+        this.owner = owner;
+        this.onUnfinished = onUnfinished;
+    }
+
+    Owner owner()
+    {
+        return owner;
+    }
+
+    void rename(final Owner newOwner)
+    {
+        owner = newOwner;
+    }
+
+    boolean isInFlight(final String id)
+    {
+        return inFlight.contains(id);
+    }
+
+    /**
+     * Adds a branch that is about to be prepared.
+     *
+     * @throws XAException if no decision could be logged for it, in which case it must not be prepared.
+     */
+    Branch join(final Xid xid, final String resource) throws XAException
+    {
+        final Branch branch = Branch.of(xid);
+        final Attempt earlier = branch == null ? null : attempts.get(branch.transaction());
+        final Owner current = earlier == null ? owner : earlier.owner;
+        if (branch == null || !branch.owner().equals(current.name()) || !current.lease().isHeld())
+        {
+            refusals.increment();
+            throw XaErrors.of(XAException.XAER_RMFAIL, DecisionLog.Result.FENCED.cause());
+        }
+        final BranchRecord record = branch.toRecord(resource, Verdict.COMMIT);
+        attempts.computeIfAbsent(branch.transaction(), key -> new Attempt(current)).open
+            .put(branch.id(), STORE.equals(resource) ? record.finishedAt(record.sinceMs()) : record);
+        inFlight.add(branch.id());
+        return branch;
+    }
+
+    /** Adds a branch whose work is done by the store transaction that logs the decision. */
+    Branch join(final Xid xid, final List<Condition> conditions, final List<Op> ops) throws XAException
+    {
+        final Branch branch = join(xid, STORE);
+        final Attempt attempt = attempts.get(branch.transaction());
+        attempt.conditions.addAll(conditions);
+        attempt.ops.addAll(ops);
+        return branch;
+    }
+
+    /** Logs the decision to commit, once. Returns null if the transaction has no open branches. */
+    DecisionLog.Result decide(final long transaction)
+    {
+        final Attempt attempt = attempts.get(transaction);
+        if (attempt != null && attempt.result == null)
+        {
+            attempt.result =
+                log.decide(attempt.owner, List.copyOf(attempt.open.values()), attempt.conditions, attempt.ops);
+            if (attempt.result.outcome() != DecisionLog.Outcome.UNKNOWN)
+            {
+                (attempt.result.outcome() == DecisionLog.Outcome.COMMIT ? commits : refusals).increment();
+            }
+        }
+        return attempt == null ? null : attempt.result;
+    }
+
+    /** Throws, and leaves the branch to recovery, unless the decision to commit it is known to be in the log. */
+    void checkDecided(final Branch branch) throws XAException
+    {
+        final DecisionLog.Result result = attempts.get(branch.transaction()).result;
+        if (result == null || result.outcome() != DecisionLog.Outcome.COMMIT)
+        {
+            abandon(branch);
+            throw XaErrors.of(XAException.XA_HEURHAZ, "the outcome is unknown, and recovery will make it the same in " +
+                "all resources: " + (result == null ? "Narayana has not logged the decision" : result.cause()));
+        }
+    }
+
+    /** Whether no other process can have touched the branch. */
+    boolean isExclusive(final Branch branch)
+    {
+        return attempts.get(branch.transaction()).owner.lease().isHeld();
+    }
+
+    void onCommitted(final Branch branch)
+    {
+        attempts.get(branch.transaction()).committed.add(branch.id());
+        leave(branch);
+    }
+
+    /** The branch may still be prepared. */
+    void abandon(final Branch branch)
+    {
+        onUnfinished.accept(leave(branch).resource());
+    }
+
+    /** The branch has ended, and has no record to delete. */
+    BranchRecord leave(final Branch branch)
+    {
+        final Attempt attempt = attempts.get(branch.transaction());
+        final BranchRecord record = attempt.open.remove(branch.id());
+        if (attempt.open.isEmpty())
+        {
+            attempts.remove(branch.transaction());
+            log.forget(attempt.committed);
+        }
+        inFlight.remove(branch.id());
+        return record;
+    }
+}

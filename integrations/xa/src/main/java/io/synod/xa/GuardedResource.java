@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.lang.System.Logger.Level;
+
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+import io.synod.branches.BranchRecord;
+import io.synod.branches.BranchRecord.Verdict;
+
+/**
+ * One branch in a database, as Narayana sees it. After the prepare, an error never changes the outcome: the branch is
+ * left to {@link Recovery}, which trusts only the database's list of prepared branches. Narayana would take XAER_RMERR
+ * for a rollback, although PostgreSQL's driver also reports it for a branch that is still prepared.
+ */
+final class GuardedResource implements XAResource
+{
+    private final Coordinator coordinator;
+    private final String name;
+    private final XAResource delegate;
+    private final Link link;
+    private final Thread enlister = Thread.currentThread();
+    /** Null unless the branch is in flight. */
+    private Branch branch;
+    private boolean isDiscarded;
+
+    /** The connection behind a resource, if it is known. */
+    interface Link
+    {
+        Link NONE = new Link()
+        {
+        };
+
+        /** Whether the database would answer a prepare or a commit with a silent rollback. */
+        default boolean hasFailed()
+        {
+            return false;
+        }
+
+        /**
+         * Closes the connection. That rolls back a branch that is not prepared, and hands over one that is.
+         *
+         * @return false if there is no connection to close.
+         */
+        default boolean discard()
+        {
+            return false;
+        }
+    }
+
+    GuardedResource(final Coordinator coordinator, final String name, final XAResource delegate, final Link link)
+    {
+        this.coordinator = coordinator;
+        this.name = name;
+        this.delegate = delegate;
+        this.link = link;
+    }
+
+    @Override
+    public void start(final Xid xid, final int flags) throws XAException
+    {
+        delegate.start(xid, flags);
+    }
+
+    @Override
+    public void end(final Xid xid, final int flags) throws XAException
+    {
+        // A timeout rolls back on another thread. The application's next statement would then commit by itself.
+        if (flags == TMFAIL && !Thread.currentThread().equals(enlister) && discard())
+        {
+            return;
+        }
+        try
+        {
+            delegate.end(xid, flags);
+        }
+        catch (final XAException ex)
+        {
+            discard();
+            throw XaErrors.standard(ex);
+        }
+    }
+
+    @Override
+    public int prepare(final Xid xid) throws XAException
+    {
+        checkNotFailed(xid);
+        branch = coordinator.join(xid, name);
+        boolean hasVoted = false;
+        try
+        {
+            final int vote = delegate.prepare(xid);
+            hasVoted = true;
+            if (vote == XA_RDONLY)
+            {
+                coordinator.leave(take());
+            }
+            return vote;
+        }
+        catch (final XAException ex)
+        {
+            throw XaErrors.standard(ex);
+        }
+        finally
+        {
+            if (!hasVoted)
+            {
+                // The prepare may have succeeded, and Narayana does not roll back after every error.
+                discard();
+                coordinator.abandon(take());
+            }
+        }
+    }
+
+    private void checkNotFailed(final Xid xid) throws XAException
+    {
+        if (link.hasFailed())
+        {
+            rollback(xid);
+            throw XaErrors.of(XAException.XA_RBROLLBACK,
+                "a statement in " + name + " has failed, after which PostgreSQL can only roll back");
+        }
+    }
+
+    @Override
+    public void commit(final Xid xid, final boolean isOnePhase) throws XAException
+    {
+        if (isOnePhase)
+        {
+            checkNotFailed(xid);
+            try
+            {
+                delegate.commit(xid, true);
+            }
+            catch (final XAException | RuntimeException ex)
+            {
+                discard();
+                throw XaErrors.standard(ex);
+            }
+            return;
+        }
+        final Branch prepared = take();
+        try
+        {
+            coordinator.checkDecided(prepared);
+        }
+        catch (final XAException ex)
+        {
+            discard();
+            throw ex;
+        }
+        finish(xid, prepared, Verdict.COMMIT);
+    }
+
+    @Override
+    public void rollback(final Xid xid) throws XAException
+    {
+        if (branch != null)
+        {
+            finish(xid, take(), Verdict.ROLLBACK);
+        }
+        else if (!isDiscarded)
+        {
+            try
+            {
+                delegate.rollback(xid);
+            }
+            catch (final XAException ex)
+            {
+                if (!discard() && XaErrors.isHeuristic(ex))
+                {
+                    throw ex;
+                }
+            }
+        }
+    }
+
+    private void finish(final Xid xid, final Branch prepared, final Verdict verdict) throws XAException
+    {
+        boolean isFinished = false;
+        try
+        {
+            if (verdict == Verdict.COMMIT)
+            {
+                delegate.commit(xid, false);
+            }
+            else
+            {
+                delegate.rollback(xid);
+            }
+            isFinished = true;
+        }
+        catch (final XAException | RuntimeException ex)
+        {
+            onError(xid, prepared.toRecord(name, verdict), coordinator.isExclusive(prepared), ex);
+        }
+        finally
+        {
+            if (!isFinished)
+            {
+                discard();
+                coordinator.abandon(prepared);
+            }
+            else if (verdict == Verdict.COMMIT)
+            {
+                coordinator.onCommitted(prepared);
+            }
+            else
+            {
+                coordinator.leave(prepared);
+            }
+        }
+    }
+
+    /** Throws only if the data may contradict the verdict. */
+    private void onError(final Xid xid, final BranchRecord record, final boolean isExclusive, final Exception ex)
+        throws XAException
+    {
+        if (XaErrors.contradicts(ex, record.verdict()))
+        {
+            coordinator.log.recordHeuristic(record, XaErrors.describe(ex));
+            throw (XAException)ex;
+        }
+        if (record.verdict() == Verdict.COMMIT && isExclusive && XaErrors.isUnknownBranch(ex) && isGone(xid))
+        {
+            final String detail = "the branch had vanished from the database before its commit";
+            coordinator.log.recordHeuristic(record, detail);
+            throw XaErrors.of(XAException.XA_HEURHAZ, name + ": " + detail);
+        }
+        DecisionLog.LOG.log(Level.INFO, "branch " + record.id() + " in " + name + " is left to recovery: " +
+            XaErrors.describe(ex));
+    }
+
+    private boolean isGone(final Xid xid)
+    {
+        try
+        {
+            return !Recovery.scan(delegate).containsKey(Branch.of(xid));
+        }
+        catch (final XAException ex)
+        {
+            return false;
+        }
+    }
+
+    private Branch take()
+    {
+        final Branch taken = branch;
+        branch = null;
+        return taken;
+    }
+
+    private boolean discard()
+    {
+        isDiscarded = link.discard();
+        return isDiscarded;
+    }
+
+    @Override
+    public void forget(final Xid xid)
+    {
+        // Recovery tells the database, once the outcome is recorded in the store.
+    }
+
+    @Override
+    public Xid[] recover(final int flags) throws XAException
+    {
+        return delegate.recover(flags);
+    }
+
+    /** Neither PostgreSQL nor MariaDB lets a second connection join a branch. */
+    @Override
+    public boolean isSameRM(final XAResource other)
+    {
+        return equals(other);
+    }
+
+    @Override
+    public int getTransactionTimeout() throws XAException
+    {
+        return delegate.getTransactionTimeout();
+    }
+
+    @Override
+    public boolean setTransactionTimeout(final int seconds) throws XAException
+    {
+        return delegate.setTransactionTimeout(seconds);
+    }
+
+    @Override
+    public String toString()
+    {
+        return name;
+    }
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+import io.synod.branches.BranchKeys;
+import io.synod.branches.BranchRecord;
+import io.synod.branches.BranchRecord.State;
+import io.synod.branches.BranchTable;
+import io.synod.store.KeyRange;
+import io.synod.store.Op;
+import io.synod.store.Txn;
+import io.synod.store.Watch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Takes a new name when the lease is lost, watches for dead processes, and purges finished records. */
+final class Housekeeper implements Worker.Task
+{
+    /** How long a stalled process can still learn the outcome of a decision that others have carried out. */
+    private static final long KEEP_FINISHED_MS = TimeUnit.HOURS.toMillis(1);
+    private static final int MAX_PURGED_AT_ONCE = 50;
+
+    private final Coordinator coordinator;
+    private final DecisionLog log;
+    private final Duration ttl;
+    private final Consumer<String> onName;
+    private final Runnable wakeAll;
+    private Watch watch;
+    private volatile BranchTable table;
+
+    Housekeeper(
+        final Coordinator coordinator, final Duration ttl, final Consumer<String> onName, final Runnable wakeAll)
+    {
+        this.coordinator = coordinator;
+        this.log = coordinator.log;
+        this.ttl = ttl;
+        this.onName = onName;
+        this.wakeAll = wakeAll;
+    }
+
+    /** The table as last read; null before that. */
+    BranchTable table()
+    {
+        return table;
+    }
+
+    @Override
+    public boolean run() throws InterruptedException, ExecutionException, TimeoutException
+    {
+        if (table != null && !table.isLive(coordinator.owner().name()))
+        {
+            coordinator.owner().lease().close();
+        }
+        if (!coordinator.owner().lease().isHeld())
+        {
+            final String old = coordinator.owner().name();
+            final Owner owner = log.register(ttl, Long.MAX_VALUE);
+            table = null;
+            onName.accept(owner.name());
+            coordinator.rename(owner);
+            owner.lease().addListener(wakeAll);
+            DecisionLog.LOG.log(Level.WARNING, "process " + old + " lost its lease, and continues as " + owner.name());
+        }
+        if (watch == null || watch.end().isDone())
+        {
+            watch = log.store.watch(KeyRange.prefix(log.keys.owner("")), 0, changes -> wakeAll.run());
+            watch.started().get();
+            wakeAll.run();
+        }
+        final BranchTable now = BranchTable.read(log.store, log.keys).get();
+        table = now;
+        return purge(now) && now.isLive(coordinator.owner().name());
+    }
+
+    /** Raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and never a wrong outcome. */
+    private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
+    {
+        final long limitMs = System.currentTimeMillis() - KEEP_FINISHED_MS;
+        final List<String> old = now.records().stream()
+            .filter(record -> record.state() == State.FINISHED && record.sinceMs() < limitMs)
+            .map(BranchRecord::id).limit(MAX_PURGED_AT_ONCE).toList();
+        if (!old.isEmpty())
+        {
+            final long purged = old.stream().mapToLong(now::created).reduce(now.purged(), Math::max);
+            final List<Op> steps = new ArrayList<>(old.stream().map(now::remove).toList());
+            steps.add(Op.put(log.keys.purged(), Long.toString(purged).getBytes(UTF_8)));
+            log.store.commit(Txn.when(now.isUnchanged(log.keys.purged())).then(steps.toArray(Op[]::new))).get();
+        }
+        return old.isEmpty();
+    }
+
+    @Override
+    public void onClose()
+    {
+        if (watch != null)
+        {
+            watch.close();
+        }
+        coordinator.owner().lease().close();
+    }
+}

@@ -1,0 +1,437 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAResource;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.UserTransaction;
+
+import io.synod.branches.BranchKeys;
+import io.synod.branches.BranchTable;
+import io.synod.store.HeldLease;
+import io.synod.store.Store;
+
+/**
+ * Narayana's JTA transaction manager, with its commit decisions in a Synod {@link Store} instead of on a local disk.
+ * <pre>{@code
+ * SynodXa xa = SynodXa.builder(store, "bank").database("orders", postgres).database("ledger", mariaDb).start();
+ * xa.transactionManager().begin();
+ * try (Connection orders = xa.dataSource("orders").getConnection();
+ *     Connection ledger = xa.dataSource("ledger").getConnection())
+ * {
+ *     ...
+ * }
+ * xa.transactionManager().commit();
+ * }</pre>
+ * A process needs no stable name and no disk. When its lease expires, any other process of the application finishes its
+ * transactions, and it can no longer decide to commit them.
+ * <p>
+ * <b>Outcomes.</b> If {@code commit} returns, every branch has committed or will. After a {@link RollbackException},
+ * none has or will. A {@link HeuristicMixedException} means that a database has ended a branch on its own, or that the
+ * outcome is unknown. While a decision is in flight and the cluster is unreachable, {@code commit} waits, even if it is
+ * interrupted; {@link #close} ends the wait. A transaction in one database commits there directly, without Synod.
+ * <p>
+ * <b>Threads.</b> Any thread may call the methods. Narayana is configured statically, so only one instance can be open
+ * in a class loader, and nothing may use Narayana before the first one starts.
+ */
+public final class SynodXa implements AutoCloseable
+{
+    private final Coordinator coordinator;
+    private final Housekeeper housekeeper;
+    private final Worker housekeeping;
+    private final Map<String, Recovery> recoveries = new LinkedHashMap<>();
+    private final Map<String, Worker> workers = new LinkedHashMap<>();
+    private final Map<String, ConnectionPool> pools = new LinkedHashMap<>();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    private SynodXa(final Builder builder, final DecisionLog log, final Owner owner)
+    {
+        coordinator =
+            new Coordinator(log, owner, name -> Optional.ofNullable(workers.get(name)).ifPresent(Worker::wake));
+        Narayana.connect(coordinator);
+        housekeeper = new Housekeeper(coordinator, builder.leaseTtl, Narayana::rename, this::wakeAll);
+        housekeeping = new Worker("synod-xa", housekeeper, builder.scanIntervalNs);
+        builder.sources.forEach((name, source) ->
+        {
+            final Recovery recovery = new Recovery(coordinator, name, source.get(), housekeeping::wake);
+            recoveries.put(name, recovery);
+            workers.put(name, new Worker("synod-xa-recovery-" + name, recovery, builder.scanIntervalNs));
+        });
+        builder.databases.forEach((name, source) -> pools.put(name, new ConnectionPool(name, source,
+            builder.maxConnections, Narayana.manager(),
+            pooled -> new GuardedResource(coordinator, name, pooled.resource, pooled))));
+    }
+
+    /**
+     * Begins the configuration.
+     *
+     * @param store       holds the decisions, under the prefix {@code xa/<application>/}. It stays open when the
+     *                    result is closed.
+     * @param application the name of all processes that recover each other's transactions: up to 64 letters, digits,
+     *                    dots, underscores and dashes.
+     * @return a builder.
+     */
+    public static Builder builder(final Store store, final String application)
+    {
+        return new Builder(Objects.requireNonNull(store, "store must not be null"), new BranchKeys(application));
+    }
+
+    /** Narayana's transaction manager. */
+    public TransactionManager transactionManager()
+    {
+        return Narayana.manager();
+    }
+
+    /** Narayana's user transaction. */
+    public UserTransaction userTransaction()
+    {
+        return Narayana.userTransaction();
+    }
+
+    /** Narayana's synchronization registry. */
+    public TransactionSynchronizationRegistry synchronizationRegistry()
+    {
+        return Narayana.registry();
+    }
+
+    /**
+     * A pool of connections to a database. A connection that is requested inside a transaction joins it, and is valid
+     * until it ends. One that is requested outside is an ordinary connection, and joins no later transaction. A request
+     * waits up to 30 seconds for a free connection; {@link DataSource#setLoginTimeout} changes that.
+     *
+     * @param name as given to {@link Builder#database}.
+     * @return the same object for each call.
+     */
+    public DataSource dataSource(final String name)
+    {
+        return find(pools, "database", name);
+    }
+
+    /**
+     * Adds a resource that is not a database, such as a JMS session's, to the current transaction. Call this once for
+     * each resource and transaction. {@link Transaction#enlistResource} rejects resources, because recovery would not
+     * know them.
+     *
+     * @param name     as given to {@link Builder#resource}.
+     * @param resource of the connection that will do the work.
+     * @throws RollbackException if the transaction can only roll back.
+     * @throws SystemException   if the resource cannot start its branch.
+     */
+    public void enlist(final String name, final XAResource resource) throws RollbackException, SystemException
+    {
+        find(recoveries, "resource", name);
+        if (pools.containsKey(name))
+        {
+            throw new IllegalArgumentException("'" + name + "' is a database: use dataSource(\"" + name + "\")");
+        }
+        Objects.requireNonNull(resource, "resource must not be null");
+        enlist(new GuardedResource(coordinator, name, resource, GuardedResource.Link.NONE));
+    }
+
+    /**
+     * Makes the store a resource of the current transaction, for consumer offsets and other changes.
+     *
+     * @return the same branch for each call in a transaction.
+     * @throws RollbackException if the transaction can only roll back.
+     * @throws SystemException   if Narayana fails.
+     */
+    public StoreBranch storeBranch() throws RollbackException, SystemException
+    {
+        transaction();
+        if (Narayana.registry().getResource(this) instanceof StoreBranch branch)
+        {
+            return branch;
+        }
+        final StoreResource resource = new StoreResource(coordinator);
+        enlist(resource);
+        final StoreBranch branch = new StoreBranch(resource, coordinator.log.keys);
+        Narayana.registry().putResource(this, branch);
+        return branch;
+    }
+
+    private void enlist(final XAResource resource) throws RollbackException, SystemException
+    {
+        if (!transaction().enlistResource(resource))
+        {
+            throw new SystemException(resource + " cannot start its branch; Narayana has logged the cause");
+        }
+    }
+
+    private Transaction transaction() throws SystemException
+    {
+        final Transaction transaction = Narayana.manager().getTransaction();
+        if (transaction == null || isClosed.get())
+        {
+            throw new IllegalStateException(
+                isClosed.get() ? "SynodXa was closed" : "this thread has no transaction: call begin() first");
+        }
+        return transaction;
+    }
+
+    /**
+     * Reads a consumer's offset, linearizably.
+     *
+     * @param consumer as given to {@link StoreBranch#advance}.
+     * @return the offset that the last committed transaction has set; 0 if there was none.
+     */
+    public CompletableFuture<Long> offset(final String consumer)
+    {
+        Objects.requireNonNull(consumer, "consumer must not be null");
+        return coordinator.log.store.get(coordinator.log.keys.offset(consumer))
+            .thenApply(found -> found.map(value -> Long.parseLong(value.text())).orElse(0L));
+    }
+
+    /** The name of the application. */
+    public String application()
+    {
+        return coordinator.log.keys.application();
+    }
+
+    /** Returns at once what this process knows. The branches in doubt may be one scan interval old. */
+    public XaStatus status()
+    {
+        final Owner owner = coordinator.owner();
+        final BranchTable table = housekeeper.table();
+        final List<XaStatus.InDoubt> inDoubt = table == null ? List.of() :
+            table.inDoubt().stream().map(record -> new XaStatus.InDoubt(record.id(), record.resource(),
+                record.verdict().name().toLowerCase(Locale.ROOT), table.reason(record),
+                Instant.ofEpochMilli(record.sinceMs()), record.detail())).toList();
+        return new XaStatus(owner.name(), owner.lease().isHeld(), coordinator.commits.sum(), coordinator.refusals.sum(),
+            coordinator.recoveredCommits.sum(), coordinator.recoveredRollbacks.sum(),
+            recoveries.keySet().stream().filter(name -> recoveries.get(name).isUnreachable()).toList(), inDoubt);
+    }
+
+    private void start()
+    {
+        coordinator.owner().lease().addListener(this::wakeAll);
+        housekeeping.start();
+        workers.values().forEach(Worker::start);
+    }
+
+    private void wakeAll()
+    {
+        housekeeping.wake();
+        workers.values().forEach(Worker::wake);
+    }
+
+    private static <T> T find(final Map<String, T> all, final String kind, final String name)
+    {
+        final T found = all.get(Objects.requireNonNull(name, "name must not be null"));
+        if (found == null)
+        {
+            throw new IllegalArgumentException("no " + kind + " is named '" + name + "'; there are " + all.keySet());
+        }
+        return found;
+    }
+
+    /**
+     * Stops recovery, closes the connections and gives up the lease, so that other processes take over at once.
+     * Transactions without a decision roll back. Let them finish first, and close the store afterwards.
+     */
+    @Override
+    public void close()
+    {
+        if (isClosed.compareAndSet(false, true))
+        {
+            try
+            {
+                coordinator.log.close();
+                housekeeping.stop();
+                workers.values().forEach(Worker::stop);
+                coordinator.owner().lease().close();
+                pools.values().forEach(ConnectionPool::close);
+                housekeeping.join();
+                workers.values().forEach(Worker::join);
+            }
+            finally
+            {
+                Narayana.release();
+            }
+        }
+    }
+
+    /** The configuration of a {@link SynodXa}. */
+    public static final class Builder
+    {
+        private static final Duration MIN_TTL = Duration.ofSeconds(2);
+        private static final Duration MAX_DURATION = Duration.ofDays(1);
+
+        private final Store store;
+        private final BranchKeys keys;
+        private final Map<String, XADataSource> databases = new LinkedHashMap<>();
+        private final Map<String, Supplier<Recovery.Source>> sources = new LinkedHashMap<>();
+        private Duration leaseTtl = Duration.ofSeconds(10);
+        private long scanIntervalNs = TimeUnit.SECONDS.toNanos(5);
+        private long startTimeoutNs = TimeUnit.SECONDS.toNanos(60);
+        private int maxConnections = 16;
+
+        private Builder(final Store store, final BranchKeys keys)
+        {
+            this.store = store;
+            this.keys = keys;
+        }
+
+        /**
+         * Adds a database. It need not be reachable yet.
+         *
+         * @param name   must denote the same database in every process of the application, for as long as branches may
+         *               be in doubt: recovery considers a branch finished when this database does not list it.
+         * @param source the driver's, not a pool. Its user must be able to list and finish the prepared transactions
+         *               of the other processes.
+         * @return this builder.
+         */
+        public Builder database(final String name, final XADataSource source)
+        {
+            Objects.requireNonNull(source, "source must not be null");
+            add(name, () -> new DatabaseSource(source));
+            databases.put(name, source);
+            return this;
+        }
+
+        /**
+         * Adds a resource that is not a database, for {@link SynodXa#enlist}.
+         *
+         * @param name    as for {@link #database}.
+         * @param connect returns a resource for recovery. It is called again whenever that one has failed, and should
+         *                then close the old connection.
+         * @return this builder.
+         */
+        public Builder resource(final String name, final Callable<XAResource> connect)
+        {
+            Objects.requireNonNull(connect, "connect must not be null");
+            add(name, () -> connect::call);
+            return this;
+        }
+
+        private void add(final String name, final Supplier<Recovery.Source> source)
+        {
+            if (sources.putIfAbsent(BranchKeys.checkName("name", name), source) != null)
+            {
+                throw new IllegalArgumentException("two resources are named '" + name + "'");
+            }
+        }
+
+        /**
+         * Sets how long other processes wait before they take over. A process that is paused or cut off for two thirds
+         * of this time rolls back its undecided transactions, and continues under a new name.
+         *
+         * @param ttl 2 seconds to a day; the default is 10 seconds.
+         * @return this builder.
+         */
+        public Builder leaseTtl(final Duration ttl)
+        {
+            leaseTtl = checked("leaseTtl", ttl, MIN_TTL);
+            return this;
+        }
+
+        /**
+         * Sets how often recovery scans each resource without a cause. This finds branches that a stalled process
+         * prepared after its lease had expired, and applies an operator's decisions.
+         *
+         * @param interval 10 milliseconds to a day; the default is 5 seconds.
+         * @return this builder.
+         */
+        public Builder scanInterval(final Duration interval)
+        {
+            scanIntervalNs = checked("scanInterval", interval, Duration.ofMillis(10)).toNanos();
+            return this;
+        }
+
+        /**
+         * Sets how long {@link #start} waits for the cluster.
+         *
+         * @param timeout 10 milliseconds to a day; the default is 60 seconds.
+         * @return this builder.
+         */
+        public Builder startTimeout(final Duration timeout)
+        {
+            startTimeoutNs = checked("startTimeout", timeout, Duration.ofMillis(10)).toNanos();
+            return this;
+        }
+
+        /**
+         * Sets the size of each database's pool. Recovery has one more connection.
+         *
+         * @param count at least 1; the default is 16.
+         * @return this builder.
+         */
+        public Builder maxConnections(final int count)
+        {
+            if (count < 1)
+            {
+                throw new IllegalArgumentException("maxConnections=" + count + " must be at least 1");
+            }
+            maxConnections = count;
+            return this;
+        }
+
+        private static Duration checked(final String what, final Duration value, final Duration min)
+        {
+            Objects.requireNonNull(value, what + " must not be null");
+            if (value.compareTo(min) < 0 || value.compareTo(MAX_DURATION) > 0)
+            {
+                throw new IllegalArgumentException(what + "=" + value + " must be from " + min + " to " + MAX_DURATION);
+            }
+            return value;
+        }
+
+        /**
+         * Registers this process in the store, configures Narayana and starts recovery.
+         *
+         * @return the running instance; close it before the store.
+         * @throws IllegalStateException if the store does not respond or rejects the registration, if another instance
+         *                               is open, or if Narayana was used before.
+         * @throws InterruptedException  if the thread is interrupted while it waits for the cluster.
+         */
+        public SynodXa start() throws InterruptedException
+        {
+            Narayana.take();
+            Owner owner = null;
+            SynodXa xa = null;
+            try
+            {
+                final DecisionLog log = new DecisionLog(store, keys);
+                owner = log.register(leaseTtl, startTimeoutNs);
+                xa = new SynodXa(this, log, owner);
+                xa.start();
+                return xa;
+            }
+            catch (final ExecutionException | TimeoutException ex)
+            {
+                final boolean isLate = ex instanceof TimeoutException || ex.getCause() instanceof TimeoutException;
+                throw new IllegalStateException("cannot register '" + keys.application() + "' in the store: " +
+                    (isLate ? "no response within startTimeout; run 'synod doctor'" : XaErrors.describe(ex)), ex);
+            }
+            finally
+            {
+                if (xa == null)
+                {
+                    Narayana.release();
+                    Optional.ofNullable(owner).map(Owner::lease).ifPresent(HeldLease::close);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** A daemon thread that repeats a task: when it is woken, soon while work remains, and otherwise at an interval. */
+final class Worker
+{
+    private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LAST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CLOSE_MS = 5000;
+
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final Task task;
+    private final long intervalNs;
+    private final Thread thread;
+    private volatile boolean isClosed;
+
+    /** What a worker does. */
+    interface Task
+    {
+        /** Returns whether no work remains. */
+        boolean run() throws Exception;
+
+        /** Called last, on the worker's thread. */
+        void onClose();
+    }
+
+    Worker(final String name, final Task task, final long intervalNs)
+    {
+        this.task = task;
+        this.intervalNs = intervalNs;
+        thread = new Thread(this::run, name);
+        thread.setDaemon(true);
+    }
+
+    void start()
+    {
+        thread.start();
+    }
+
+    void wake()
+    {
+        wakeUps.release();
+    }
+
+    private void run()
+    {
+        long retryNs = FIRST_RETRY_NS;
+        boolean isFailing = false;
+        while (!isClosed)
+        {
+            wakeUps.drainPermits();
+            boolean isDone = false;
+            try
+            {
+                isDone = task.run();
+                isFailing = false;
+            }
+            catch (final Throwable ex)
+            {
+                if (!isFailing && !isClosed)
+                {
+                    DecisionLog.LOG.log(Level.WARNING, thread.getName() + " keeps trying: " + XaErrors.describe(ex));
+                }
+                isFailing = true;
+            }
+            await(isDone ? intervalNs : Math.min(intervalNs, retryNs));
+            retryNs = isDone ? FIRST_RETRY_NS : Math.min(2 * retryNs, LAST_RETRY_NS);
+        }
+        task.onClose();
+    }
+
+    private void await(final long timeoutNs)
+    {
+        try
+        {
+            final boolean unused = isClosed || wakeUps.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS);
+        }
+        catch (final InterruptedException ex)
+        {
+            // The caller checks whether this worker was closed.
+        }
+    }
+
+    void stop()
+    {
+        isClosed = true;
+        wake();
+        thread.interrupt();
+    }
+
+    /** Waits a few seconds for a stopped worker, which may be blocked in a driver. */
+    void join()
+    {
+        try
+        {
+            thread.join(CLOSE_MS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.sql.SQLException;
+import java.util.concurrent.ExecutionException;
+
+import javax.transaction.xa.XAException;
+
+import io.synod.branches.BranchRecord.Verdict;
+
+/** Creates and classifies XA errors. Drivers disagree on the codes. */
+final class XaErrors
+{
+    /** PostgreSQL's undefined_object. Its driver reports XAER_RMERR for it on the connection that has prepared. */
+    private static final String NO_PREPARED_TRANSACTION = "42704";
+
+    private XaErrors()
+    {
+    }
+
+    static XAException of(final int code, final String message)
+    {
+        final XAException ex = new XAException(message);
+        ex.errorCode = code;
+        return ex;
+    }
+
+    /**
+     * MariaDB's driver reports a broken connection with the code 0. Narayana would take that for a heuristic outcome of
+     * a prepare, and for the success of a one-phase commit.
+     */
+    static XAException standard(final Exception ex)
+    {
+        if (codeOf(ex) != 0)
+        {
+            return (XAException)ex;
+        }
+        final XAException failure = of(XAException.XAER_RMFAIL, describe(ex));
+        failure.initCause(ex);
+        return failure;
+    }
+
+    /** Whether the database says that it does not know the branch. MariaDB may still list it. */
+    static boolean isUnknownBranch(final Exception ex)
+    {
+        return codeOf(ex) == XAException.XAER_NOTA ||
+            ex.getCause() instanceof SQLException sql && NO_PREPARED_TRANSACTION.equals(sql.getSQLState());
+    }
+
+    static boolean isHeuristic(final Exception ex)
+    {
+        return codeOf(ex) >= XAException.XA_HEURMIX && codeOf(ex) <= XAException.XA_HEURHAZ;
+    }
+
+    /** Whether a heuristic outcome may differ from the verdict. */
+    static boolean contradicts(final Exception ex, final Verdict verdict)
+    {
+        return isHeuristic(ex) &&
+            codeOf(ex) != (verdict == Verdict.COMMIT ? XAException.XA_HEURCOM : XAException.XA_HEURRB);
+    }
+
+    static String describe(final Throwable ex)
+    {
+        final String name = switch (codeOf(ex))
+        {
+            case XAException.XA_HEURCOM -> "heuristic commit: ";
+            case XAException.XA_HEURRB -> "heuristic rollback: ";
+            case XAException.XA_HEURMIX -> "partly committed, partly rolled back: ";
+            case XAException.XA_HEURHAZ -> "possibly ended heuristically: ";
+            default -> "";
+        };
+        final Throwable cause = ex.getCause() instanceof SQLException || ex instanceof ExecutionException ?
+            ex.getCause() : ex;
+        return name + (cause.getMessage() == null ? cause.toString() : cause.getMessage());
+    }
+
+    private static int codeOf(final Throwable ex)
+    {
+        return ex instanceof XAException xa ? xa.errorCode : 0;
+    }
+}

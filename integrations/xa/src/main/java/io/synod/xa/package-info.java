@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * JTA transactions whose commit decisions are replicated by Synod. Start with {@link io.synod.xa.SynodXa}.
+ *
+ * <pre>
+ *   SynodXa ---&gt; Narayana ---&gt; DecisionStore ----------------------------&gt; Coordinator ---&gt; DecisionLog
+ *           ---&gt; ConnectionPool ---&gt; PooledConnection ---&gt; GuardedResource ---&gt; Coordinator
+ *           ---&gt; Housekeeper, and a Recovery for each resource --------------&gt; Coordinator
+ * </pre>
+ *
+ * May import: {@code io.synod}, {@code io.synod.store}, {@code io.synod.branches}, Narayana and Micrometer.
+ */
+package io.synod.xa;

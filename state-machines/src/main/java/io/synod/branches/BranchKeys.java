@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.branches;
+
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** The keys of one application's XA transactions. */
+public record BranchKeys(String application)
+{
+    /** The prefix of all applications. */
+    public static final String ROOT = "xa/";
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    public BranchKeys
+    {
+        checkName("application", application);
+    }
+
+    /** Whether an application or a resource may have this name. */
+    public static boolean isName(final String name)
+    {
+        return NAME.matcher(name).matches();
+    }
+
+    /** Returns the name if it is valid. */
+    public static String checkName(final String what, final String name)
+    {
+        if (!isName(Objects.requireNonNull(name, what + " must not be null")))
+        {
+            throw new IllegalArgumentException(what + " '" + name + "' must be 1 to 64 letters, digits, '.', '_' or " +
+                "'-', and start with a letter or digit");
+        }
+        return name;
+    }
+
+    /** Holds a random id, which is part of every Xid: branches of other applications and clusters are left alone. */
+    public String id()
+    {
+        return ROOT + application + "/id";
+    }
+
+    /** Holds the highest creation revision of the finished records that were purged. */
+    public String purged()
+    {
+        return table() + "purged";
+    }
+
+    /** Holds a consumer's next sequence. */
+    public String offset(final String consumer)
+    {
+        return ROOT + application + "/offsets/" + consumer;
+    }
+
+    /** The prefix of all that recovery must read at one revision. */
+    public String table()
+    {
+        return ROOT + application + "/tx/";
+    }
+
+    /** Exists, with a lease, while the process of this name may log decisions. It is never created twice. */
+    public String owner(final String name)
+    {
+        return table() + "owner/" + name;
+    }
+
+    /** Holds a {@link BranchRecord}. */
+    public String branch(final String id)
+    {
+        return table() + "branch/" + id;
+    }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.branches;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * What is known about one branch of an XA transaction. A commit decision consists of one record for each branch, all
+ * written at one revision. Other records only report a branch that recovery cannot finish.
+ *
+ * @param id       the name of the process that began the branch, a dot, the transaction, a dot, and the branch.
+ * @param resource the name of its database.
+ * @param xid      the format id, and the global id and branch qualifier in hexadecimal, separated by colons.
+ * @param sinceMs  when the record was created, or when it became {@link State#FINISHED}.
+ * @param detail   the error that caused the state; may be empty.
+ */
+public record BranchRecord(
+    String id, Verdict verdict, State state, String resource, String xid, long sinceMs, String detail)
+{
+    private static final String FORMAT = "1";
+    private static final int FIELDS = 7;
+    private static final int MAX_DETAIL_LENGTH = 500;
+
+    /** How the branch must end. */
+    public enum Verdict
+    {
+        COMMIT,
+        ROLLBACK,
+        /** The decision may have been lost in a restore, so an operator must make it. */
+        UNKNOWN
+    }
+
+    /** How far the branch has come. */
+    public enum State
+    {
+        /** No attempt has failed yet. */
+        PENDING,
+        /** Recovery cannot reach the database. */
+        UNREACHABLE,
+        /** The database lists the branch, but lets only the connection that prepared it finish it. */
+        ATTACHED,
+        /** The database has returned another error. */
+        FAILED,
+        /** The database, or its administrator, has ended the branch, possibly against the verdict. */
+        HEURISTIC,
+        /** An operator has given up on the database. The verdict stays, in case it returns. */
+        DISMISSED,
+        /** Kept for a while, because a stalled owner may still ask whether its decision was logged. */
+        FINISHED
+    }
+
+    /** The name of the process that began the branch. */
+    public String owner()
+    {
+        return id.substring(0, Math.max(0, id.indexOf('.')));
+    }
+
+    public BranchRecord with(final State newState, final String newDetail)
+    {
+        return new BranchRecord(id, verdict, newState, resource, xid, sinceMs, newDetail);
+    }
+
+    public BranchRecord with(final Verdict newVerdict)
+    {
+        return new BranchRecord(id, newVerdict, State.PENDING, resource, xid, sinceMs, "");
+    }
+
+    public BranchRecord finishedAt(final long nowMs)
+    {
+        return new BranchRecord(id, verdict, State.FINISHED, resource, xid, nowMs, "");
+    }
+
+    /** Whether {@link #parse} has understood the record. If not, it must not be changed. */
+    public boolean isReadable()
+    {
+        return !resource.isEmpty();
+    }
+
+    public byte[] toBytes()
+    {
+        return String.join("\n", FORMAT, verdict.name(), state.name(), resource, xid, Long.toString(sinceMs),
+            detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH))).getBytes(UTF_8);
+    }
+
+    /** Never fails: a value that this release cannot read yields a record whose verdict is unknown. */
+    public static BranchRecord parse(final String id, final byte[] value)
+    {
+        final String[] fields = new String(value, UTF_8).split("\n", FIELDS);
+        try
+        {
+            return fields.length == FIELDS && FORMAT.equals(fields[0]) ? new BranchRecord(id,
+                Verdict.valueOf(fields[1]), State.valueOf(fields[2]), fields[3], fields[4], Long.parseLong(fields[5]),
+                fields[6]) : unreadable(id);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return unreadable(id);
+        }
+    }
+
+    private static BranchRecord unreadable(final String id)
+    {
+        return new BranchRecord(id, Verdict.UNKNOWN, State.FAILED, "", "", 0, "this release cannot read the record");
+    }
+}

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.branches;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.branches.BranchRecord.State;
+import io.synod.branches.BranchRecord.Verdict;
+import io.synod.store.Condition;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+
+/** An application's live processes and branch records, as of one revision. */
+public final class BranchTable
+{
+    /** The results of {@link #reason} for branches that need attention. */
+    public static final List<String> REASONS =
+        List.of("committing", "unclaimed", "unreachable", "attached", "failed", "restored", "heuristic");
+    /** A live process that commits for less than this is not reported. */
+    private static final long NORMAL_COMMIT_MS = 5000;
+
+    private final BranchKeys keys;
+    private final long readAtMs = System.currentTimeMillis();
+    private final Set<String> owners = new HashSet<>();
+    private final Map<String, BranchRecord> records = new LinkedHashMap<>();
+    private final Map<String, KeyValue> values = new HashMap<>();
+
+    private BranchTable(final BranchKeys keys, final List<KeyValue> all)
+    {
+        this.keys = keys;
+        final String ownerPrefix = keys.owner("");
+        final String branchPrefix = keys.branch("");
+        for (final KeyValue value : all)
+        {
+            final String key = value.key();
+            values.put(key, value);
+            if (key.startsWith(ownerPrefix))
+            {
+                owners.add(key.substring(ownerPrefix.length()));
+            }
+            else if (key.startsWith(branchPrefix))
+            {
+                final String id = key.substring(branchPrefix.length());
+                records.put(id, BranchRecord.parse(id, value.value()));
+            }
+        }
+    }
+
+    /** Reads the table, linearizably. */
+    public static CompletableFuture<BranchTable> read(final Store store, final BranchKeys keys)
+    {
+        return store.list(KeyRange.prefix(keys.table())).thenApply(all -> new BranchTable(keys, all));
+    }
+
+    public BranchKeys keys()
+    {
+        return keys;
+    }
+
+    /** The number of live processes. */
+    public int owners()
+    {
+        return owners.size();
+    }
+
+    public boolean isLive(final String owner)
+    {
+        return owners.contains(owner);
+    }
+
+    public Collection<BranchRecord> records()
+    {
+        return records.values();
+    }
+
+    /** Returns null if the branch has no record. */
+    public BranchRecord record(final String id)
+    {
+        return records.get(id);
+    }
+
+    /** The revision at which an existing record was created. */
+    public long created(final String id)
+    {
+        return values.get(keys.branch(id)).created();
+    }
+
+    /** See {@link BranchKeys#purged}; 0 if nothing was purged. */
+    public long purged()
+    {
+        final KeyValue value = values.get(keys.purged());
+        return value == null ? 0 : Long.parseLong(value.text());
+    }
+
+    /** Holds if a key is as it was in this table, or is still missing. */
+    public Condition isUnchanged(final String key)
+    {
+        final KeyValue value = values.get(key);
+        return Condition.isUnchanged(key, value == null ? 0 : value.revision());
+    }
+
+    /** Writes a record, unless another process has changed it since this table was read. */
+    public Txn replace(final BranchRecord record)
+    {
+        final String key = keys.branch(record.id());
+        return Txn.when(isUnchanged(key)).then(Op.put(key, record.toBytes()));
+    }
+
+    /** Deletes a record, unless another process has changed it since this table was read. */
+    public Txn remove(final String id)
+    {
+        return Txn.when(isUnchanged(keys.branch(id))).then(Op.delete(keys.branch(id)));
+    }
+
+    /** The records that need attention, oldest first. */
+    public List<BranchRecord> inDoubt()
+    {
+        return records.values().stream()
+            .filter(record -> record.state() != State.FINISHED && record.state() != State.DISMISSED)
+            .filter(record -> !isCommitting(record) || readAtMs - record.sinceMs() >= NORMAL_COMMIT_MS)
+            .sorted(Comparator.comparingLong(BranchRecord::sinceMs))
+            .toList();
+    }
+
+    private boolean isCommitting(final BranchRecord record)
+    {
+        return record.state() == State.PENDING && record.verdict() == Verdict.COMMIT && isLive(record.owner());
+    }
+
+    /** Why a record exists: one of {@link #REASONS}, "dismissed" or "finished". */
+    public String reason(final BranchRecord record)
+    {
+        if (record.state() != State.PENDING)
+        {
+            return record.state().name().toLowerCase(Locale.ROOT);
+        }
+        return record.verdict() == Verdict.UNKNOWN ? "restored" : isCommitting(record) ? "committing" : "unclaimed";
+    }
+}

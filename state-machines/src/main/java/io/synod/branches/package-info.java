@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What {@code synod-xa} keeps in a store. It is here so that {@code synod xa} can read it without Narayana.
+ *
+ * <pre>
+ *   BranchTable ---&gt; BranchRecord, BranchKeys
+ * </pre>
+ *
+ * May import: {@code io.synod.store} and {@code io.synod}.
+ */
+@Internal
+package io.synod.branches;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.branches;
+
+import java.util.Arrays;
+import java.util.Random;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.branches.BranchRecord.State;
+import io.synod.branches.BranchRecord.Verdict;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class BranchRecordTest
+{
+    @Test
+    void readsWhatItWroteAndNeverFailsOnOtherBytes()
+    {
+        final Random random = new Random(1);
+        for (int i = 0; i < 5000; i++)
+        {
+            final BranchRecord record = new BranchRecord("a-1.2.3", Verdict.values()[random.nextInt(3)],
+                State.values()[random.nextInt(State.values().length)], "db", "1:ab:cd", random.nextLong(),
+                "line\n".repeat(random.nextInt(3)));
+            final byte[] bytes = record.toBytes();
+            assertEquals(record, BranchRecord.parse(record.id(), bytes));
+
+            bytes[random.nextInt(bytes.length)] = (byte)random.nextInt();
+            final BranchRecord damaged =
+                BranchRecord.parse(record.id(), Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
+            assertTrue(damaged.verdict() == record.verdict() || damaged.verdict() == Verdict.UNKNOWN, "round " + i);
+        }
+    }
+
+    @Test
+    void doesNotGuessAtALaterFormat()
+    {
+        final BranchRecord record = BranchRecord.parse("a-1.2.3", "2\nCOMMIT\nPENDING\ndb\nx\n1\n".getBytes(UTF_8));
+        assertFalse(record.isReadable());
+        assertEquals(Verdict.UNKNOWN, record.verdict());
+        assertEquals("a-1", record.owner());
+    }
+}
