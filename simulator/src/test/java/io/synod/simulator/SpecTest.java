@@ -38,8 +38,8 @@ class SpecTest
     /** Scenarios and mistakes that a build tries, if not all are: each so many-th. */
     private static final int STEP = 5;
     /** Exhaustive too, and quick. */
-    private static final String SMALL = "base-2b1s";
-    private static final Set<String> EXHAUSTIVE = Set.of("base-2b2s", "base-snap-2b1s", SMALL);
+    private static final Set<String> SMALL = Set.of("base-2b1s", "base-xa-1s");
+    private static final Set<String> EXHAUSTIVE = Set.of("base-2b1s", "base-2b2s", "base-snap-2b1s", "base-xa-1s");
 
     private final List<SpecRun> runs = new ArrayList<>();
 
@@ -54,7 +54,7 @@ class SpecTest
             final boolean isDirected = name.startsWith("scenario-") || name.startsWith("mut-");
             directed += isDirected ? 1 : 0;
             final boolean isTried = isDirected && (isLong || directed % STEP == 0);
-            if (isTried || name.equals(SMALL) || isLong && EXHAUSTIVE.contains(name))
+            if (isTried || SMALL.contains(name) || isLong && EXHAUSTIVE.contains(name))
             {
                 runs.add(new SpecRun(name, EXHAUSTIVE.contains(name), 0));
             }
