@@ -3,6 +3,7 @@ package io.synod.journal;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.Set;
 
 import com.sun.management.ThreadMXBean;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -48,6 +49,34 @@ final class JournalAllocationTest
             final long allocated = threads.getThreadAllocatedBytes(thread) - before;
             assertTrue(allocated <= LIMIT, "allocated " + allocated + " bytes in " + APPENDS + " appends");
             assertEquals(2 * APPENDS, journal.lastSlot());
+        }
+    }
+
+    @Test
+    void neitherDoSmallJournalsAndTheirWriteAheadFile(@TempDir final Path directory)
+    {
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        final long thread = Thread.currentThread().getId();
+        final SharedDescriptors descriptors = new SharedDescriptors(4);
+        try (WriteAhead file =
+            WriteAhead.open(DiskStorage.openSmall(directory, descriptors), 1 << 20, 1, Set.of(), null);
+            MappedJournal journal = MappedJournal.open(DiskStorage.openSmall(directory.resolve("journal"), descriptors),
+                JournalConfig.defaults(7, 1), Journals.INCARNATION))
+        {
+            journal.shareForces(file, () -> {});
+            final JournalReader reader = journal.newReader();
+            // Files and index double now and then, so most rounds allocate nothing, but not all.
+            int allocating = 0;
+            for (long slot = 1; slot < 2000; slot += 10)
+            {
+                final long before = threads.getThreadAllocatedBytes(thread);
+                append(journal, reader, slot, slot + 9);
+                journal.syncer().doWork(0);
+                file.work();
+                allocating += threads.getThreadAllocatedBytes(thread) > before ? 1 : 0;
+            }
+            assertEquals(journal.tailPosition(), journal.durablePosition());
+            assertTrue(allocating < 100, allocating + " of 200 rounds have allocated");
         }
     }
 

@@ -15,6 +15,23 @@ final class DigestJudgeTest
     private final DigestHistory own = new DigestHistory();
     private final DigestJudge judge = new DigestJudge(own, 3);
 
+    @Test
+    void aSmallHistoryFindsADifferenceAtAnyLength()
+    {
+        for (final int last : new int[] {1, 3, 4, 255, 256, 257, 2047, 2048, 5000})
+        {
+            final DigestHistory small = DigestHistory.small();
+            final DigestJudge smallJudge = new DigestJudge(small, 3);
+            for (long sequence = 1; sequence <= last; sequence++)
+            {
+                small.onApplied(sequence, sequence == last ? -1 : sequence);
+                smallJudge.onDigests(1, sequence, new long[] {sequence}, 1);
+                smallJudge.onDigests(2, sequence, new long[] {sequence}, 1);
+            }
+            assertEquals(last, smallJudge.judge());
+        }
+    }
+
     DigestJudgeTest()
     {
         for (int sequence = 1; sequence <= 3; sequence++)

@@ -2,6 +2,7 @@
 package io.synod.store.engine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -9,6 +10,9 @@ import java.util.function.Predicate;
 final class Changes
 {
     private static final int CHUNK_LENGTH = 1 << 10;
+
+    /** The first chunk grows from this length, because a node may host thousands of small stores. */
+    private static final int FIRST_LENGTH = 16;
 
     /** What each commit reads of old versions is kept in arrays: the versions have long left the CPU's caches. */
     private static final class Chunk
@@ -75,7 +79,15 @@ final class Changes
         final long place = first + size;
         if (place / CHUNK_LENGTH == chunks.size())
         {
-            chunks.add(new Chunk(new Version[CHUNK_LENGTH], new long[CHUNK_LENGTH], new long[CHUNK_LENGTH]));
+            final int length = chunks.isEmpty() ? FIRST_LENGTH : CHUNK_LENGTH;
+            chunks.add(new Chunk(new Version[length], new long[length], new long[length]));
+        }
+        else if (place < CHUNK_LENGTH && place == chunks.get(0).versions.length)
+        {
+            final Chunk old = chunks.get(0);
+            final int length = 2 * old.versions.length;
+            chunks.set(0, new Chunk(Arrays.copyOf(old.versions, length), Arrays.copyOf(old.revisions, length),
+                Arrays.copyOf(old.bytes, length)));
         }
         final Chunk chunk = chunks.get((int)(place / CHUNK_LENGTH));
         final int at = (int)(place % CHUNK_LENGTH);

@@ -32,7 +32,7 @@ final class AppendReader
     private final AppendDecoder append = new AppendDecoder();
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
     /** For each connection, the first request of a batch for which there was no room. */
-    private final Long2LongHashMap heldRequests = new Long2LongHashMap(2 * MAX_HELD, 0.6f, NOTHING);
+    private final Long2LongHashMap heldRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
     private boolean isTaken;
 
