@@ -22,11 +22,15 @@ final class CourierLink
     private static final int BATCH_LENGTH = 32 << 10;
     /** Few, so that batches grow under load. */
     private static final int MAX_IN_FLIGHT = 2;
+    /** The commands of atomic appends travel one by one, so that each has its own sequence. */
+    private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
     private final MachineContext context;
     private final OutboxQueue queue;
+    private final int batchLength;
+    private final int maxInFlight;
     /** Null until the target has responded. */
     private OrderedLog target;
     /** The last message that was sent; null if there is no target. */
@@ -44,6 +48,9 @@ final class CourierLink
     {
         this.context = context;
         this.queue = queue;
+        final boolean isSingly = context.options().machine().orElse("").equals(AppenderMachine.KIND);
+        batchLength = isSingly ? 0 : BATCH_LENGTH;
+        maxInFlight = isSingly ? MAX_SINGLES_IN_FLIGHT : MAX_IN_FLIGHT;
     }
 
     void tick()
@@ -68,7 +75,7 @@ final class CourierLink
         {
             sent = sent.next;
         }
-        while (inFlight < MAX_IN_FLIGHT && sent.number < releasedThrough)
+        while (inFlight < maxInFlight && sent.number < releasedThrough)
         {
             sendBatch(releasedThrough);
         }
@@ -93,7 +100,7 @@ final class CourierLink
             .putLong(delivered()).putLong(sent.number + 1);
         final List<byte[]> messages = new ArrayList<>();
         int length = 0;
-        while (sent.number < releasedThrough && (length == 0 || length + sent.next.message.length <= BATCH_LENGTH))
+        while (sent.number < releasedThrough && (length == 0 || length + sent.next.message.length <= batchLength))
         {
             sent = sent.next;
             messages.add(sent.message);

@@ -19,6 +19,8 @@ import io.synod.messaging.codec.FieldWriter;
  *   HOLD         token                                                                   -&gt; 1 if it now holds
  *   RELEASE      token                                                                   -&gt; 1 if it still held
  *   RECEIVED     sender's id; a query                                                    -&gt; last number received
+ *   ARRIVED      sender's id, number; a query of a {@link TargetMachine}, which waits    -&gt; last number received
+ *   COUNTS       sequence; a query of a {@link TargetMachine}                            -&gt; 0 if it was dropped
  * </pre>
  * A reply is the magic number, {@link #RESULT} and a number; or the magic number, {@link #REFUSED} and a text.
  */
@@ -33,6 +35,8 @@ final class Envelope
     static final int RESULT = 6;
     /** As a request, it replaces one that the client may not make. */
     static final int REFUSED = 7;
+    static final int ARRIVED = 8;
+    static final int COUNTS = 9;
 
     private Envelope()
     {

@@ -91,7 +91,8 @@ final class MessagingLimit implements StateLimit
                 inner.authorize(caller, request, offset, length, refusals);
         }
         final int kind = request.getByte(offset + Long.BYTES);
-        if (caller.mayAdminister() && (kind == Envelope.HOLD || kind == Envelope.RELEASE || kind == Envelope.RECEIVED))
+        if (kind == Envelope.ARRIVED || kind == Envelope.COUNTS ||
+            caller.mayAdminister() && (kind == Envelope.HOLD || kind == Envelope.RELEASE || kind == Envelope.RECEIVED))
         {
             return request;
         }

@@ -16,10 +16,12 @@ import org.agrona.DirectBuffer;
 import io.synod.Codec;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.aeron.RemoteSubscription;
 import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.RecordFormat;
 
@@ -220,7 +222,9 @@ final class Readers<T>
         private void subscribe(final long fromSequence)
         {
             unsubscribe();
-            subscription = topic.partitionLog(assignment.partition()).subscribe(fromSequence, this);
+            final OrderedLog log = topic.partitionLog(assignment.partition());
+            final boolean isTarget = AtomicAppender.isTarget(topic.info().options());
+            subscription = log.subscribe(fromSequence, isTarget ? AtomicAppender.unwrap(log, this) : this);
             assignment.onSubscribed();
         }
 

@@ -5,6 +5,6 @@
  * the cluster stores how far the group has got.
  *
  * <p>May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.store},
- * {@code io.synod.recipes} and the client of {@code node}.
+ * {@code io.synod.recipes}, {@code io.synod.messaging} and the client of {@code node}.
  */
 package io.synod.topics;

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * The state machine of an {@link AtomicAppender}'s log. One command checks and moves offsets, and fills the outbox. It
+ * needs no prepare phase, because a target cannot refuse a command.
+ * <pre>
+ *   APPEND  offsets, commands     -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
+ *   OFFSET  name; a query         -&gt; DONE, value
+ *   ROOM    target; a query       -&gt; DONE, once a batch for that target may no longer be BUSY
+ * </pre>
+ */
+final class AppenderMachine implements MessagingMachine
+{
+    static final String KIND = "atomic-appender";
+
+    static final int APPEND = 1;
+    static final int OFFSET = 2;
+    static final int ROOM = 3;
+
+    static final int DONE = 1;
+    static final int CONFLICT = 2;
+    static final int BUSY = 3;
+    static final int INVALID = 4;
+
+    /** Offsets and targets are never removed, so their number is limited. */
+    private static final int MAX_NAMES = 16_384;
+    private static final int FORMAT = 1;
+
+    private final int logId;
+    private final MessageOutbox outbox;
+    private final Map<String, Long> offsets = new TreeMap<>();
+    /** The number of the last message to each target. */
+    private final Map<String, Long> sent = new TreeMap<>();
+
+    AppenderMachine(final int logId, final MessageOutbox outbox)
+    {
+        this.logId = logId;
+        this.outbox = outbox;
+    }
+
+    @Override
+    public void onCommand(final Command command, final Reply reply)
+    {
+        final AtomicBatch batch;
+        try
+        {
+            batch = AtomicBatch.read(new FieldReader(command.buffer(), command.offset(), command.length()));
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            send(new FieldWriter().putByte(INVALID).putText(ex.getMessage()), reply);
+            return;
+        }
+        send(apply(batch), reply);
+    }
+
+    private FieldWriter apply(final AtomicBatch batch)
+    {
+        final Set<String> targets = new TreeSet<>();
+        batch.appends.forEach(append -> targets.add(append.log()));
+        if (!batch.moves.entrySet().stream().allMatch(move -> offsetOf(move.getKey()) == move.getValue().expected()))
+        {
+            return new FieldWriter().putByte(CONFLICT);
+        }
+        if (wouldOverflow(offsets, batch.moves.keySet()) || wouldOverflow(sent, targets))
+        {
+            return new FieldWriter().putByte(INVALID)
+                .putText("an appender can have " + MAX_NAMES + " offsets and as many targets: use another appender");
+        }
+        // During a consistent cut, an offset must not pass the point at which its own log was cut.
+        final String full = targets.stream().filter(target -> !outbox.hasRoom(target)).findFirst().orElse("");
+        if (outbox.isPaused() || !full.isEmpty())
+        {
+            return new FieldWriter().putByte(BUSY).putText(full);
+        }
+        batch.moves.forEach((name, move) -> offsets.put(name, move.next()));
+        for (final AtomicBatch.Append append : batch.appends)
+        {
+            outbox.send(append.log(), append.command());
+            sent.merge(append.log(), 1L, Long::sum);
+        }
+        return new FieldWriter().putByte(DONE).putInt(logId)
+            .putAll(targets, (target, to) -> to.putText(target).putLong(sent.get(target)));
+    }
+
+    private static boolean wouldOverflow(final Map<String, Long> known, final Set<String> names)
+    {
+        return known.size() + names.stream().filter(name -> !known.containsKey(name)).count() > MAX_NAMES;
+    }
+
+    private long offsetOf(final String name)
+    {
+        return offsets.getOrDefault(name, 0L);
+    }
+
+    @Override
+    public void onQuery(final Query query, final Reply reply)
+    {
+        final FieldReader in = new FieldReader(query.buffer(), query.offset(), query.length());
+        final int kind = in.getByte();
+        final String name = in.getText();
+        if (kind == OFFSET)
+        {
+            send(new FieldWriter().putByte(DONE).putLong(offsetOf(name)), reply);
+        }
+        else if (!outbox.isPaused() && outbox.hasRoom(name) || !query.waitForChange())
+        {
+            send(new FieldWriter().putByte(DONE), reply);
+        }
+    }
+
+    private static void send(final FieldWriter out, final Reply reply)
+    {
+        reply.reply(out.buffer(), 0, out.length());
+    }
+
+    @Override
+    public void onMessage(final String sender, final byte[] message, final long timeNs)
+    {
+        // An appender only sends.
+    }
+
+    @Override
+    public Snapshot snapshot()
+    {
+        return new FieldWriter().putByte(FORMAT).putAll(offsets.entrySet(), AppenderMachine::write)
+            .putAll(sent.entrySet(), AppenderMachine::write)::writeTo;
+    }
+
+    private static void write(final Map.Entry<String, Long> entry, final FieldWriter out)
+    {
+        out.putText(entry.getKey()).putLong(entry.getValue());
+    }
+
+    @Override
+    public void restore(final InputStream stream) throws IOException
+    {
+        final FieldReader in = FieldReader.readFrom(stream);
+        if (in.getByte() != FORMAT)
+        {
+            throw new IOException("the snapshot of an atomic appender is from a newer release");
+        }
+        read(in, offsets);
+        read(in, sent);
+    }
+
+    private static void read(final FieldReader in, final Map<String, Long> numbers)
+    {
+        numbers.clear();
+        in.getAll(from -> Map.entry(from.getText(), from.getLong()))
+            .forEach(entry -> numbers.put(entry.getKey(), entry.getValue()));
+    }
+}

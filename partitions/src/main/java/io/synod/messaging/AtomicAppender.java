@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.synod.CommandHandler;
+import io.synod.Consistency;
+import io.synod.LogOptions;
+import io.synod.MachineContext;
+import io.synod.MachineKind;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * Appends to several logs or partitions atomically: all commands of a batch appear, each once, or none does. A batch
+ * can also move a consumer's offset, which gives exactly-once processing from topic to topic.
+ * <pre>{@code
+ * AtomicAppender appender = AtomicAppender.open(client.logs(), "billing").join();
+ * Topic invoices = topics.create("invoices", 8, appender.targetOptions(LogOptions.defaults())).join();
+ *
+ * EncodedRecord invoice = invoices.producer(codec).encode(key, value, Map.of());
+ * boolean isAppended = appender.append(new AtomicBatch()
+ *     .add(invoice.log(), invoice.command())
+ *     .moveOffset("orders/" + order.partition(), stored, order.sequence() + 1)).join();
+ * }</pre>
+ * A consumer reads {@code stored} with {@link #offset} when it gains a partition or an append returns false, and seeks
+ * there.
+ * <p>
+ * An appender is a named log. A batch is committed once it is in that log, whose leader then delivers the commands,
+ * whoever crashes. Readers never see an aborted command, but may see one log's command before another's.
+ * <p>
+ * <b>Targets</b> must be created with {@link #targetOptions}; they also accept ordinary appends. Consumers of topics
+ * need no change. Read any other target through {@link #unwrap}. The sequences that readers see may have gaps.
+ * <p>
+ * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and {@code read} for the
+ * targets. Whoever may append to the appender's log can write to all its targets.
+ * <p>
+ * This class is thread-safe, and need not be closed. Members need the artifact {@code synod-partitions}.
+ */
+public final class AtomicAppender
+{
+    /** A log with a state machine is truncated after snapshots, unless it has a finite retention. */
+    private static final long EVERYTHING = 1L << 60;
+
+    private final NamedLogs logs;
+    private final String name;
+    private final OrderedLog log;
+    private final Map<String, Boolean> checkedTargets = new ConcurrentHashMap<>();
+
+    private AtomicAppender(final NamedLogs logs, final String name, final OrderedLog log)
+    {
+        this.logs = logs;
+        this.name = name;
+        this.log = log;
+    }
+
+    /**
+     * Opens an appender, and creates its log if it does not exist.
+     *
+     * @param logs the named logs of a client or node.
+     * @param name the name of the appender's log.
+     * @return a future that fails with {@link Reason#LOG_EXISTS} if the log exists and is not an appender's.
+     */
+    public static CompletableFuture<AtomicAppender> open(final NamedLogs logs, final String name)
+    {
+        return logs.find(name)
+            .thenCompose(found -> found.map(CompletableFuture::completedFuture)
+                .orElseGet(() -> logs.createIfAbsent(name, Messaging.options(AppenderMachine.KIND))))
+            .thenCompose(info -> info.options().machine().equals(Optional.of(AppenderMachine.KIND)) ?
+                logs.logAsync(name) : CompletableFuture.failedFuture(new SynodException(
+                    Reason.LOG_EXISTS, "log " + name + " exists, and is not an atomic appender: use another name")))
+            .thenApply(log -> new AtomicAppender(logs, name, log));
+    }
+
+    /**
+     * Returns the options for a log or topic that this appender, and no other, may append to.
+     *
+     * @param base the other options, without a state machine. Unless they set a retention, all commands are kept.
+     */
+    public LogOptions targetOptions(final LogOptions base)
+    {
+        if (base.machine().isPresent())
+        {
+            throw new IllegalArgumentException(
+                "the target of an atomic append cannot have a state machine of its own: use Messaging instead");
+        }
+        final boolean hasRetention = base.retentionBytes().isPresent() || base.retentionAge().isPresent();
+        return (hasRetention ? base : base.withRetentionBytes(EVERYTHING))
+            .withMachine(TargetMachine.KIND).withProperty(TargetMachine.APPENDER, name);
+    }
+
+    /** Returns whether a log was created with {@link #targetOptions}. */
+    public static boolean isTarget(final LogOptions options)
+    {
+        return options.machine().equals(Optional.of(TargetMachine.KIND));
+    }
+
+    /**
+     * Returns a handler for one subscription to a target. It passes on ordinary commands, and those of atomic appends
+     * without their envelopes and duplicates. At the first of these it waits for a query, for at most 30 seconds;
+     * if that fails, the subscription's poll throws {@link SynodException} and can be repeated.
+     *
+     * @param target  the log that is subscribed to.
+     * @param handler receives the commands.
+     */
+    public static CommandHandler unwrap(final OrderedLog target, final CommandHandler handler)
+    {
+        Objects.requireNonNull(target, "target must not be null");
+        Objects.requireNonNull(handler, "handler must not be null");
+        return new TargetReader(sequence -> TargetReader.ask(target, sequence), handler);
+    }
+
+    /**
+     * Appends a batch. Batches that are in flight together may take effect in any order. Like
+     * {@link OrderedLog#append}, the future has no timeout: it also waits while a target has no quorum, or is more than
+     * {@link MessageOutbox#CAPACITY} behind.
+     *
+     * @param batch the batch, which may be changed once this method returns.
+     * @return true once all commands are in their logs; false if an offset did not have the expected value, in which
+     *         case nothing has changed. After a failure that is not {@linkplain SynodException#isRetrySafe safe to
+     *         retry}, the batch may be committed; one that moves an offset can be repeated all the same.
+     */
+    public CompletableFuture<Boolean> append(final AtomicBatch batch)
+    {
+        final byte[] command = batch.toBytes();
+        return CompletableFuture.allOf(batch.appends.stream().map(AtomicBatch.Append::log)
+            .filter(target -> !checkedTargets.containsKey(target)).distinct().map(this::check)
+            .toArray(CompletableFuture<?>[]::new)).thenCompose(checked -> submit(command));
+    }
+
+    /** The appender's state machine cannot see the catalog, and a command for a wrong log would wait forever. */
+    private CompletableFuture<?> check(final String target)
+    {
+        return logs.find(target).thenAccept(found ->
+        {
+            final LogOptions options = found.orElseThrow(() -> new SynodException(
+                Reason.NO_SUCH_LOG, "there is no log " + target + ", so nothing was appended")).options();
+            if (!isTarget(options) || !options.property(TargetMachine.APPENDER).equals(Optional.of(name)))
+            {
+                throw new SynodException(Reason.REJECTED, "log " + target + " was not created with the " +
+                    "targetOptions of the appender " + name + ", so nothing was appended");
+            }
+            checkedTargets.put(target, true);
+        });
+    }
+
+    private CompletableFuture<Boolean> submit(final byte[] command)
+    {
+        return log.submitAsync(command).thenApply(FieldReader::new).thenCompose(reply -> switch (reply.getByte())
+        {
+            case AppenderMachine.DONE ->
+                awaitAll(reply.getInt(), reply.getAll(in -> Map.entry(in.getText(), in.getLong())));
+            case AppenderMachine.CONFLICT -> CompletableFuture.completedFuture(false);
+            case AppenderMachine.BUSY ->
+                ask(AppenderMachine.ROOM, reply.getText()).thenCompose(room -> submit(command));
+            default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.getText()));
+        });
+    }
+
+    private CompletableFuture<Boolean> awaitAll(final int logId, final List<Map.Entry<String, Long>> lastNumbers)
+    {
+        return CompletableFuture.allOf(lastNumbers.stream().map(last -> CompletableFuture.completedFuture(last.getKey())
+            .thenCompose(logs::logAsync).thenCompose(target -> await(target, logId, last.getValue())))
+            .toArray(CompletableFuture<?>[]::new)).handle((arrived, failure) ->
+            {
+                if (failure != null)
+                {
+                    throw SynodException.unsafeToRetry(Reason.RESULT_LOST, "the batch is committed, but its " +
+                        "delivery was not confirmed: " + failure.getCause().getMessage(), failure.getCause());
+                }
+                return true;
+            });
+    }
+
+    private static CompletableFuture<Void> await(final OrderedLog target, final int logId, final long number)
+    {
+        final byte[] query = Envelope.begin(Envelope.ARRIVED).putInt(logId).putLong(number).toBytes();
+        return target.queryAsync(query, Consistency.LINEARIZABLE).thenApply(Envelope::resultOf).thenCompose(
+            received -> received >= number ? CompletableFuture.completedFuture(null) : await(target, logId, number));
+    }
+
+    /**
+     * Reads an offset that batches have moved.
+     *
+     * @param offsetName as in {@link AtomicBatch#moveOffset}.
+     * @return its value; 0 if it has never been moved.
+     */
+    public CompletableFuture<Long> offset(final String offsetName)
+    {
+        AtomicBatch.checkOffsetName(offsetName);
+        return ask(AppenderMachine.OFFSET, offsetName).thenApply(FieldReader::getLong);
+    }
+
+    private CompletableFuture<FieldReader> ask(final int kind, final String subject)
+    {
+        return log.queryAsync(new FieldWriter().putByte(kind).putText(subject).toBytes(), Consistency.LINEARIZABLE)
+            .thenApply(bytes ->
+            {
+                final FieldReader reply = new FieldReader(bytes);
+                FieldReader.require(reply.getByte() == AppenderMachine.DONE, "the log is not an atomic appender");
+                return reply;
+            });
+    }
+
+    /** The state machine of appenders. Members find it automatically; a simulation needs an instance. */
+    public static final class AppenderKind implements MachineKind
+    {
+        @Override
+        public String name()
+        {
+            return AppenderMachine.KIND;
+        }
+
+        @Override
+        public ReplicatedStateMachine create(final MachineContext context)
+        {
+            return Messaging.host(context, outbox -> new AppenderMachine(context.logId(), outbox));
+        }
+    }
+
+    /** The state machine of targets. Members find it automatically; a simulation needs an instance. */
+    public static final class TargetKind implements MachineKind
+    {
+        @Override
+        public String name()
+        {
+            return TargetMachine.KIND;
+        }
+
+        @Override
+        public ReplicatedStateMachine create(final MachineContext context)
+        {
+            return new TargetMachine(context.options().property(TargetMachine.APPENDER).orElse(""));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/** The commands and offset changes of one {@link AtomicAppender#append}. It is not thread-safe. */
+public final class AtomicBatch
+{
+    /** The most bytes that the commands and names of a batch may have together: 512 KiB. */
+    public static final int MAX_LENGTH = MessageOutbox.MAX_MESSAGE_LENGTH;
+
+    private static final int MAX_OFFSET_NAME_LENGTH = 255;
+    /** Covers the lengths and numbers that are stored with a command or an offset. */
+    private static final int OVERHEAD = 24;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Append(String log, byte[] command)
+    {
+    }
+
+    record Move(long expected, long next)
+    {
+    }
+
+    final List<Append> appends = new ArrayList<>();
+    final Map<String, Move> moves = new LinkedHashMap<>();
+    private long length;
+
+    /** Creates an empty batch. */
+    public AtomicBatch()
+    {
+        // The fields have their initial values.
+    }
+
+    /**
+     * Adds a command. The commands for one log keep their order. For a topic, pass the log and the command that
+     * {@code Producer.encode} returns.
+     *
+     * @param log     the name of a log that was created with {@link AtomicAppender#targetOptions}.
+     * @param command the command, which is copied.
+     * @return this batch.
+     * @throws IllegalArgumentException if the name is invalid, or the batch would exceed {@link #MAX_LENGTH}.
+     */
+    public AtomicBatch add(final String log, final byte[] command)
+    {
+        if (!MessageOutbox.isName(Objects.requireNonNull(log, "log must not be null")))
+        {
+            throw new IllegalArgumentException("the target of a command must be a valid name for a log");
+        }
+        grow((long)log.length() + command.length);
+        appends.add(new Append(log, command.clone()));
+        return this;
+    }
+
+    /**
+     * Moves an offset that the appender stores, and makes the whole batch conditional on its present value. A consumer
+     * that appends its results together with its offset processes each record exactly once, even if it has stalled and
+     * another consumer has taken over.
+     *
+     * @param name     1 to 255 printable ASCII characters, such as a group, a topic and a partition.
+     * @param expected the offset's present value; 0 if it has never been moved.
+     * @param next     its new value.
+     * @return this batch.
+     * @throws IllegalArgumentException if the name is invalid or already in this batch, or the batch is full.
+     */
+    public AtomicBatch moveOffset(final String name, final long expected, final long next)
+    {
+        checkOffsetName(name);
+        if (moves.containsKey(name))
+        {
+            throw new IllegalArgumentException("the batch already moves the offset " + name);
+        }
+        grow(name.length());
+        moves.put(name, new Move(expected, next));
+        return this;
+    }
+
+    static void checkOffsetName(final String name)
+    {
+        if (name.isEmpty() || name.length() > MAX_OFFSET_NAME_LENGTH || name.chars().anyMatch(c -> c < ' ' || c > '~'))
+        {
+            throw new IllegalArgumentException("the name of an offset must be 1 to 255 printable ASCII characters");
+        }
+    }
+
+    private void grow(final long bytes)
+    {
+        if (length + OVERHEAD + bytes > MAX_LENGTH)
+        {
+            throw new IllegalArgumentException(
+                "an atomic batch may have " + MAX_LENGTH + " bytes (AtomicBatch.MAX_LENGTH): use several batches");
+        }
+        length += OVERHEAD + bytes;
+    }
+
+    byte[] toBytes()
+    {
+        return new FieldWriter()
+            .putByte(AppenderMachine.APPEND)
+            .putAll(moves.entrySet(), (move, to) ->
+                to.putText(move.getKey()).putLong(move.getValue().expected()).putLong(move.getValue().next()))
+            .putAll(appends, (append, to) -> to.putText(append.log()).putBytes(append.command()))
+            .toBytes();
+    }
+
+    /** Throws {@link IllegalArgumentException} for anything that {@link #toBytes} cannot have written. */
+    static AtomicBatch read(final FieldReader in)
+    {
+        FieldReader.require(in.getByte() == AppenderMachine.APPEND, "the command is not an atomic batch");
+        final AtomicBatch batch = new AtomicBatch();
+        in.getAll(from -> batch.moveOffset(from.getText(), from.getLong(), from.getLong()));
+        in.getAll(from -> batch.add(from.getText(), from.getBytes()));
+        in.end();
+        return batch;
+    }
+}

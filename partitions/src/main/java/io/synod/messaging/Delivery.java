@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.List;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.MalformedException;
+
+/** An envelope with one command of an atomic append. A target and its readers judge it by the same rule. */
+@SuppressWarnings("ArrayRecordComponent")
+record Delivery(int senderId, String sender, long acknowledged, long number, byte[] command)
+{
+    /** Returns null if the envelope is anything else. */
+    static Delivery read(final DirectBuffer buffer, final int offset, final int length)
+    {
+        try
+        {
+            final FieldReader in = Envelope.open(buffer, offset, length);
+            FieldReader.require(in.getByte() == Envelope.DELIVER, "not a delivery");
+            return new Delivery(
+                in.getInt(), in.getText(), in.getLong(), in.getLong(), only(in.getAll(FieldReader::getBytes)));
+        }
+        catch (final MalformedException ex)
+        {
+            return null;
+        }
+    }
+
+    private static byte[] only(final List<byte[]> messages)
+    {
+        FieldReader.require(messages.size() == 1, "not a single command");
+        return messages.get(0);
+    }
+
+    /** The sender is ahead only if an earlier log of this name received its first commands. */
+    boolean isNextAfter(final long last)
+    {
+        return number == Math.max(last, acknowledged) + 1;
+    }
+
+    /** The number of the last command received, including this one. */
+    long advance(final long last)
+    {
+        return isNextAfter(last) ? number : Math.max(last, acknowledged);
+    }
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateLimit;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * The state machine of a log that an {@link AtomicAppender} appends to. After a failover, a courier may put a command
+ * into the log twice, or after a gap. This machine notes those sequences, so that a {@link TargetReader} can start
+ * anywhere.
+ */
+final class TargetMachine implements ReplicatedStateMachine
+{
+    static final String KIND = "atomic-target";
+    /** The log's property that names the only appender that may write to it. */
+    static final String APPENDER = "atomic.appender";
+
+    private static final int FORMAT = 1;
+
+    private final String appender;
+    /** The number of the last command received, by the id of the appender's log. */
+    private final Map<Integer, Long> received = new TreeMap<>();
+    /** The runs of deliveries that do not count, from their first to their last sequence. */
+    private final NavigableMap<Long, Long> dropped = new TreeMap<>();
+    private final StateLimit limit = new MessagingLimit(null, () -> null);
+
+    TargetMachine(final String appender)
+    {
+        this.appender = appender;
+    }
+
+    @Override
+    public void onCommand(final Command command, final Reply reply)
+    {
+        final Delivery delivery = Envelope.isOne(command.buffer(), command.offset(), command.length()) ?
+            Delivery.read(command.buffer(), command.offset(), command.length()) : null;
+        if (delivery == null)
+        {
+            return;
+        }
+        if (!delivery.sender().equals(appender))
+        {
+            drop(command.sequence());
+            send(Envelope.begin(Envelope.REFUSED).putText("only the appender " + appender + " may write to it"), reply);
+            return;
+        }
+        final long last = received.getOrDefault(delivery.senderId(), 0L);
+        if (!delivery.isNextAfter(last))
+        {
+            drop(command.sequence());
+        }
+        received.put(delivery.senderId(), delivery.advance(last));
+        send(Envelope.begin(Envelope.RESULT).putLong(delivery.advance(last)), reply);
+    }
+
+    private void drop(final long sequence)
+    {
+        dropped.put(counts(sequence - 1) ? sequence : dropped.lastKey(), sequence);
+    }
+
+    /** Whether readers take the command with this sequence. */
+    boolean counts(final long sequence)
+    {
+        final Map.Entry<Long, Long> run = dropped.floorEntry(sequence);
+        return run == null || sequence > run.getValue();
+    }
+
+    @Override
+    public void onQuery(final Query query, final Reply reply)
+    {
+        FieldReader.require(
+            Envelope.isOne(query.buffer(), query.offset(), query.length()), "this log has no state to query");
+        final FieldReader in = Envelope.open(query.buffer(), query.offset(), query.length());
+        final int kind = in.getByte();
+        final long result;
+        if (kind == Envelope.COUNTS)
+        {
+            result = counts(in.getLong()) ? 1 : 0;
+        }
+        else
+        {
+            result = received.getOrDefault(in.getInt(), 0L);
+            if (kind == Envelope.ARRIVED && result < in.getLong() && query.waitForChange())
+            {
+                return;
+            }
+        }
+        send(Envelope.begin(Envelope.RESULT).putLong(result), reply);
+    }
+
+    private static void send(final FieldWriter out, final Reply reply)
+    {
+        reply.reply(out.buffer(), 0, out.length());
+    }
+
+    @Override
+    public StateLimit limit()
+    {
+        return limit;
+    }
+
+    @Override
+    public Snapshot snapshot()
+    {
+        return new FieldWriter().putByte(FORMAT)
+            .putAll(received.entrySet(), (entry, to) -> to.putInt(entry.getKey()).putLong(entry.getValue()))
+            .putAll(dropped.entrySet(), (run, to) -> to.putLong(run.getKey()).putLong(run.getValue()))::writeTo;
+    }
+
+    @Override
+    public void restore(final InputStream stream) throws IOException
+    {
+        final FieldReader in = FieldReader.readFrom(stream);
+        if (in.getByte() != FORMAT)
+        {
+            throw new IOException("the snapshot of a target of atomic appends is from a newer release");
+        }
+        received.clear();
+        in.getAll(from -> Map.entry(from.getInt(), from.getLong()))
+            .forEach(entry -> received.put(entry.getKey(), entry.getValue()));
+        dropped.clear();
+        in.getAll(from -> Map.entry(from.getLong(), from.getLong()))
+            .forEach(run -> dropped.put(run.getKey(), run.getValue()));
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.CommandHandler;
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/**
+ * Unwraps the commands of atomic appends for one subscription, and leaves out those that the {@link TargetMachine} has
+ * dropped. It asks the machine until it has met a command that counts. From there on it follows the numbers itself.
+ */
+final class TargetReader implements CommandHandler
+{
+    private static final long TIMEOUT_SECONDS = 30;
+
+    private final LongPredicate counts;
+    private final CommandHandler handler;
+    private final Map<Integer, Long> received = new HashMap<>();
+    private final UnsafeBuffer unwrapped = new UnsafeBuffer(0, 0);
+
+    TargetReader(final LongPredicate counts, final CommandHandler handler)
+    {
+        this.counts = counts;
+        this.handler = handler;
+    }
+
+    @Override
+    public void onCommand(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        if (!Envelope.isOne(buffer, offset, length))
+        {
+            handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            return;
+        }
+        final Delivery delivery = Delivery.read(buffer, offset, length);
+        if (delivery == null)
+        {
+            return;
+        }
+        final Long last = received.get(delivery.senderId());
+        if (last == null ? counts.test(sequence) : delivery.isNextAfter(last))
+        {
+            unwrapped.wrap(delivery.command());
+            handler.onCommand(sequence, timeNs, sessionId, unwrapped, 0, unwrapped.capacity());
+            // Not earlier: if the handler throws, the subscription delivers this envelope again.
+            received.put(delivery.senderId(), delivery.number());
+        }
+        else if (last != null)
+        {
+            received.put(delivery.senderId(), delivery.advance(last));
+        }
+    }
+
+    static boolean ask(final OrderedLog log, final long sequence)
+    {
+        final byte[] query = Envelope.begin(Envelope.COUNTS).putLong(sequence).toBytes();
+        final String action = "cannot find out whether command " + sequence + " is a duplicate: ";
+        try
+        {
+            return Envelope.resultOf(
+                log.query(query, Consistency.atLeast(sequence)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS)) != 0;
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new SynodException(Reason.INTERRUPTED, action + "interrupted", ex);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw new SynodException(Reason.TIMED_OUT, action + "no member responds. Poll again", ex);
+        }
+        catch (final ExecutionException ex)
+        {
+            throw new SynodException(SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED),
+                action + ex.getCause().getMessage(), ex.getCause());
+        }
+    }
+}
