@@ -66,7 +66,7 @@ public record BranchRecord(
 
     public BranchRecord finishedAt(final long nowMs)
     {
-        return new BranchRecord(id, verdict, State.FINISHED, resource, xid, nowMs, "");
+        return new BranchRecord(id, verdict, State.FINISHED, resource, xid, nowMs, detail);
     }
 
     /** Whether {@link #parse} has understood the record. If not, it must not be changed. */

@@ -12,6 +12,7 @@ import javax.transaction.xa.XAResource;
 final class DatabaseSource implements Recovery.Source
 {
     private static final int TIMEOUT_MS = 30_000;
+    private static final long SETTLE_MS = 200;
 
     private final XADataSource source;
     private PooledConnection open;
@@ -34,6 +35,13 @@ final class DatabaseSource implements Recovery.Source
             DecisionLog.LOG.log(Level.DEBUG, "recovery has no timeout with this driver", ex);
         }
         return open.resource;
+    }
+
+    /** MariaDB can lose a commit or rollback that arrives while it detaches the branch from its connection. */
+    @Override
+    public long settleMs()
+    {
+        return open.isPostgres() ? 0 : SETTLE_MS;
     }
 
     @Override

@@ -26,6 +26,11 @@ final class Housekeeper implements Worker.Task
 {
     /** How long a stalled process can still learn the outcome of a decision that others have carried out. */
     private static final long KEEP_FINISHED_MS = TimeUnit.HOURS.toMillis(1);
+    /**
+     * For a branch that recovery could not finish at once. If a commit meets the disconnect of the connection that
+     * prepared the branch, MariaDB may report success and hide the branch, which is prepared again after a restart.
+     */
+    private static final long KEEP_TROUBLED_MS = TimeUnit.DAYS.toMillis(30);
     private static final int MAX_PURGED_AT_ONCE = 50;
 
     private final Coordinator coordinator;
@@ -83,9 +88,11 @@ final class Housekeeper implements Worker.Task
     /** Raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and never a wrong outcome. */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {
-        final long limitMs = System.currentTimeMillis() - KEEP_FINISHED_MS;
+        final long nowMs = System.currentTimeMillis();
         final List<String> old = now.records().stream()
-            .filter(record -> record.state() == State.FINISHED && record.sinceMs() < limitMs)
+            .filter(record -> record.state() == State.FINISHED)
+            .filter(record ->
+                nowMs - record.sinceMs() > (record.detail().isEmpty() ? KEEP_FINISHED_MS : KEEP_TROUBLED_MS))
             .map(BranchRecord::id).limit(MAX_PURGED_AT_ONCE).toList();
         if (!old.isEmpty())
         {

@@ -47,6 +47,11 @@ final class PooledConnection implements GuardedResource.Link
         }
     }
 
+    boolean isPostgres()
+    {
+        return state instanceof PostgresState;
+    }
+
     @Override
     public boolean hasFailed()
     {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import javax.transaction.xa.XAException;
@@ -43,6 +44,12 @@ final class Recovery implements Worker.Task
     {
         XAResource open() throws Exception;
 
+        /** How long to wait before finishing a branch whose connection may just be closing. */
+        default long settleMs()
+        {
+            return 0;
+        }
+
         /** Closes what was opened last, if anything. */
         default void close()
         {
@@ -71,12 +78,11 @@ final class Recovery implements Worker.Task
         prepared.keySet().removeIf(branch -> coordinator.isInFlight(branch.id()));
         final BranchTable table = BranchTable.read(log.store, log.keys).get();
         final Map<String, BranchRecord> tried = new HashMap<>();
+        prepared.keySet().removeIf(branch -> !isOurs(table, branch.owner()));
+        TimeUnit.MILLISECONDS.sleep(prepared.isEmpty() ? 0 : source.settleMs());
         for (final Map.Entry<Branch, Xid> entry : prepared.entrySet())
         {
-            if (isOurs(table, entry.getKey().owner()))
-            {
-                tried.put(entry.getKey().id(), finish(recordOf(table, entry.getKey()), entry.getValue()));
-            }
+            tried.put(entry.getKey().id(), finish(recordOf(table, entry.getKey()), entry.getValue()));
         }
         final List<BranchRecord> records = recordsOf(table);
         if (tried.isEmpty() && records.isEmpty())
@@ -204,11 +210,11 @@ final class Recovery implements Worker.Task
         }
     }
 
-    /** A fenced owner may not know yet that its decision was logged, so it must still find the record. */
+    /** Keeps a decision for a while: a fenced owner may still ask for it, and MariaDB may list the branch again. */
     private void drop(final BranchTable table, final BranchRecord record)
         throws InterruptedException, ExecutionException
     {
-        log.store.commit(record.verdict() == Verdict.COMMIT && !table.isLive(record.owner()) ?
+        log.store.commit(record.verdict() == Verdict.COMMIT ?
             table.replace(record.finishedAt(System.currentTimeMillis())) : table.remove(record.id())).get();
         onChange.run();
     }

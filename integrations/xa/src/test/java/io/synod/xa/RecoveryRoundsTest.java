@@ -138,6 +138,26 @@ class RecoveryRoundsTest
         synod("xa", "list", "--all", "--json").check(0, "\"why\":\"finished\"", "\"xid\":\"131077:");
     }
 
+    /** MariaDB does this in about one of a thousand commits that race with the disconnect; here a tap does it. */
+    @Test
+    void stillCommitsABranchThatMariaDbHasHiddenUntilItsNextStart() throws Exception
+    {
+        final Coordinator owner = process(store);
+        final List<Prepared> branches = prepareBoth(owner);
+        owner.decide(branches.get(0).xid().transaction());
+        fence(owner);
+        final Coordinator survivor = process(store);
+        assertFalse(recover(survivor));
+        kill(owner, branches);
+        final XAResource hiding = new TappedResource(connect(bank.mariaDb).resource, (method, call) -> null);
+        assertTrue(new Recovery(survivor, Bank.MARIADB, () -> hiding, () ->
+        {
+        }).run());
+        purgeAfter(Duration.ofDays(7), survivor);
+        assertTrue(recover(survivor));
+        assertEquals(1, bank.transfers(account));
+    }
+
     @Test
     void takesMariaDbsRollbackOfABranchWithoutChangesForSuccess() throws Exception
     {
@@ -177,25 +197,25 @@ class RecoveryRoundsTest
             assertTrue(recover(survivor));
             if (isPurged)
             {
-                purge(survivor);
+                purgeAfter(Duration.ofHours(2), survivor);
+                assertEquals(List.of(), List.copyOf(table().records()));
             }
             return Taps.expiredSession();
         });
         return owner.decide(branches.get(0).xid().transaction()).outcome();
     }
 
-    private void purge(final Coordinator survivor) throws Exception
+    private void purgeAfter(final Duration time, final Coordinator survivor) throws Exception
     {
         final BranchTable table = table();
         for (final BranchRecord record : table.records())
         {
-            store.commit(table.replace(record.finishedAt(0))).get();
+            store.commit(table.replace(record.finishedAt(record.sinceMs() - time.toMillis()))).get();
         }
         final Housekeeper housekeeper = new Housekeeper(survivor, LEASE, name -> fail(name), () ->
         {
         });
         housekeeper.run();
-        assertEquals(List.of(), List.copyOf(table().records()));
     }
 
     @Test
