@@ -51,6 +51,18 @@ public record BranchKeys(String application)
         return ROOT + application + "/offsets/" + consumer;
     }
 
+    /** The prefix of the commands that wait to be appended to a log. */
+    public String outbox(final String log)
+    {
+        return ROOT + application + "/outbox/" + log + "/";
+    }
+
+    /** Exists, with its lease, while a process appends a log's outbox. */
+    public String relay(final String log)
+    {
+        return ROOT + application + "/relay/" + log;
+    }
+
     /** The prefix of all that recovery must read at one revision. */
     public String table()
     {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import io.synod.branches.BranchKeys;
 import io.synod.store.Condition;
@@ -23,11 +24,13 @@ public final class StoreBranch
 {
     private final StoreResource resource;
     private final BranchKeys keys;
+    private final Set<String> logs;
     /** The offsets that this branch advances, each with its latest value. */
     private final Map<String, Long> offsets = new HashMap<>();
 
-    StoreBranch(final StoreResource resource, final BranchKeys keys)
+    StoreBranch(final StoreResource resource, final BranchKeys keys, final Set<String> logs)
     {
+        this.logs = logs;
         this.resource = resource;
         this.keys = keys;
     }
@@ -57,6 +60,27 @@ public final class StoreBranch
             List.of(Op.put(key, text(to))));
         offsets.put(consumer, to);
         return this;
+    }
+
+    /**
+     * Appends a command to a log if, and only if, the transaction commits. The command is stored with the decision, and
+     * a process of the application appends it shortly afterwards, in commit order.
+     * <p>
+     * <b>It is appended at least once.</b> If that process dies, stalls or loses its session during the append, the
+     * command is repeated. Put a unique id in commands that must not take effect twice.
+     *
+     * @param log     as given to {@link SynodXa.Builder#log}.
+     * @param command is copied. All of a transaction's commands together must fit into one store transaction.
+     * @return this branch.
+     */
+    public StoreBranch append(final String log, final byte[] command)
+    {
+        if (!logs.contains(Objects.requireNonNull(log, "log must not be null")))
+        {
+            throw new IllegalArgumentException("no log is named '" + log + "'; SynodXa.Builder.log has added " + logs);
+        }
+        Objects.requireNonNull(command, "command must not be null");
+        return add(Op.put(keys.outbox(log), command.clone()).inOrder());
     }
 
     /**

@@ -28,6 +28,7 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
+import io.synod.OrderedLog;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
 import io.synod.store.HeldLease;
@@ -64,6 +65,7 @@ public final class SynodXa implements AutoCloseable
     private final Map<String, Recovery> recoveries = new LinkedHashMap<>();
     private final Map<String, Worker> workers = new LinkedHashMap<>();
     private final Map<String, ConnectionPool> pools = new LinkedHashMap<>();
+    private final Map<String, Worker> relays = new LinkedHashMap<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private SynodXa(final Builder builder, final DecisionLog log, final Owner owner)
@@ -79,6 +81,8 @@ public final class SynodXa implements AutoCloseable
             recoveries.put(name, recovery);
             workers.put(name, new Worker("synod-xa-recovery-" + name, recovery, builder.scanIntervalNs));
         });
+        builder.logs.forEach((name, target) -> relays.put(name, new Worker("synod-xa-relay-" + name,
+            new Relay(coordinator, name, target, () -> relays.get(name).wake()), builder.scanIntervalNs)));
         builder.databases.forEach((name, source) -> pools.put(name, new ConnectionPool(name, source,
             builder.maxConnections, Narayana.manager(),
             pooled -> new GuardedResource(coordinator, name, pooled.resource, pooled))));
@@ -151,7 +155,7 @@ public final class SynodXa implements AutoCloseable
     }
 
     /**
-     * Makes the store a resource of the current transaction, for consumer offsets and other changes.
+     * Makes the store a resource of the current transaction, for consumer offsets, appends and other changes.
      *
      * @return the same branch for each call in a transaction.
      * @throws RollbackException if the transaction can only roll back.
@@ -166,7 +170,7 @@ public final class SynodXa implements AutoCloseable
         }
         final StoreResource resource = new StoreResource(coordinator);
         enlist(resource);
-        final StoreBranch branch = new StoreBranch(resource, coordinator.log.keys);
+        final StoreBranch branch = new StoreBranch(resource, coordinator.log.keys, relays.keySet());
         Narayana.registry().putResource(this, branch);
         return branch;
     }
@@ -228,12 +232,14 @@ public final class SynodXa implements AutoCloseable
         coordinator.owner().lease().addListener(this::wakeAll);
         housekeeping.start();
         workers.values().forEach(Worker::start);
+        relays.values().forEach(Worker::start);
     }
 
     private void wakeAll()
     {
         housekeeping.wake();
         workers.values().forEach(Worker::wake);
+        relays.values().forEach(Worker::wake);
     }
 
     private static <T> T find(final Map<String, T> all, final String kind, final String name)
@@ -257,6 +263,8 @@ public final class SynodXa implements AutoCloseable
         {
             try
             {
+                relays.values().forEach(Worker::stop);
+                relays.values().forEach(Worker::join);
                 coordinator.log.close();
                 housekeeping.stop();
                 workers.values().forEach(Worker::stop);
@@ -282,6 +290,7 @@ public final class SynodXa implements AutoCloseable
         private final BranchKeys keys;
         private final Map<String, XADataSource> databases = new LinkedHashMap<>();
         private final Map<String, Supplier<Recovery.Source>> sources = new LinkedHashMap<>();
+        private final Map<String, OrderedLog> logs = new LinkedHashMap<>();
         private Duration leaseTtl = Duration.ofSeconds(10);
         private long scanIntervalNs = TimeUnit.SECONDS.toNanos(5);
         private long startTimeoutNs = TimeUnit.SECONDS.toNanos(60);
@@ -322,6 +331,23 @@ public final class SynodXa implements AutoCloseable
         {
             Objects.requireNonNull(connect, "connect must not be null");
             add(name, () -> connect::call);
+            return this;
+        }
+
+        /**
+         * Adds a log for {@link StoreBranch#append}.
+         *
+         * @param name must denote the same log in every process of the application.
+         * @param log  stays open when the result is closed. It must accept every command that fits into the store.
+         * @return this builder.
+         */
+        public Builder log(final String name, final OrderedLog log)
+        {
+            Objects.requireNonNull(log, "log must not be null");
+            if (logs.putIfAbsent(BranchKeys.checkName("name", name), log) != null)
+            {
+                throw new IllegalArgumentException("two logs are named '" + name + "'");
+            }
             return this;
         }
 

@@ -5,7 +5,7 @@
  * <pre>
  *   SynodXa ---&gt; Narayana ---&gt; DecisionStore ----------------------------&gt; Coordinator ---&gt; DecisionLog
  *           ---&gt; ConnectionPool ---&gt; PooledConnection ---&gt; GuardedResource ---&gt; Coordinator
- *           ---&gt; Housekeeper, and a Recovery for each resource --------------&gt; Coordinator
+ *           ---&gt; Housekeeper, Recovery (per resource), Relay (per log) ------&gt; Coordinator
  * </pre>
  *
  * May import: {@code io.synod}, {@code io.synod.store}, {@code io.synod.branches}, Narayana and Micrometer.

@@ -34,10 +34,12 @@ import org.junit.jupiter.api.function.Executable;
 import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.OrderedLog;
+import io.synod.Subscription;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
 import io.synod.node.SynodClient;
 import io.synod.store.Condition;
+import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.StoreMachine;
@@ -52,6 +54,7 @@ import io.synod.topics.Topics;
 import io.synod.xa.example.PlainExample;
 import io.synod.xa.example.SpringExample;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -380,6 +383,52 @@ class SynodXaTest
             manager.commit();
             assertEquals(round, bank.transfers(account));
         }
+    }
+
+    @Test
+    void appendsTheCommandsOfCommittedTransactionsEvenIfTheirProcessCannot() throws Exception
+    {
+        client.logs().create("events", LogOptions.defaults().withReplicas(1)).get();
+        final OrderedLog events = client.log("events");
+        reopenWithLog(Taps.tap(OrderedLog.class, events, (method, call) -> Taps.expiredSession()));
+        beginTransfer();
+        xa.storeBranch().append("events", "lost".getBytes(UTF_8));
+        assertThrows(IllegalArgumentException.class, () -> xa.storeBranch().append("typo", new byte[1]));
+        manager.rollback();
+        final List<String> expected = new ArrayList<>();
+        for (int round = 0; round < 2; round++)
+        {
+            beginTransfer();
+            for (int i = 0; i < 150; i++)
+            {
+                expected.add(round + "-" + i);
+                xa.storeBranch().append("events", (round + "-" + i).getBytes(UTF_8));
+            }
+            manager.commit();
+            if (round == 0)
+            {
+                reopenWithLog(events);
+            }
+        }
+        final KeyRange outbox = KeyRange.prefix(new BranchKeys(xa.application()).outbox("events"));
+        Await.until(() -> store.list(outbox).get().isEmpty(), xa::status);
+        events.append("end".getBytes(UTF_8)).get();
+        expected.add("end");
+        final List<String> seen = new ArrayList<>();
+        try (Subscription subscription = events.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
+            seen.add(buffer.getStringWithoutLengthUtf8(offset, length))))
+        {
+            Await.until(() -> subscription.poll(1000) >= 0 && seen.contains("end"), () -> seen);
+        }
+        assertEquals(expected, seen);
+    }
+
+    private void reopenWithLog(final OrderedLog log) throws Exception
+    {
+        xa.close();
+        xa = SynodXa.builder(store, xa.application()).database(Bank.POSTGRES, Bank.source(bank.postgres.url()))
+            .database(Bank.MARIADB, Bank.source(bank.mariaDb.url())).leaseTtl(Duration.ofMinutes(10)).log("events", log)
+            .start();
     }
 
     @Test
