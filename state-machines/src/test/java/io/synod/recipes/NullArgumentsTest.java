@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.synod.Consistency;
+import io.synod.MachineKind;
 import io.synod.OrderedLog;
 import io.synod.store.Condition;
 import io.synod.store.HeldLease;
@@ -147,7 +148,7 @@ class NullArgumentsTest
                 final String name = file.getFileName().toString().replace(".class", "");
                 final Class<?> type = Class.forName(one.getPackageName() + "." + name, false, one.getClassLoader());
                 if (Modifier.isPublic(type.getModifiers()) && !type.isRecord() && !type.isEnum() &&
-                    !type.isInterface() && type != StoreMachine.class)
+                    !type.isInterface() && type != StoreMachine.class && !MachineKind.class.isAssignableFrom(type))
                 {
                     all.add(type);
                 }
