@@ -36,7 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class LogCommandsTest
 {
-    private static final int LOGS = Integer.getInteger("synod.logs", 36);
+    private static final int LOGS = Boolean.getBoolean("synod.long") ? 200 : 16;
 
     private final List<String> addresses = Processes.addresses(4);
     private final Process[] members = new Process[4];
