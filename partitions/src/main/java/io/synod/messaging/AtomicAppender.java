@@ -56,6 +56,7 @@ public final class AtomicAppender
     private final String name;
     private final OrderedLog log;
     private final Map<String, Boolean> checkedTargets = new ConcurrentHashMap<>();
+    private final Map<String, Arrivals> arrivals = new ConcurrentHashMap<>();
 
     private AtomicAppender(final NamedLogs logs, final String name, final OrderedLog log)
     {
@@ -169,8 +170,8 @@ public final class AtomicAppender
 
     private CompletableFuture<Boolean> awaitAll(final int logId, final List<Map.Entry<String, Long>> lastNumbers)
     {
-        return CompletableFuture.allOf(lastNumbers.stream().map(last -> CompletableFuture.completedFuture(last.getKey())
-            .thenCompose(logs::logAsync).thenCompose(target -> await(target, logId, last.getValue())))
+        return CompletableFuture.allOf(lastNumbers.stream().map(last -> arrivals
+            .computeIfAbsent(last.getKey(), target -> new Arrivals(logs, target, logId)).await(last.getValue()))
             .toArray(CompletableFuture<?>[]::new)).handle((arrived, failure) ->
             {
                 if (failure != null)
@@ -180,13 +181,6 @@ public final class AtomicAppender
                 }
                 return true;
             });
-    }
-
-    private static CompletableFuture<Void> await(final OrderedLog target, final int logId, final long number)
-    {
-        final byte[] query = Envelope.begin(Envelope.ARRIVED).putInt(logId).putLong(number).toBytes();
-        return target.queryAsync(query, Consistency.LINEARIZABLE).thenApply(Envelope::resultOf).thenCompose(
-            received -> received >= number ? CompletableFuture.completedFuture(null) : await(target, logId, number));
     }
 
     /**
