@@ -22,6 +22,7 @@ public final class LogThreads
 {
     private static final long AGENT_TICK_NS = 4_000_000L;
     private static final long SWEEP_NS = 1_000_000_000L;
+    private static final int VISITS = 64;
 
     /** Opening a log mostly waits for fsync, and the file system can commit several at once. */
     private static final int DISK_THREADS = 4;
@@ -61,7 +62,7 @@ public final class LogThreads
     private Scheduler addThread(final String role, final IntSupplier afterVisits)
     {
         final Sleeper sleeper = new Sleeper();
-        final Scheduler scheduler = new Scheduler(sleeper, AGENT_TICK_NS, SWEEP_NS);
+        final Scheduler scheduler = new Scheduler(sleeper, AGENT_TICK_NS, SWEEP_NS, VISITS);
         agents.add(new SharedAgent(new Agent()
         {
             @Override

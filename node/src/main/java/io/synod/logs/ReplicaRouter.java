@@ -19,6 +19,8 @@ public final class ReplicaRouter
     /** Sleeping replicas are visited this often, in case the wall clock has jumped past a timer. */
     private static final long SWEEP_NS = 10_000_000_000L;
 
+    private static final int CROWD = 4;
+
     final FrameSink peers;
     final SleepingReplicas replicas;
     private final MemberMetrics nodes;
@@ -69,6 +71,12 @@ public final class ReplicaRouter
     void onUndecided(final long slots)
     {
         undecidedSlots = Math.max(undecidedSlots, slots);
+    }
+
+    /** Whether the last step has visited so many replicas that their frames may fill more than a datagram. */
+    public boolean isCrowded()
+    {
+        return replicas.scheduler.visits() >= CROWD;
     }
 
     /** The most entries in flight among the leaders that the last step has visited. */

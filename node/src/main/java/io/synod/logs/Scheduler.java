@@ -16,12 +16,10 @@ import io.synod.transport.aeron.Sleeper;
  */
 final class Scheduler
 {
-    /** Bounds a call, because the replica thread also serves log 0 and the media driver. */
-    private static final int VISITS = 64;
-
     private final Sleeper thread;
     private final long tickNs;
     private final long sweepNs;
+    private final int maxVisits;
     private final AtomicReference<Task> lastWoken = new AtomicReference<>();
     private final ArrayDeque<Task> ready = new ArrayDeque<>();
     private final ArrayList<Task> ticking = new ArrayList<>();
@@ -31,10 +29,15 @@ final class Scheduler
     private long tickedNs;
     private long sweptNs;
     private boolean isStarted;
+    private int visits;
 
-    /** {@code sweepNs} is the time in which even the tasks that need no ticks are all visited once. */
-    Scheduler(final Sleeper thread, final long tickNs, final long sweepNs)
+    /**
+     * {@code sweepNs} is the time in which even the tasks that need no ticks are all visited once. {@code maxVisits}
+     * bounds a call of {@link #work}, because the thread has other duties too.
+     */
+    Scheduler(final Sleeper thread, final long tickNs, final long sweepNs, final int maxVisits)
     {
+        this.maxVisits = maxVisits;
         this.thread = thread;
         this.tickNs = tickNs;
         this.sweepNs = sweepNs;
@@ -109,11 +112,18 @@ final class Scheduler
             ringAlarms(nowNs);
             sweep(nowNs);
         }
-        for (int left = Math.min(VISITS, ready.size()); left > 0; left--)
+        visits = Math.min(maxVisits, ready.size());
+        for (int left = visits; left > 0; left--)
         {
             visit(ready.remove(), nowNs);
         }
         return ready.size();
+    }
+
+    /** The number of tasks that the last call of {@link #work} has visited. */
+    int visits()
+    {
+        return visits;
     }
 
     private void takeWoken()

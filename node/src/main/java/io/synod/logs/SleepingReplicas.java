@@ -19,6 +19,9 @@ public final class SleepingReplicas
 {
     private static final int TICKS_PER_HEARTBEAT = 6;
 
+    /** Few enough that a step sends no more frames than the media driver and the peers take in one of theirs. */
+    private static final int VISITS = 16;
+
     /** After a change of a peer, so many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
     private static final int WAKE_UPS_PER_HEARTBEAT = 150;
 
@@ -45,7 +48,7 @@ public final class SleepingReplicas
     {
         timing = node.timing();
         lingerNs = timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT / 2;
-        scheduler = new Scheduler(thread, timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, sweepNs);
+        scheduler = new Scheduler(thread, timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, sweepNs, VISITS);
         pulses = new Pulses(node.memberId(), timing, node.seed(), new PulseHost());
         channel = new PulseChannel(
             node.clusterId(), node.memberId(), node.peers(), (pulse, from) -> pulses.onPulse(from, pulse));

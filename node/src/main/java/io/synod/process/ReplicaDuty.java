@@ -89,10 +89,13 @@ final class ReplicaDuty
         return id == 0 ? main.onClientFrame(buffer, offset, length) : named.onClientFrame(id, buffer, offset, length);
     }
 
-    /** Whether a leader has entries in flight. The media driver then continues as long as it has work. */
+    /**
+     * Whether a leader has entries in flight, or many logs have work. The media driver then continues as long as it has
+     * work. At one datagram per step, frames would queue up until every campaign times out.
+     */
     boolean isBusy()
     {
-        return undecidedSlots() >= BatchDelay.BUSY;
+        return undecidedSlots() >= BatchDelay.BUSY || named != null && named.isCrowded();
     }
 
     /**

@@ -21,7 +21,7 @@ final class SchedulerTest
     private static final long TICK_NS = 10;
     private static final long SWEEP_NS = 10_000;
 
-    private final Scheduler scheduler = new Scheduler(new Sleeper(), TICK_NS, SWEEP_NS);
+    private final Scheduler scheduler = new Scheduler(new Sleeper(), TICK_NS, SWEEP_NS, 64);
     private long nowNs = Long.MAX_VALUE - SWEEP_NS / 2;
 
     private final class Counted extends Task

@@ -30,9 +30,11 @@ enum Message
     HEARTBEAT_ANSWERING,
     HEARTBEAT_LACKING_ROOM,
     HEARTBEAT_MEASURING,
+    HEARTBEAT_STANDING,
     FETCH,
     FILL,
-    HAND_OVER;
+    HAND_OVER,
+    HAND_OVER_AUTOMATIC;
 
     boolean send(final Outbox outbox)
     {
@@ -52,9 +54,11 @@ enum Message
             case HEARTBEAT_ANSWERING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().reads(0, 12));
             case HEARTBEAT_LACKING_ROOM -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().lacksRoom(true));
             case HEARTBEAT_MEASURING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().link(7, -5, 900).priority(2));
+            case HEARTBEAT_STANDING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().standing(41, 17, true));
             case FETCH -> outbox.sendFetch(Frames.RECEIVER, 3, 9);
             case FILL -> outbox.sendFill(Frames.RECEIVER, 30, batch());
             case HAND_OVER -> outbox.sendHandOver(Frames.RECEIVER, theirs(5), false);
+            case HAND_OVER_AUTOMATIC -> outbox.sendHandOver(Frames.RECEIVER, theirs(5), true);
         };
     }
 

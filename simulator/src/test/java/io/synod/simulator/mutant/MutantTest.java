@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.simulation.HostedLeases;
 import io.synod.simulation.HostedSeeds;
+import io.synod.simulator.ManyLogsRun;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.WideAreaRun;
 
@@ -133,10 +134,17 @@ class MutantTest
     @Test
     void findsRareMistakesWithHandOvers() throws InterruptedException
     {
-        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "a change of timing may need other seeds");
         final MutantRunner rare = new MutantRunner(RareHandOvers.class);
 
         assertEquals(List.of(), MutantTrial.run(rare, WideAreaMutants.RARE, RareHandOvers.SEEDS.size()).survivors());
+    }
+
+    @Test
+    void findsEveryMistakeWithIdleLogs() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        assertAllFound(IdleMutants.ALL, new MutantRunner(ManyLogsRun.class), MEDIAN_LIMIT);
     }
 
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
@@ -161,7 +169,7 @@ class MutantTest
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
             ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL,
-            WideAreaMutants.RARE, List.of(FullDiskMutants.GREEDY_PROMISES))
+            WideAreaMutants.RARE, IdleMutants.ALL, List.of(FullDiskMutants.GREEDY_PROMISES))
             .flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }

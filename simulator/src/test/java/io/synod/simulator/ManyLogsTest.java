@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.List;
+import java.util.stream.LongStream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Seeds with several logs on each node: from 1 or {@code -Dsynod.seed}, a few or {@code -Dsynod.seeds}. */
+@Tag("slow")
+@Tag("once")
+final class ManyLogsTest
+{
+    private static final long FIRST_SEED = Long.getLong("synod.seed", 1);
+
+    @Test
+    void idleLogsSleepAndStillGetLeaders()
+    {
+        assertEquals(List.of(), failures(LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("synod.seeds", 40))));
+    }
+
+    @Test
+    void eachSeedCanBeRepeated()
+    {
+        assertEquals(ManyLogsRun.run(FIRST_SEED).digest(), ManyLogsRun.run(FIRST_SEED).digest());
+    }
+
+    private static List<String> failures(final LongStream seeds)
+    {
+        return seeds.mapToObj(ManyLogsRun::run).filter(SimReport::isFailure)
+            .map(report -> "\n-Dsynod.seed=" + report.seed() + ": " + report.failure()).toList();
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+/**
+ * Mistakes with pulses, standing heartbeats and sleeping replicas: {@code docs/internals/idle-logs.md}.
+ * <p>
+ * Not here, because later heartbeats and steps mostly repair them: an overtaken heartbeat that stands
+ * ({@code StandingLinkTest}), and an input that a sleeping replica takes with an old clock ({@code SleepingTaskTest}).
+ */
+final class IdleMutants
+{
+    private static final String PULSES = "role/Pulses.java";
+    private static final String LINK = "role/StandingLink.java";
+    private static final String LINKS = "role/StandingLinks.java";
+    private static final String HEARTBEATS = "replica/Heartbeats.java";
+    private static final String REST = "replica/Rest.java";
+    private static final String TASK = "logs/SleepingTask.java";
+    private static final String REPLICAS = "logs/SleepingReplicas.java";
+
+    static final List<Mutant> ALL = List.of(
+        Mutant.of("A silent node wakes nobody", "V11", PULSES,
+            "host.onLost(peer);",
+            ""),
+        Mutant.of("A node that returns wakes nobody", "B6", REPLICAS,
+            "wakeAll(peer, 0);",
+            ""),
+        Mutant.of("Pulses repeat heartbeats to a node that is not heard", "V10", PULSES,
+            "ownLinkIds[peer] = Pulse.NO_LINK;",
+            ""),
+        Mutant.of("A node takes its own pause for the silence of others", "V12", PULSES,
+            "excuse(now - nowNs);",
+            ""),
+        Mutant.of("A missed revocation puts nothing in doubt", "V10", PULSES,
+            " || revocations[from] < pulse.firstRevocation())",
+            ")"),
+        Mutant.of("Pulses repeat the heartbeats of a replica that has stopped", "V10", TASK,
+            "standing.revoke();",
+            ""),
+        Mutant.of("A revocation does not wake its log", "V10", REPLICAS,
+            "task.schedule();",
+            ""),
+        Mutant.of("A heartbeat from before a doubt is trusted", "V10", LINK,
+            "heartbeat.echoedSerial() >= doubtedSerial && heartbeat.echoedSerial() <= serial;",
+            "true;"),
+        Mutant.of("A heartbeat is not repeated until it is echoed", "B6", LINK,
+            "isAsked = false;",
+            "isAsked = false;\nisEchoed = true;"),
+        Mutant.of("A request for an echo is not answered", "B5", LINK,
+            "isAsked |= heartbeat.wantsEcho();",
+            ""),
+        Mutant.of("A pulse is no sign of life", "B5", LINKS,
+            "replicaLinks.onRepeat(peer, link.repeatedNs);",
+            ""),
+        Mutant.of("A doubt takes effect before the earlier pulses", "V12", LINKS,
+            "if (link.isTrusted() && pulses.isLinked(peer) &&",
+            "if (link.isTrusted() && !link.isRevoked && pulses.isLinked(peer) &&"),
+        Mutant.of("Heartbeats are sent to a dead node", "B5", LINKS,
+            "return pulses.isHeard(peer) && (",
+            "return ("),
+        Mutant.of("Sleep is excused like a pause", "V11", "role/Links.java",
+            " & ~pulsing",
+            ""),
+        Mutant.of("A replica sleeps while a peer is about to time out", "V11", HEARTBEATS,
+            "if (links.isHeard(peer, step.nowNs()) && (isNeeded || !standing.isStanding(peer)))",
+            "if (isNeeded && standing.isStanding(peer))")
+            .and("restNs = isNeeded ? config.timing().leaderTimeoutNs() : restNs;", ""),
+        Mutant.of("A former member is asked for ever", "B5", HEARTBEATS,
+            "(group.membership().isMember(peer) || links.isHeard(peer, step.nowNs()));",
+            "true;"),
+        Mutant.of("A follower sleeps through its wait before a campaign", "V10", REST,
+            "(memberRole.isLeader() || elector.mayCampaign(nowNs));",
+            "memberRole.isLeader();"),
+        Mutant.of("A leader without a quorum sleeps", "B6", REST,
+            "(memberRole.isLeader() || elector.mayCampaign(nowNs));",
+            "!memberRole.isLeader() && elector.mayCampaign(nowNs);"),
+        Mutant.of("A replica sleeps before it has marked what is decided", "B6", REST,
+            "isUnmarked || room.isFull()",
+            "room.isFull()"),
+        Mutant.of("A leader sleeps with entries in flight", "B6", "replica/Leader.java",
+            "isProposing || handOver.isActive() || !streams.isDrained(pipeline) ? 0",
+            "handOver.isActive() ? 0"),
+        Mutant.of("Sessions and connections do not expire in a log that sleeps", "B6", "server/ClientService.java",
+            "watchesSessions || connections.size() > 0 ?",
+            "watchesSessions && connections.size() < 0 ?"),
+        Mutant.of("A named log leaves a command in the shared stream", "isolation", "server/ClientService.java",
+            "return isNamedLog;",
+            "return false;"),
+        Mutant.of("Alarms do not ring", "V11", "logs/Scheduler.java",
+            "            ringAlarms(nowNs);\n",
+            ""));
+
+    private IdleMutants()
+    {
+    }
+}
