@@ -4,6 +4,7 @@ package io.synod.xa;
 import java.util.List;
 
 import javax.transaction.xa.XAResource;
+
 import com.arjuna.ats.arjuna.common.CoreEnvironmentBeanException;
 import com.arjuna.ats.arjuna.common.arjPropertyManager;
 import com.arjuna.ats.arjuna.common.recoveryPropertyManager;

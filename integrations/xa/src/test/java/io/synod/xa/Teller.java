@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 import javax.sql.XADataSource;
+
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionManager;
 

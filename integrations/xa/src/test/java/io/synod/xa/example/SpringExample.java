@@ -4,6 +4,7 @@ package io.synod.xa.example;
 import java.sql.SQLException;
 
 import javax.sql.DataSource;
+
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.xa.PGXADataSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
