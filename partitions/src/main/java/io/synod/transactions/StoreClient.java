@@ -166,6 +166,10 @@ final class StoreClient
             {
                 environment.workers().execute(run::onTimeout);
             }
+            else
+            {
+                run.renewClaims(nowNs);
+            }
         });
     }
 

@@ -31,6 +31,9 @@ final class TransactionRun<T>
 {
     /** Leaves room for the header in a query. */
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
+    private static final long RENEW_INTERVAL_NS = 300_000_000L;
+    /** An attempt that waits for a partition without a quorum must not keep its claims for long. */
+    private static final int MAX_RENEWALS = 12;
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final StoreClient client;
@@ -43,6 +46,8 @@ final class TransactionRun<T>
     private volatile Turn turn;
     private volatile Ruling lastRuling;
     private volatile boolean isStopped;
+    private final AtomicInteger renewalsLeft = new AtomicInteger();
+    private volatile long renewedNs;
     /** The commit that was sent and whose outcome is not known; null if there is none. */
     private Commit inDoubt;
     private long watchKey;
@@ -78,6 +83,11 @@ final class TransactionRun<T>
             return;
         }
         attempts.incrementAndGet();
+        if (turn != null)
+        {
+            renewedNs = client.environment.clock().nanoTime() - RENEW_INTERVAL_NS / 2;
+            renewalsLeft.set(MAX_RENEWALS);
+        }
         CompletableFuture.completedFuture(attempt)
             .thenCompose(tx -> Objects.requireNonNull(function.apply(tx), "the function returned null, not a future"))
             .handle(this::onReturn)
@@ -180,6 +190,7 @@ final class TransactionRun<T>
     private Void retry(final Ruling ruling)
     {
         lastRuling = ruling;
+        renewalsLeft.set(0);
         final CompletableFuture<?> mayStart = switch (ruling.verdict())
         {
             case CONFLICT, PENDING -> awaitTurn();
@@ -260,6 +271,16 @@ final class TransactionRun<T>
     private static Reason reasonOf(final Throwable cause)
     {
         return cause instanceof SynodFailure failure ? failure.reason() : Reason.FAULTED;
+    }
+
+    /** Called about ten times a second, on the timer's thread. */
+    void renewClaims(final long nowNs)
+    {
+        if (renewalsLeft.get() > 0 && nowNs - renewedNs >= RENEW_INTERVAL_NS && renewalsLeft.getAndDecrement() > 0)
+        {
+            renewedNs = nowNs;
+            turn.renew();
+        }
     }
 
     boolean isOverdue(final long nowNs)

@@ -27,7 +27,8 @@ final class Turn
     private final StoreClient client;
     private final BooleanSupplier isAbandoned;
     private final Set<Integer> claimed = new TreeSet<>();
-    private Footprint footprint = Footprint.NONE;
+    private volatile Footprint footprint = Footprint.NONE;
+    private boolean wasRenewed;
 
     Turn(final StoreClient client, final Stamp ticket, final BooleanSupplier isAbandoned)
     {
@@ -37,6 +38,7 @@ final class Turn
     }
 
     /** Each round renews the claims, and ends after some 300 ms at most if all partitions have leaders. */
+    @SuppressWarnings("NonAtomicVolatileUpdate")
     CompletableFuture<?> await(final Footprint touched)
     {
         footprint = footprint.with(touched, MAX_SPAN_BYTES);
@@ -64,19 +66,35 @@ final class Turn
     /** A claim that fails costs only fairness: the next attempt reports any lasting failure. */
     private CompletableFuture<Verdict> claim(final PartitionLink link)
     {
-        final FieldWriter command = Wire.begin(Wire.CLAIM, ticket);
-        footprint.write(command);
-        return link.submit(command, isAbandoned)
+        return sendClaim(link)
             .thenCompose(response -> response.verdict() == Verdict.PENDING ?
                 link.query(Wire.begin(Wire.TURN, ticket), isAbandoned) : CompletableFuture.completedFuture(response))
             .handle((response, thrown) -> thrown == null ? response.verdict() : Verdict.UNKNOWN);
     }
 
-    /** Withdraws the claims, except where a commit has already removed them. */
+    private CompletableFuture<PartitionLink.Response> sendClaim(final PartitionLink link)
+    {
+        final FieldWriter command = Wire.begin(Wire.CLAIM, ticket);
+        footprint.write(command);
+        return link.submit(command, isAbandoned);
+    }
+
+    /** Keeps the claims of an attempt that is slow. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    synchronized void renew()
+    {
+        wasRenewed = true;
+        claimed.forEach(partition -> sendClaim(client.link(partition)));
+    }
+
+    /** Withdraws the claims, except where a commit has removed them and no renewal can have come after it. */
     @SuppressWarnings("FutureReturnValueIgnored")
     synchronized void release(final List<TxnPart> committed)
     {
-        committed.forEach(part -> claimed.remove(part.partition()));
+        if (!wasRenewed)
+        {
+            committed.forEach(part -> claimed.remove(part.partition()));
+        }
         claimed.forEach(partition -> client.link(partition).submit(Wire.begin(Wire.UNCLAIM, ticket), () -> true));
         claimed.clear();
     }

@@ -71,7 +71,6 @@ class PartitionedStoreClusterTest
             .withTimeout(Duration.ofSeconds(WAIT_SECONDS));
     }
 
-    /** The example of the manual. */
     private static boolean transfer(final PartitionedStore bank, final String from, final String to, final long amount)
     {
         return bank.transact(tx ->

@@ -180,6 +180,24 @@ class PartitionedStoreTest
     }
 
     @Test
+    void aFunctionThatIsSlowerThanAClaimsLifetimeCommitsAtItsSecondAttempt()
+    {
+        script(() ->
+        {
+            final AtomicInteger runs = new AtomicInteger();
+            final CompletableFuture<Void> slow = store.transactAsync(tx -> tx.get("i").thenCompose(found ->
+            {
+                runs.incrementAndGet();
+                tx.put("b", "");
+                return host.after(SECOND.multipliedBy(3));
+            }));
+            return StoreClient.repeat(tries -> put(store, "i").thenCompose(put -> host.after(SECOND.dividedBy(10)))
+                    .thenApply(due -> slow.isDone() ? runs.get() : null))
+                .thenAccept(count -> assertEquals(2, count)).thenCompose(done -> expectKeys("a b i q"));
+        });
+    }
+
+    @Test
     void theFunctionsExceptionLeavesAndNothingIsWritten()
     {
         script(() -> failure(ArithmeticException.class, store.transactAsync(tx ->

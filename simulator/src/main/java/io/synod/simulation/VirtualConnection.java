@@ -15,7 +15,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
 
-/** A process's client of one log. Requests and responses keep their order, unless a request's outcome is unknown. */
+/** A process's client of one log. Commands and responses keep their order, unless an outcome is unknown. */
 final class VirtualConnection implements OrderedLog
 {
     private static final int MAX_COMMAND_LENGTH = 1 << 20;
@@ -66,7 +66,10 @@ final class VirtualConnection implements OrderedLog
         else
         {
             arrivalNs = Math.max(arrivalNs, world.nowNs() + world.delayNs());
-            log.receiveAfter(arrivalNs - world.nowNs(), sessionId, request[0]);
+            // A query that is lost is repeated later, and then overtaken.
+            final boolean isRepeated = consistency != null && world.isFaulty() && world.random.nextInt(30) == 0;
+            log.receiveAfter(arrivalNs - world.nowNs() + (isRepeated ? world.between(0, 100 * VirtualWorld.MS) : 0),
+                sessionId, request[0]);
         }
         return future;
     }

@@ -100,12 +100,19 @@ final class BankSimulation
             final int from = host.random().nextInt(accounts.count());
             final int to = host.random().nextInt(accounts.count());
             final long amount = 1L + host.random().nextInt(5);
-            return store.transactAsync(tx -> accounts.transfer(tx, from, to, amount)
-                    .thenCombine(tx.get(key), (moved, found) -> increment(tx, found)))
-                .thenApply(this::onCommitted)
+            return (count >= 0 && host.random().nextInt(4) == 0 ? store.transactAsync(this::countBlindly) :
+                store.transactAsync(tx -> accounts.transfer(tx, from, to, amount)
+                    .thenCombine(tx.get(key), (moved, found) -> increment(tx, found))).thenApply(this::onCommitted))
                 .exceptionallyCompose(thrown -> SimulatedStore.outcomeOf(store, thrown))
                 .thenAccept(outcome -> count = outcome == TransactionOutcome.UNKNOWN || count < 0 ? -1 :
                     count + (outcome == TransactionOutcome.COMMITTED ? 1 : 0));
+        }
+
+        /** No validation rejects this write if it arrives late. */
+        private CompletableFuture<TransactionOutcome> countBlindly(final AsyncTransaction tx)
+        {
+            tx.put(key, Long.toString(count + 1));
+            return CompletableFuture.completedFuture(TransactionOutcome.COMMITTED);
         }
 
         private Optional<KeyValue> increment(final AsyncTransaction tx, final Optional<KeyValue> found)

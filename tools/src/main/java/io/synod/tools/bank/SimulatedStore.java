@@ -15,6 +15,8 @@ import io.synod.messaging.Messaging;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.transactions.AsyncTransaction;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.StorePartition;
 import io.synod.transactions.TransactionAbortedException;
@@ -110,8 +112,8 @@ final class SimulatedStore
     static CompletableFuture<PartitionedStore> settle(final LogsHost host)
     {
         return host.after(Duration.ofSeconds(15)).thenCompose(quiet -> open(host)).thenCompose(store ->
-            store.partitions(Duration.ofSeconds(10))
-                .thenCombine(store.transactAsync(tx -> tx.list(KeyRange.all())), (partitions, keys) ->
+            store.partitions(Duration.ofSeconds(10)).thenCompose(partitions ->
+                store.transactAsync(SimulatedStore::rewriteAll).thenApply(keys ->
                 {
                     byte[] next = new byte[0];
                     for (final StorePartition partition : partitions)
@@ -127,7 +129,17 @@ final class SimulatedStore
                     check(partitions.stream().mapToLong(StorePartition::keys).sum() == keys.size(),
                         "keys were left behind by a split: " + partitions);
                     return store;
-                }));
+                })));
+    }
+
+    /** This commits only if no lock or claim is left. */
+    private static CompletableFuture<List<KeyValue>> rewriteAll(final AsyncTransaction tx)
+    {
+        return tx.list(KeyRange.all()).thenApply(keys ->
+        {
+            keys.forEach(key -> tx.put(key.keyBytes(), key.value()));
+            return keys;
+        });
     }
 
     static void check(final boolean holds, final String otherwise)

@@ -82,8 +82,8 @@ class TransactionMutantTest
     @Test
     void findsEveryMistake() throws InterruptedException
     {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 500));
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take hundreds of seeds");
+        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 3_000));
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors());
     }
