@@ -17,7 +17,7 @@ import io.synod.protocol.ConfigException;
         FollowerCommand.class, PausesCommand.class, SubscribersCommand.class, CatchUpCommand.class,
         EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class, NetworkCommand.class,
         ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class, ListenerCommand.class,
-        LogsCommand.class, TopicCommand.class,
+        LogsCommand.class, TopicCommand.class, TransactionsCommand.class,
         JmhCommand.class, RemovedCommand.class
     },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +

@@ -44,8 +44,14 @@ public final class StoreContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
+        return new StoreLoadClient(connectClient(setup), Boolean.parseBoolean(setup.options().get(READS)));
+    }
+
+    /** Connects a client to the cluster, and waits for a leader. */
+    public static SynodClient connectClient(final ClusterSetup setup) throws InterruptedException
+    {
         final SynodClient log = SynodClient.connect(ClientConfig.load(SynodContender.clientProperties(setup)));
         log.awaitLeader(Duration.ofMinutes(1));
-        return new StoreLoadClient(log, Boolean.parseBoolean(setup.options().get(READS)));
+        return log;
     }
 }

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import io.synod.LogOptions;
+import io.synod.bench.load.Load;
+import io.synod.bench.load.RunSpec;
+import io.synod.bench.synod.StoreContender;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.Contender;
+import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
+import io.synod.store.KeyValue;
+import io.synod.store.Store;
+import io.synod.transactions.AsyncTransaction;
+import io.synod.transactions.PartitionedStore;
+
+/** Compares transactions across logs with the same work in one log. */
+@Command(
+    name = "transactions",
+    mixinStandardHelpOptions = true,
+    description = "Measures the partitioned store against the store of one log: latency, throughput, contended " +
+    "keys, and the longest transaction when a member is killed. Use --forced for the default durability.")
+final class TransactionsCommand implements Callable<Integer>
+{
+    private static final int PARTITIONS = 8;
+    private static final int KEYS = 10_000;
+    private static final int IN_FLIGHT = 256;
+    private static final int HOT_CLIENTS = 100;
+    private static final int HOT_KEYS = 10;
+    private static final byte[] VALUE = new byte[100];
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOptions options;
+
+    @Option(names = "--seconds", defaultValue = "5", description = "Length of each run (default: ${DEFAULT-VALUE}).")
+    private double seconds;
+
+    @Option(
+        names = "--warm-up", defaultValue = "10",
+        description = "Seconds before each run with 256 in flight (default: ${DEFAULT-VALUE}).")
+    private double warmUpSeconds;
+
+    @Option(
+        names = "--only", split = ",", paramLabel = "RUN",
+        description = "Some of put, one, two, transfer, hot and kill (default: all).")
+    private List<String> only = List.of();
+
+    private final StringBuilder report = new StringBuilder();
+
+    @Override
+    public Integer call() throws Exception
+    {
+        options.check();
+        if (!(seconds > 0 && seconds <= 3_600 && warmUpSeconds >= 0 && warmUpSeconds <= 3_600))
+        {
+            throw new ConfigException("--seconds must be in (0, 3600], and --warm-up in [0, 3600]");
+        }
+        if (!List.of("put", "one", "two", "transfer", "hot", "kill").containsAll(only))
+        {
+            throw new ConfigException("--only=" + String.join(",", only) + " names an unknown run: see --help");
+        }
+        final Map<String, String> settings = new HashMap<>(Profile.DEFAULT.settings());
+        settings.put("namedLogs", "true");
+        settings.putAll(options.settings());
+        final ClusterSetup setup = new ClusterSetup(options.members(),
+            FreePorts.find(options.members() * ClusterSetup.PORTS), options.out().resolve("store"), options.isForced(),
+            options.mtuLength(), ClusterSetup.FailOver.DEFAULT, settings);
+        final Contender contender = options.classPaths().load("store");
+        RunDirectory.create(setup.directory());
+        try (Processes processes = new Processes(new RunSpec("store", Load.closed(VALUE.length, 0, 1), setup),
+            contender, options.plainJvmOptions(), options.classPaths().of("store")))
+        {
+            processes.startMembers();
+            try (SynodClient client = StoreContender.connectClient(setup); Store store = Store.on(client))
+            {
+                measure(client, store, processes);
+            }
+        }
+        IoUtil.delete(setup.directory().toFile(), false);
+        say("%n%s; %s. `%s`", Report.machine(), contender.settings(setup), Report.command(spec));
+        Files.writeString(options.out().resolve("report.md"), report);
+        return 0;
+    }
+
+    private void measure(final SynodClient client, final Store store, final Processes processes) throws Exception
+    {
+        final PartitionedStore single = PartitionedStore.create(client.logs(), "single", LogOptions.defaults()).get();
+        final PartitionedStore eight = PartitionedStore.create(client.logs(), "eight", LogOptions.defaults(),
+            IntStream.range(1, PARTITIONS).mapToObj(Integer::toString).toArray(String[]::new)).get();
+        say("| | median, 1 in flight | per second, %d in flight |%n|---|---|---|", IN_FLIGHT);
+        compare("put", "`Store.put`", () -> store.put(keyIn(0), VALUE));
+        compare("one", "a put in one partition", () -> write(single, keyIn(0), null));
+        compare("two", "puts in 2 of 8 partitions", () -> onTwo((first, second) -> write(eight, first, second)));
+        compare("transfer", "gets and puts in 2 of 8 partitions",
+            () -> onTwo((first, second) -> eight.transactAsync(tx -> swap(tx, first, second))));
+        if (isWanted("hot"))
+        {
+            contend(eight);
+        }
+        if (isWanted("kill") && options.members() > 1)
+        {
+            final ClosedLoops loops =
+                new ClosedLoops(32, 0, 1 + seconds, () -> onTwo((first, second) -> write(eight, first, second)));
+            processes.members().get(0).letRun(Duration.ofSeconds(1));
+            processes.members().get(0).kill();
+            say("%nA member is killed with 32 transactions in flight: the longest takes %,.0f ms.",
+                loops.await().longestMs());
+        }
+    }
+
+    private boolean isWanted(final String run)
+    {
+        return only.isEmpty() || only.contains(run);
+    }
+
+    private void compare(final String run, final String label, final Supplier<CompletableFuture<?>> request)
+        throws InterruptedException
+    {
+        if (isWanted(run))
+        {
+            final double rate = new ClosedLoops(IN_FLIGHT, warmUpSeconds, seconds, request).await().rate();
+            final double medianUs = new ClosedLoops(1, seconds / 4, seconds / 2, request).await().medianUs();
+            say("| %s | %,.0f us | %,.0f |", label, medianUs, rate);
+        }
+    }
+
+    private void contend(final PartitionedStore store) throws InterruptedException
+    {
+        final AtomicLong attempts = new AtomicLong();
+        final ClosedLoops loops = new ClosedLoops(HOT_CLIENTS, 0, seconds, () ->
+        {
+            final int first = ThreadLocalRandom.current().nextInt(HOT_KEYS);
+            final int second = (first + 1 + ThreadLocalRandom.current().nextInt(HOT_KEYS - 1)) % HOT_KEYS;
+            return store.transactAsync(tx ->
+            {
+                attempts.incrementAndGet();
+                return swap(tx, first + "/hot", second + "/hot");
+            });
+        }).await();
+        say("%n%d clients, each on 2 of %d keys: %,.0f commits a second, at least %d by each client, the longest in " +
+            "%,.0f ms; %.0f %% of attempts abort.", HOT_CLIENTS, HOT_KEYS, loops.rate(), loops.fewestOfOneLoop(),
+            loops.longestMs(), 100 - 100.0 * loops.count() / attempts.get());
+    }
+
+    private static String keyIn(final int partition)
+    {
+        return partition + "/" + ThreadLocalRandom.current().nextInt(KEYS);
+    }
+
+    private static CompletableFuture<?> onTwo(final BiFunction<String, String, CompletableFuture<?>> request)
+    {
+        final int first = ThreadLocalRandom.current().nextInt(PARTITIONS);
+        final int second = (first + 1 + ThreadLocalRandom.current().nextInt(PARTITIONS - 1)) % PARTITIONS;
+        return request.apply(keyIn(first), keyIn(second));
+    }
+
+    private static CompletableFuture<?> write(final PartitionedStore store, final String first, final String second)
+    {
+        return store.transactAsync(tx ->
+        {
+            tx.put(first, VALUE);
+            if (second != null)
+            {
+                tx.put(second, VALUE);
+            }
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    private static CompletableFuture<Void> swap(final AsyncTransaction tx, final String first, final String second)
+    {
+        return tx.get(first).thenAcceptBoth(tx.get(second), (left, right) ->
+        {
+            tx.put(first, right.map(KeyValue::value).orElse(VALUE));
+            tx.put(second, left.map(KeyValue::value).orElse(VALUE));
+        });
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod")
+    private void say(final String format, final Object... values)
+    {
+        final String line = String.format(Locale.ROOT, format, values);
+        report.append(line).append('\n');
+        spec.commandLine().getOut().println(line);
+        spec.commandLine().getOut().flush();
+    }
+}
