@@ -161,7 +161,8 @@ final class SpecRun
         command.addAll(List.of("-workers", isExhaustive ? "2" : "1", "-metadir", directory.resolve("meta").toString()));
         command.addAll(List.of("-config", name + ".cfg"));
         command.add(name.startsWith("scenario-") ? "SynodScenarios.tla" :
-            name.contains("-members-") ? "SynodMembers.tla" : name.contains("-xa-") ? "SynodXa.tla" : "Synod.tla");
+            name.contains("-members-") ? "SynodMembers.tla" : name.contains("-xa-") ? "SynodXa.tla" :
+            name.contains("-txn") ? "SynodTxn.tla" : "Synod.tla");
         return command;
     }
 
@@ -171,7 +172,7 @@ final class SpecRun
         final Path directory = Path.of("target", "spec", name).toAbsolutePath();
         Files.createDirectories(directory);
         for (final String file :
-            List.of("Synod.tla", "SynodScenarios.tla", "SynodMembers.tla", "SynodXa.tla", name + ".cfg"))
+            List.of("Synod.tla", "SynodScenarios.tla", "SynodMembers.tla", "SynodXa.tla", "SynodTxn.tla", name + ".cfg"))
         {
             Files.write(directory.resolve(file), Files.readAllBytes(SPEC.resolve(file)));
         }
