@@ -23,6 +23,7 @@ import io.synod.tools.cluster.ToolCommand;
         "",
         "Examples:",
         "  synod demo",
+        "  synod demo --bank",
         "  cat README.md | synod demo --seconds 5",
         "",
         "Exit codes: 0 all members have the same order, with every acknowledged command exactly once; 1 the check " +
@@ -58,6 +59,12 @@ public final class DemoCommand extends ToolCommand implements Callable<Integer>
     @Option(names = "--no-kill", description = "Does not kill the leader.")
     private boolean isPeaceful;
 
+    @Option(
+        names = "--bank",
+        description = "Moves money between the partitions of a store instead, while members and clients are killed. " +
+        "Then checks the total, and that the history is strictly serializable.")
+    private boolean isBank;
+
     @Override
     public Integer call() throws InterruptedException
     {
@@ -69,11 +76,16 @@ public final class DemoCommand extends ToolCommand implements Callable<Integer>
         {
             throw mistake("--seconds=" + seconds + " must be in [1, 86400]");
         }
+        if (isBank && rate != null)
+        {
+            throw mistake("--rate does not work with --bank, whose clients run as fast as they can");
+        }
         final double wanted = rate == null ? 0 : Pacer.rateOf(rate);
         final DemoPlan plan = new DemoPlan(seconds, wanted, DEFAULT_RATE, !isPeaceful);
         try (DemoCluster cluster = new DemoCluster(members, directory))
         {
-            return new Demo(cluster, plan, new DemoScreen(out())).run();
+            final DemoScreen screen = new DemoScreen(out());
+            return isBank ? new BankDemo(cluster, plan, screen).run() : new Demo(cluster, plan, screen).run();
         }
     }
 }

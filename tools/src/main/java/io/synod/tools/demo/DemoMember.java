@@ -3,6 +3,7 @@ package io.synod.tools.demo;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.synod.node.NodeReport;
@@ -17,6 +18,8 @@ final class DemoMember extends JavaProcess
     private static final int LOG_LINES = 12;
 
     final int memberId;
+    /** Further options, as {@code name=value}. */
+    final List<String> options = new ArrayList<>();
     private final String members;
     private final Path directory;
     private final Path driverDirectory;
@@ -35,12 +38,14 @@ final class DemoMember extends JavaProcess
     {
         lives++;
         // The media driver of a killed process counts as alive for a while, so each start uses another directory.
-        start(new ProcessBuilder(JavaCommand.of(List.of(
+        final List<String> arguments = new ArrayList<>(List.of(
             "node", "--id", Integer.toString(memberId), "--members", members, "--dir", directory.toString(),
             "--until-stdin-closes",
             // Datagrams as between machines, which the default for loopback would not show.
             "--set", "transport.loopbackMtuLength=" + TransportConfig.defaults().mtuLength(),
-            "--set", "transport.driverDirectory=" + driverDirectory.resolve(memberId + "-" + lives)))));
+            "--set", "transport.driverDirectory=" + driverDirectory.resolve(memberId + "-" + lives)));
+        options.forEach(option -> arguments.addAll(List.of("--set", option)));
+        start(new ProcessBuilder(JavaCommand.of(arguments)));
     }
 
     long pid()

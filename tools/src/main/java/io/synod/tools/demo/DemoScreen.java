@@ -39,6 +39,11 @@ final class DemoScreen
         say(time(System.nanoTime()) + "  " + bold(what));
     }
 
+    void line(final long nowNs, final String text)
+    {
+        say(time(nowNs) + "  " + text);
+    }
+
     /** Prints the present state of the cluster. */
     void tick(final long nowNs, final DemoCluster cluster, final Load load)
     {
