@@ -171,8 +171,8 @@ final class SpecRun
     {
         final Path directory = Path.of("target", "spec", name).toAbsolutePath();
         Files.createDirectories(directory);
-        for (final String file :
-            List.of("Synod.tla", "SynodScenarios.tla", "SynodMembers.tla", "SynodXa.tla", "SynodTxn.tla", name + ".cfg"))
+        for (final String file : List.of(
+            "Synod.tla", "SynodScenarios.tla", "SynodMembers.tla", "SynodXa.tla", "SynodTxn.tla", name + ".cfg"))
         {
             Files.write(directory.resolve(file), Files.readAllBytes(SPEC.resolve(file)));
         }

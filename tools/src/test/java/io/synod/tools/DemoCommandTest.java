@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +59,27 @@ final class DemoCommandTest
                 "acknowledged ones are in it exactly once");
             assertTrue(!said.contains("did not shut down cleanly"), said);
             assertThreeJournals(data);
+        }
+    }
+
+    @Test
+    @Tag("once")
+    void theBankKeepsItsTotalThoughMembersAndClientsAreKilled() throws InterruptedException
+    {
+        assumeTrue(Boolean.getBoolean("synod.long"), "takes 20 s: only with -Dsynod.long=true");
+        try (Processes processes = new Processes(directory))
+        {
+            final Process demo = processes.start(
+                "demo.log", null, "demo", "--bank", "--seconds", "1", "--dir", directory.resolve("data").toString());
+            // It waits for several JVMs to start, one after the other.
+            assertTrue(demo.waitFor(280, TimeUnit.SECONDS), () -> processes.log("demo.log"));
+            final String said = processes.log("demo.log");
+
+            assertEquals(0, demo.exitValue(), said);
+            assertHolds(said, "kill -9 member 1");
+            assertHolds(said, "kill -9 client 1");
+            assertHolds(said, "total: 100,000, exactly as at the start");
+            assertHolds(said, "history: Strictly serializable");
         }
     }
 

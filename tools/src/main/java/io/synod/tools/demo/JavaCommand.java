@@ -26,6 +26,12 @@ final class JavaCommand
         command.add(JavaProcess.java());
         // Three of these share the user's machine: use little memory and few threads.
         command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
+        // The demo's own clients use these credentials, so its members need them too.
+        final String keys = System.getProperty("synod.keys");
+        if (keys != null)
+        {
+            command.add("-Dsynod.keys=" + keys);
+        }
         final String classPath = System.getProperty("java.class.path");
         if (classPath.endsWith("synod.jar") && !classPath.contains(File.pathSeparator))
         {
