@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -91,14 +92,19 @@ final class LogHostTest
         }
     }
 
-    private void append(final int id, final long from, final int count)
+    private Appender newAppender(final int id)
     {
         final NodeConfig config = config(0);
         final SharedChannels channels = new SharedChannels(config.transport(), config.members(),
             new ClientIdentity(config.clientIdentity().clusterId(), id), "127.0.0.1",
             PollingThreads.ofClient(config.transport()));
-        try (Appender appender = RemoteClient.over(channels.newConnection(), ClientTimes.defaults(), Members.NOBODY,
-            1024, closed -> {}, () -> null).asAppender())
+        return RemoteClient.over(channels.newConnection(), ClientTimes.defaults(), Members.NOBODY,
+            1024, closed -> {}, () -> null).asAppender();
+    }
+
+    private void append(final int id, final long from, final int count)
+    {
+        try (Appender appender = newAppender(id))
         {
             TestCluster.append(appender, from, count, TestCluster.NOBODY);
         }
@@ -151,8 +157,15 @@ final class LogHostTest
         final CountDownLatch closed = new CountDownLatch(1);
         failing.onClose(closed::countDown);
 
-        append(3, POISON, 1);
-        TestCluster.await(closed);
+        try (Appender appender = newAppender(3))
+        {
+            // The replica may stop before it has acknowledged the command.
+            final UnsafeBuffer poison = new UnsafeBuffer(new byte[Long.BYTES]);
+            poison.putLong(0, POISON);
+            await("the command is sent",
+                () -> appender.poll(TestCluster.NOBODY) >= 0 && appender.offer(poison, 0, Long.BYTES) > 0);
+            await("the replica stops", () -> appender.poll(TestCluster.NOBODY) >= 0 && closed.getCount() == 0);
+        }
         append(2, 2, 1);
         append(0, 1, 1);
 

@@ -2,6 +2,7 @@
 package io.synod.node;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,7 @@ import io.synod.failure.Reason;
 import static io.synod.node.HostedLogs.resultOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A client outlives its cluster, and the next one at the same address gives the ids of logs to other names. */
 @Tag("slow")
@@ -50,6 +52,8 @@ final class NamedLogsReplacedTest
             final OrderedLog unused;
             try (SynodNode first = start(directory.resolve("first"), "a", "b"))
             {
+                // Only the connection to log 0 notices a new cluster, so it must have met this one.
+                assertTrue(client.admin().leader(Duration.ofNanos(TestCluster.DEADLINE_NS)).isPresent());
                 used = client.log("a");
                 unused = client.log("b");
                 resultOf(used.append(new byte[1]));
