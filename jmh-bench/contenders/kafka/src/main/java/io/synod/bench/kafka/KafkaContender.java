@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
-import org.apache.kafka.common.utils.AppInfoParser;
 import org.apache.kafka.common.utils.Time;
 
 import io.synod.bench.system.Client;
@@ -42,7 +41,7 @@ public final class KafkaContender implements Contender
     @Override
     public String settings(final ClusterSetup setup)
     {
-        return "Kafka " + AppInfoParser.getVersion() + ", acks=all, min.insync.replicas=" + majority(setup) + ", " +
+        return "acks=all, min.insync.replicas=" + majority(setup) + ", " +
             (setup.isForced() ? "fsync before each acknowledgement (flush.messages=1)" : "no fsync (its default)") +
             "; idempotent producer with linger.ms=0, one consumer in a group";
     }
