@@ -288,7 +288,9 @@ final class GroupMember
     /** Commits for the last time, and leaves the group. */
     void close()
     {
-        try (store; live)
+        // The store would end the lease too, but later requests of the caller could overtake that.
+        final HeldLease last = lease;
+        try (store; live; last)
         {
             timers.forEach(timer -> timer.cancel(false));
             final List<Assignment> held = readers.assignments();

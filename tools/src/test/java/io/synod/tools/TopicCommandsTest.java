@@ -60,8 +60,8 @@ class TopicCommandsTest
     {
         final List<Process> nodes = IntStream.range(0, 3).mapToObj(this::startMember).toList();
         expect(0, "orders  4", "topic create orders --partitions 4 --timeout 100s");
-        final Process victim = startConsumer("victim");
-        final Process survivor = startConsumer("survivor");
+        final Process victim = startConsumer("victim", "3s");
+        final Process survivor = startConsumer("survivor", "60s");
         Processes.await("both consumers have partitions", () ->
         {
             final String shown = run("group show orders billing").out();
@@ -130,9 +130,10 @@ class TopicCommandsTest
     }
 
     /** Both consumers append to one file, which therefore has the order in which the records were processed. */
-    private Process startConsumer(final String name)
+    private Process startConsumer(final String name, final String lease)
     {
-        return processes.start(RECORDS, null, args("topic consume orders --group billing --lease 3s --name " + name));
+        return processes.start(RECORDS, null,
+            args("topic consume orders --group billing --timeout 100s --lease " + lease + " --name " + name));
     }
 
     private void send(final Writer lines) throws IOException

@@ -64,7 +64,7 @@ final class ClassPaths
         }
         throw new ConfigException("--against " + name + ": there is no such system in " + contenders + ". There is " +
             "aeron and store, and after ./mvnw -Pcontenders -DskipTests package also aeron-cluster, zookeeper, etcd, " +
-            "jraft, nats, kafka, gateway and zookeeper-gateway");
+            "jraft, gateway and zookeeper-gateway, and for bench topic nats and kafka");
     }
 
     private List<Path> jars(final String contender)

@@ -121,7 +121,7 @@ final class LogsCommand implements Callable<Integer>
         {
             onCluster(3, cluster -> KilledConsumer.measure(cluster, this::row));
         }
-        spec.commandLine().getOut().println("written to " + out.resolve("logs.md"));
+        spec.commandLine().getOut().println("written to " + out.resolve("logs.txt"));
         return 0;
     }
 
@@ -170,7 +170,7 @@ final class LogsCommand implements Callable<Integer>
         table.append("| ").append(measurement).append(" | ").append(result).append(" |\n");
         try
         {
-            Files.writeString(out.resolve("logs.md"), table);
+            Files.writeString(out.resolve("logs.txt"), table);
         }
         catch (final IOException ex)
         {
