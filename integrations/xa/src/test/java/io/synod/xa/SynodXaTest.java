@@ -218,7 +218,7 @@ class SynodXaTest
             throw ex;
         });
         manager.commit();
-        assertTrue(List.of(XAException.XAER_RMERR, XAException.XAER_RMFAIL).contains(code.get()), code::toString);
+        assertEquals(XAException.XAER_RMERR, code.get());
         Await.until(() -> xa.status().recoveredCommits() == 1, xa::status);
         assertEquals(1, bank.transfers(account));
     }
