@@ -137,20 +137,7 @@ final class MembershipManager implements Admissions, Greetings
 
     void work(final long now)
     {
-        if (isLeadingFirst && nowNs != 0)
-        {
-            // In the second step, when the replica knows the time. An election would first wait for two heartbeats.
-            isLeadingFirst = false;
-            if (view.promisedBallot() == Ballot.NONE)
-            {
-                replica.campaign();
-            }
-        }
         nowNs = now;
-        while (!control.orders.isEmpty())
-        {
-            carryOut(control.orders.remove());
-        }
         if (group.epoch() != seenEpoch)
         {
             seenEpoch = group.epoch();
@@ -179,6 +166,26 @@ final class MembershipManager implements Admissions, Greetings
             announceAddress();
             promoteNext();
         }
+    }
+
+    /**
+     * Does what the node's other threads have asked for. Call this after the replica's step: one that has slept knows
+     * only an old time before it, by which a transfer would time out at once.
+     */
+    int carryOutOrders()
+    {
+        int count = 0;
+        if (isLeadingFirst)
+        {
+            // An election would first wait for two heartbeats.
+            isLeadingFirst = false;
+            count += view.promisedBallot() == Ballot.NONE && replica.campaign() ? 1 : 0;
+        }
+        for (; !control.orders.isEmpty(); count++)
+        {
+            carryOut(control.orders.remove());
+        }
+        return count;
     }
 
     /** A transfer holds up commands until the successor has the log, so it is not tried with one that lags. */

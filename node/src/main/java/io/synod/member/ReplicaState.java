@@ -201,7 +201,7 @@ final class ReplicaState
         membership.work(nowNs);
         limit.onClusterVersion(clusterVersion());
         final int hosted = host == null ? 0 : host.work(nowNs);
-        final int done = hosted + replica.doWork(nowNs, timeNs);
+        final int done = hosted + replica.doWork(nowNs, timeNs) + membership.carryOutOrders();
         final int passed = host == null ? 0 : host.passQueries(nowNs);
         final int kept = keeper.work(nowNs);
         final boolean isNews = replica.decidedThrough() != announcedThrough;

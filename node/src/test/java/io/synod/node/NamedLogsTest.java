@@ -200,7 +200,8 @@ final class NamedLogsTest
         {
             get(client.logs().drop(name));
         }
-        await("all have settled", () -> list().stream().allMatch(log -> log.state() == LogInfo.State.LIVE));
+        await("all have settled", () -> list().stream().allMatch(
+            log -> log.state() == LogInfo.State.LIVE && log.replicas().size() == 3));
         nodes[3].close();
         IoUtil.delete(home(3).toFile(), false);
         nodes[3] = builder(3, 4).namedLogs().join().start();
