@@ -19,6 +19,7 @@ public final class ReplicaRouter
     /** Sleeping replicas are visited this often, in case the wall clock has jumped past a timer. */
     private static final long SWEEP_NS = 10_000_000_000L;
 
+    private static final int MAX_CAMPAIGNS = 32;
     private static final int CROWD = 4;
 
     final FrameSink peers;
@@ -33,7 +34,7 @@ public final class ReplicaRouter
         this.peers = peers;
         this.nodes = nodes;
         replicas = new SleepingReplicas(new SleepingReplicas.Node(node.identity().clusterId(), node.memberId(),
-            node.replica().timing(), new SecureRandom().nextLong(), peers), thread, SWEEP_NS);
+            node.replica().timing(), new SecureRandom().nextLong(), MAX_CAMPAIGNS, peers), thread, SWEEP_NS);
     }
 
     /** Takes a frame of a peer. It is dropped if this node does not host the log. */

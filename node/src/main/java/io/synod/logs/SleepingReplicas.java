@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import io.synod.protocol.Pulse;
+import io.synod.role.CampaignLimit;
 import io.synod.role.Pulses;
 import io.synod.role.Timing;
 import io.synod.transport.FrameSink;
@@ -27,6 +28,7 @@ public final class SleepingReplicas
 
     final Scheduler scheduler;
     final Pulses pulses;
+    final CampaignLimit campaigns;
     final long lingerNs;
     private final Timing timing;
     private final PulseChannel channel;
@@ -34,12 +36,13 @@ public final class SleepingReplicas
     private long nowNs;
 
     /**
-     * What a node's pulses need.
+     * What the replicas need from their node.
      *
-     * @param seed  must differ from one start of the node to the next.
-     * @param peers takes the frames for other nodes.
+     * @param seed         must differ from one start of the node to the next.
+     * @param maxCampaigns how many logs may replace a lost leader at one time.
+     * @param peers        takes the frames for other nodes.
      */
-    public record Node(long clusterId, int memberId, Timing timing, long seed, FrameSink peers)
+    public record Node(long clusterId, int memberId, Timing timing, long seed, int maxCampaigns, FrameSink peers)
     {
     }
 
@@ -49,6 +52,7 @@ public final class SleepingReplicas
         timing = node.timing();
         lingerNs = timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT / 2;
         scheduler = new Scheduler(thread, timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, sweepNs, VISITS);
+        campaigns = new CampaignLimit(node.maxCampaigns());
         pulses = new Pulses(node.memberId(), timing, node.seed(), new PulseHost());
         channel = new PulseChannel(
             node.clusterId(), node.memberId(), node.peers(), (pulse, from) -> pulses.onPulse(from, pulse));

@@ -24,7 +24,7 @@ public abstract class SleepingTask extends Task
         super(replicas.scheduler);
         this.replicas = replicas;
         this.logId = logId;
-        standing = new StandingLinks(replicas.pulses, logId);
+        standing = new StandingLinks(replicas.pulses, replicas.campaigns, logId);
     }
 
     /** Does one step of the replica, and returns 0 if it had no work. */
@@ -60,6 +60,7 @@ public abstract class SleepingTask extends Task
         {
             isStopped = true;
             replicas.remove(this);
+            standing.campaigning(false);
             standing.revoke();
         }
     }

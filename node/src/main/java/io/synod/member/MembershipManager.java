@@ -53,6 +53,7 @@ final class MembershipManager implements Admissions, Greetings
     private static final long REWRITE_NS = 1_000_000_000L;
 
     private final int memberId;
+    private final boolean isNamed;
     private final String ownAddress;
     private final String configured;
     private final Replica replica;
@@ -101,6 +102,7 @@ final class MembershipManager implements Admissions, Greetings
         patienceNs = config.replica().timing().leaderTimeoutNs();
         windowSlots = config.replica().limits().windowSlots();
         memberId = config.memberId();
+        isNamed = config.isNamed();
         configured = config.members().toString();
         ownAddress = config.members().address(memberId).endpoint();
         this.replica = replica;
@@ -248,7 +250,11 @@ final class MembershipManager implements Admissions, Greetings
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            sender.sendApplication(id, ownAddress, false);
+            // Named logs have no addresses of their own: only a peer that ignores this member may have removed it.
+            if (!isNamed || !view.isHeard(id))
+            {
+                sender.sendApplication(id, ownAddress, false);
+            }
         }
     }
 

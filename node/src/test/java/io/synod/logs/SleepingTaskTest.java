@@ -9,6 +9,7 @@ import io.synod.role.Timing;
 import io.synod.transport.aeron.Sleeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class SleepingTaskTest
@@ -17,7 +18,8 @@ final class SleepingTaskTest
     private static final long HOUR = 3_600_000 * MS;
 
     private final SleepingReplicas replicas = new SleepingReplicas(new SleepingReplicas.Node(
-        1, 0, Timing.defaults(), 1, (to, head, headLength, body, bodyOffset, bodyLength) -> true), new Sleeper(), HOUR);
+        1, 0, Timing.defaults(), 1, 1, (to, head, headLength, body, bodyOffset, bodyLength) -> true),
+        new Sleeper(), HOUR);
     private long nowNs;
     private long lastStepNs;
     private long restNs = Replica.UNTIL_WOKEN;
@@ -59,6 +61,17 @@ final class SleepingTaskTest
 
         assertEquals(3010 * MS, lastStepNs);
         assertTrue(task.isAsleep());
+    }
+
+    @Test
+    void aReplicaThatStopsInACampaignLeavesItsTurnToOthers()
+    {
+        task.standing().campaigning(true);
+        assertTrue(task.standing().isCampaignLimitReached());
+
+        task.end();
+
+        assertFalse(task.standing().isCampaignLimitReached());
     }
 
     private void runUntil(final long limitNs)

@@ -70,6 +70,11 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
+    boolean isCampaignLimitReached()
+    {
+        return standing != null && standing.isCampaignLimitReached();
+    }
+
     /** The peers whose last heartbeats pulses repeat. */
     long pulsing()
     {
@@ -115,6 +120,7 @@ final class Heartbeats extends ReplicaPart
 
     private void workStanding()
     {
+        standing.campaigning(memberRole.role() == Role.CANDIDATE);
         due |= standing.overdue(step.nowNs()) & links.heard(step.nowNs());
         if (group.epoch() != standingEpoch)
         {

@@ -134,18 +134,19 @@ final class MemberRole extends ReplicaPart
         diskWatch.onPause(pauseNs);
     }
 
-    int work()
+    /** Unless it {@code mayCampaign}, a follower whose wait is over begins another one. */
+    int work(final boolean mayCampaign)
     {
         diskWatch.watch(log.gate.durablePosition(), log.gate.isWaiting(), step.nowNs());
         return switch (role)
         {
             case CANDIDATE -> workCandidate();
             case LEADER -> workLeader();
-            default -> workFollower();
+            default -> workFollower(mayCampaign);
         };
     }
 
-    private int workFollower()
+    private int workFollower(final boolean mayCampaign)
     {
         if (diskWatch.isStalled(step.nowNs()))
         {
@@ -154,7 +155,7 @@ final class MemberRole extends ReplicaPart
         final Acceptor acceptor = log.acceptor;
         final Elector.Advice advice = elector.adviseFollower(
             step.nowNs(), acceptor.chainBallot(), acceptor.acceptedThrough(), follower.hasFillableHole());
-        return advice == Elector.Advice.CAMPAIGN && campaign(RoleCause.LEADER_LOST) ? 1 : 0;
+        return mayCampaign && advice == Elector.Advice.CAMPAIGN && campaign(RoleCause.LEADER_LOST) ? 1 : 0;
     }
 
     private int workCandidate()

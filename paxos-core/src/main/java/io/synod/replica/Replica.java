@@ -300,7 +300,7 @@ public final class Replica extends ReplicaPart
         workCount += role() == Role.FOLLOWER ? follower.fetchMissing() : 0;
         workCount += log.marks.work();
         workCount += log.workCopy();
-        workCount += memberRole.work();
+        workCount += memberRole.work(!heartbeats.isCampaignLimitReached());
         workCount += heartbeats.work();
         step.end();
         return workCount;

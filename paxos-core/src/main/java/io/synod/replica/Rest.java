@@ -29,7 +29,7 @@ final class Rest extends ReplicaPart
         {
             return 0;
         }
-        final long roleNs = memberRole.isLeader() ? leader.restNs() : Replica.UNTIL_WOKEN;
+        final long roleNs = memberRole.isLeader() ? leader.restNs() : followerRestNs();
         if (roleNs == 0)
         {
             return 0;
@@ -48,11 +48,18 @@ final class Rest extends ReplicaPart
     private boolean isElecting()
     {
         final long nowNs = step.nowNs();
-        if (memberRole.role() == Role.CANDIDATE || elector.hasJustHelped(nowNs) || hearsOutdatedLeader())
+        return memberRole.role() == Role.CANDIDATE || elector.hasJustHelped(nowNs) || hearsOutdatedLeader() ||
+            memberRole.isLeader() && !elector.isLeaderAlive(nowNs);
+    }
+
+    /** Followers that wait for their turn to campaign must not take the time that the running campaigns need. */
+    private long followerRestNs()
+    {
+        if (elector.isLeaderAlive(step.nowNs()) || !elector.mayCampaign(step.nowNs()))
         {
-            return true;
+            return Replica.UNTIL_WOKEN;
         }
-        return !elector.isLeaderAlive(nowNs) && (memberRole.isLeader() || elector.mayCampaign(nowNs));
+        return heartbeats.isCampaignLimitReached() ? config.timing().leaderTimeoutNs() / 2 : 0;
     }
 
     /** Each pulse of a leader below the promise is answered with a nack, until one arrives. */

@@ -15,15 +15,34 @@ import io.synod.protocol.MemberSet;
 public final class StandingLinks
 {
     private final Pulses pulses;
+    private final CampaignLimit campaigns;
     private final int logId;
     private final StandingLink[] links = new StandingLink[Ballot.MAX_MEMBER_ID + 1];
     /** The peers that have a link. */
     private long known;
+    private boolean isCampaigning;
 
-    public StandingLinks(final Pulses pulses, final int logId)
+    public StandingLinks(final Pulses pulses, final CampaignLimit campaigns, final int logId)
     {
         this.pulses = pulses;
+        this.campaigns = campaigns;
         this.logId = logId;
+    }
+
+    /** Sets whether the replica campaigns now. */
+    public void campaigning(final boolean isCandidate)
+    {
+        if (isCandidate != isCampaigning)
+        {
+            isCampaigning = isCandidate;
+            campaigns.add(isCandidate ? 1 : -1);
+        }
+    }
+
+    /** Whether the node runs so many campaigns that a lost leader must wait to be replaced. */
+    public boolean isCampaignLimitReached()
+    {
+        return campaigns.isReached();
     }
 
     private StandingLink to(final int peer)

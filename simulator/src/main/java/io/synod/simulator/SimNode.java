@@ -21,6 +21,8 @@ final class SimNode extends SimPart
     private static final long CLUSTER_ID = 7;
     /** No sweep in any run: it would hide a missed wake-up. */
     private static final long SWEEP_NS = 1L << 50;
+    /** Fewer than there are logs. */
+    private static final int CAMPAIGNS = 2;
     private static final int STEPS_AT_ONCE = 3;
 
     final int memberId;
@@ -50,7 +52,7 @@ final class SimNode extends SimPart
         if (replicas == null)
         {
             replicas = new SleepingReplicas(
-                new SleepingReplicas.Node(CLUSTER_ID, memberId, options.timing(), random.nextLong(), wire),
+                new SleepingReplicas.Node(CLUSTER_ID, memberId, options.timing(), random.nextLong(), CAMPAIGNS, wire),
                 new Sleeper(), SWEEP_NS);
             pausedUntilNs = 0;
             run();
