@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -112,6 +113,14 @@ class PartitionedStoreClusterTest
                 return count;
             })).toList();
             awaitMore(moved);
+            // A log may start on a majority only, and gain its last replica later.
+            final long startNs = System.nanoTime();
+            while (!await(client.logs().list("bank")).stream()
+                .allMatch(log -> log.replicas().size() == 3 && log.state() == LogInfo.State.LIVE))
+            {
+                assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(WAIT_SECONDS), "too few replicas");
+                awaitMore(moved);
+            }
             cluster.stop(0);
             awaitMore(moved);
             cluster.restart(0);

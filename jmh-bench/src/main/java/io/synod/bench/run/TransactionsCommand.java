@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -23,11 +24,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.bench.load.Load;
 import io.synod.bench.load.RunSpec;
 import io.synod.bench.synod.StoreContender;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.store.KeyValue;
@@ -39,7 +44,7 @@ import io.synod.transactions.PartitionedStore;
 @Command(
     name = "transactions",
     mixinStandardHelpOptions = true,
-    description = "Measures the partitioned store against the store of one log: latency, throughput, contended " +
+    description = "Compares transactions and atomic appends with writes to one log: latency, throughput, contended " +
     "keys, and the longest transaction when a member is killed. Use --forced for the default durability.")
 final class TransactionsCommand implements Callable<Integer>
 {
@@ -66,7 +71,7 @@ final class TransactionsCommand implements Callable<Integer>
 
     @Option(
         names = "--only", split = ",", paramLabel = "RUN",
-        description = "Some of put, one, two, transfer, hot and kill (default: all).")
+        description = "Some of put, one, two, transfer, append, atomic, hot and kill (default: all).")
     private List<String> only = List.of();
 
     private final StringBuilder report = new StringBuilder();
@@ -79,7 +84,7 @@ final class TransactionsCommand implements Callable<Integer>
         {
             throw new ConfigException("--seconds must be in (0, 3600], and --warm-up in [0, 3600]");
         }
-        if (!List.of("put", "one", "two", "transfer", "hot", "kill").containsAll(only))
+        if (!List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "kill").containsAll(only))
         {
             throw new ConfigException("--only=" + String.join(",", only) + " names an unknown run: see --help");
         }
@@ -117,6 +122,7 @@ final class TransactionsCommand implements Callable<Integer>
         compare("two", "puts in 2 of 8 partitions", () -> onTwo((first, second) -> write(eight, first, second)));
         compare("transfer", "gets and puts in 2 of 8 partitions",
             () -> onTwo((first, second) -> eight.transactAsync(tx -> swap(tx, first, second))));
+        compareAppends(client.logs());
         if (isWanted("hot"))
         {
             contend(eight);
@@ -130,6 +136,18 @@ final class TransactionsCommand implements Callable<Integer>
             say("%nA member is killed with 32 transactions in flight: the longest takes %,.0f ms.",
                 loops.await().longestMs());
         }
+    }
+
+    private void compareAppends(final NamedLogs logs) throws InterruptedException, ExecutionException
+    {
+        final AtomicAppender appender = AtomicAppender.open(logs, "appender").get();
+        final LogOptions target = appender.targetOptions(LogOptions.defaults());
+        CompletableFuture.allOf(logs.create("plain", LogOptions.defaults()), logs.create("left", target),
+            logs.create("right", target)).get();
+        final OrderedLog plain = logs.log("plain");
+        compare("append", "an append to a named log", () -> plain.appendAsync(VALUE));
+        compare("atomic", "an atomic append to two logs",
+            () -> appender.append(new AtomicBatch().add("left", VALUE).add("right", VALUE)));
     }
 
     private boolean isWanted(final String run)

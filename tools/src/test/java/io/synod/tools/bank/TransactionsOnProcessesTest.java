@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
+import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.node.MemberChangeResult;
 import io.synod.node.SynodClient;
@@ -80,15 +81,17 @@ class TransactionsOnProcessesTest
     private void disturb(final ProcessCluster cluster, final SynodClient client, final PartitionedStore store)
         throws Exception
     {
-        awaitCommits();
+        awaitReplicas(client);
         cluster.pause(0);
         awaitCommits();
         cluster.resume(0);
         store.split(Accounts.keyOf(10)).get();
+        awaitReplicas(client);
         cluster.isolate(1);
         awaitCommits();
         cluster.heal();
         store.split(ListKeys.LANE_STARTS.get(1)).get();
+        awaitReplicas(client);
         cluster.kill(3);
         final long startNs = System.nanoTime();
         // The removal succeeds once the member's replicas have moved to the others.
@@ -98,6 +101,19 @@ class TransactionsOnProcessesTest
             awaitCommits();
         }
         awaitCommits();
+    }
+
+    /** A log may start on a majority only, and gain its last replica later. */
+    private void awaitReplicas(final SynodClient client) throws Exception
+    {
+        final long startNs = System.nanoTime();
+        do
+        {
+            assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), "too few replicas");
+            awaitCommits();
+        }
+        while (!client.logs().list("bank").get().stream()
+            .allMatch(log -> log.replicas().size() == 3 && log.state() == LogInfo.State.LIVE));
     }
 
     private void awaitCommits() throws InterruptedException
