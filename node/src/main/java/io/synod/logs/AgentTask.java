@@ -69,6 +69,11 @@ final class AgentTask extends Task
             faults.accept(ex);
             return 0;
         }
+        finally
+        {
+            // An interrupt that one state machine leaves behind would end the thread of all logs, without a fault.
+            Thread.interrupted();
+        }
     }
 
     private int step(final Agent present, final long nowNs) throws Exception

@@ -47,6 +47,7 @@ final class LogHostTest
 {
     private static final long ALL = 0b111;
     private static final long POISON = 13;
+    private static final long INTERRUPT = 14;
 
     private final String members = TestCluster.membersOn(TestCluster.freePorts(3));
     private final NodeProcess[] nodes = new NodeProcess[3];
@@ -73,6 +74,10 @@ final class LogHostTest
             if (command.buffer().getLong(command.offset()) == POISON)
             {
                 throw new AssertionError("poison");
+            }
+            if (command.buffer().getLong(command.offset()) == INTERRUPT)
+            {
+                Thread.currentThread().interrupt();
             }
         });
     }
@@ -157,6 +162,8 @@ final class LogHostTest
         final CountDownLatch closed = new CountDownLatch(1);
         failing.onClose(closed::countDown);
 
+        // An interrupt must not end the thread that all state machines share.
+        append(3, INTERRUPT, 1);
         try (Appender appender = newAppender(3))
         {
             // The replica may stop before it has acknowledged the command.
