@@ -37,7 +37,7 @@ final class PartialSet implements AutoCloseable
     void finish(final BackupSet set) throws IOException
     {
         set.write(directory);
-        final Path former = target.resolveSibling(target.getFileName() + ".old");
+        final Path former = target.resolveSibling(target.getFileName() + ".old-" + set.writtenMs());
         final boolean hasFormer = isReplacing && Files.exists(target);
         if (hasFormer)
         {
