@@ -107,7 +107,7 @@ final class ReplicaState
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), strangers, begun,
             services::hasOlderMember, peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
-        service = new ClientService(replica, config.isNamed() ? config.desk() :
+        service = new ClientService(replica,
             config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage()),
             links, links, services);
         service.formation(begun.formation());

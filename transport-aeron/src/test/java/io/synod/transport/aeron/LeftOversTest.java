@@ -106,7 +106,9 @@ class LeftOversTest
         {
             starting = Path.of(Path.of(driver.directory()).getParent().toString().replaceFirst("[0-9a-f]+$", "d"));
         }
-        Files.createDirectory(starting);
+        // It stays new however long the next launch takes.
+        Files.setLastModifiedTime(Files.createDirectory(starting),
+            FileTime.fromMillis(System.currentTimeMillis() + Duration.ofMinutes(10).toMillis()));
 
         launch(CONFIG).close();
 
