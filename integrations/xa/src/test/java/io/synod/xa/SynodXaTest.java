@@ -178,7 +178,9 @@ class SynodXaTest
         assertTrue(Thread.interrupted());
         assertEquals(2, bank.transfers(account));
         assertEquals(1, xa.status().commits());
-        assertEquals(List.of(), List.copyOf(BranchTable.read(store, new BranchKeys(xa.application())).get().records()));
+        // A commit does not wait for the deletion of its records.
+        final BranchKeys keys = new BranchKeys(xa.application());
+        Await.until(() -> BranchTable.read(store, keys).get().records().isEmpty(), () -> "a record is left");
     }
 
     /** The driver reports success for the prepare and for a one-phase commit, although the server rolls back. */
