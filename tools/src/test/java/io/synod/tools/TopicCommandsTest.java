@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.LogInfo;
+import io.synod.node.SynodClient;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.tools.Processes.Run;
 
@@ -61,12 +63,19 @@ class TopicCommandsTest
         final List<Process> nodes = IntStream.range(0, 3).mapToObj(this::startMember).toList();
         expect(0, "orders  4", "topic create orders --partitions 4 --timeout 100s");
         final Process victim = startConsumer("victim", "3s");
-        final Process survivor = startConsumer("survivor", "60s");
+        final Process survivor = startConsumer("survivor", "30s");
         Processes.await("both consumers have partitions", () ->
         {
             final String shown = run("group show orders billing").out();
             return shown.contains("victim") && shown.contains("survivor");
         });
+
+        try (SynodClient client = SynodClient.builder(members).connect())
+        {
+            // A slow member may get its replicas late, and until then a log cannot lose another one.
+            Processes.await("every log has three replicas", () -> client.logs().list("").join().stream()
+                .allMatch(log -> log.state() == LogInfo.State.LIVE && log.replicas().size() == 3));
+        }
 
         final Process producer = processes.pipe(
             "producer", args("topic produce orders --separator : --quiet --timeout 100s"));
