@@ -47,6 +47,11 @@ public final class WideAreaRun
     private long ballot;
     /** Members that were a window behind. They fetch entries that an abandoned stream has already sent them. */
     private long lagged;
+    /**
+     * The member that was restarted. If the leader's stream is late on a slow link, it fetches from a faster peer, and
+     * so gets up to a window of entries twice.
+     */
+    private int restarted = MemberSet.NOBODY;
 
     private WideAreaRun(final long seed, final Consumer<String> lines)
     {
@@ -125,6 +130,7 @@ public final class WideAreaRun
     private void restartOne()
     {
         final SimMember away = cluster.member(random.between(0, options.memberCount() - 1));
+        restarted = away.memberId;
         away.crash(3 * SECOND);
         if (away.memberId == Ballot.memberId(ballot))
         {
@@ -201,7 +207,9 @@ public final class WideAreaRun
         {
             final long sent = pipes.bytesTo(member.memberId) - pipes.acceptBytesBefore(firstBallot, member.memberId);
             final int copies = MemberSet.contains(lagged, member.memberId) ? 2 : 1;
-            Violation.check(sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance,
+            final long overtaken = member.memberId == restarted && copies == 1 ? options.limits().windowBytes() : 0;
+            Violation.check(
+                sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance + overtaken,
                 "B4", "bytes sent to a member, and bytes of commands", sent, offered);
             final long repeated = pipes.repeatedBytesTo(member.memberId);
             Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack + allowance,
@@ -219,10 +227,6 @@ public final class WideAreaRun
     private void pass(final long durationNs)
     {
         cluster.runUntil(cluster.events.nowNs() + durationNs);
-        // A member that fetches from a faster peer can close its hole before the leader's new stream shows it.
-        final long windowStart = cluster.leader().map(leader -> leader.replica().decidedThrough()).orElse(0L) -
-            options.limits().windowSlots();
-        lagged |= cluster.setOf(
-            member -> member.replica().view().hasHole() || member.replica().decidedThrough() <= windowStart);
+        lagged |= cluster.setOf(member -> member.replica().view().hasHole());
     }
 }
