@@ -184,7 +184,7 @@ final class NamedLogsTest
             append(client.log(name), name);
         }
         nodes[3] = builder(3, 4).namedLogs().join().start();
-        assertEquals(MemberChangeResult.DONE, client.admin().change(MemberChange.ADMIT, 3, PATIENCE));
+        admit(3);
         assertEquals(MemberChangeResult.DONE, client.admin().change(MemberChange.PROMOTE, 3, PATIENCE));
         await("the new member has replicas", () -> list().stream().anyMatch(log -> log.replicas().contains(3)));
 
@@ -205,12 +205,23 @@ final class NamedLogsTest
         nodes[3].close();
         IoUtil.delete(home(3).toFile(), false);
         nodes[3] = builder(3, 4).namedLogs().join().start();
-        assertEquals(MemberChangeResult.DONE, client.admin().change(MemberChange.ADMIT, 3, PATIENCE));
+        admit(3);
         await("the replacement leads a log", () -> echoes.values().stream().anyMatch(
             echo -> echo.memberId() == 3 && echo.isLeader()));
         await("all have settled", () -> list().stream().allMatch(
             log -> log.state() == LogInfo.State.LIVE && log.replicas().size() == 3 && isStored(3, log)));
         names.subList(3, 6).forEach(name -> assertEquals(3, append(client.log(name), "replaced")));
+    }
+
+    /** The leader waits only a few seconds for a member to apply. */
+    private void admit(final int id) throws InterruptedException
+    {
+        MemberChangeResult result = MemberChangeResult.NO_APPLICANT;
+        for (int i = 0; i < 10 && result == MemberChangeResult.NO_APPLICANT; i++)
+        {
+            result = client.admin().change(MemberChange.ADMIT, id, PATIENCE);
+        }
+        assertEquals(MemberChangeResult.DONE, result);
     }
 
     /** Replies with the command, and throws for an empty one. */

@@ -111,8 +111,8 @@ final class LogCommandsTest
         awaitDirectories(0, 1, 2);
 
         start(3);
-        Processes.await("member 3 runs", () -> processes.log("member-3.log").contains("started"));
-        assertHolds(synod(0, "member add 3"), "named logs move in the background");
+        Processes.await("member 3 is added",
+            () -> Processes.synod("member", "add", "3", "--members", membersUpTo(2)).exitCode() == 0);
         final CompletableFuture<String> removal = CompletableFuture.supplyAsync(() -> synod(0, "member remove 2"));
         Processes.await("a move begins", () -> directoriesOf(3).size() > 2);
         killAndRestart(3);
