@@ -2,7 +2,6 @@
 package io.synod.node;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -17,6 +16,7 @@ import io.synod.client.AdminRequests;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.futures.LogFutures;
+import io.synod.diagnosis.StatusWords;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -117,14 +117,14 @@ final class CatalogConnection implements CatalogLink
         }
         nodes = newest.voters | newest.learners();
         log.route().update(Catalog.ID, nodes);
-        final List<Integer> without = statuses.keySet().stream()
-            .filter(id -> statuses.get(id).namedLogs == null && MemberSet.contains(newest.voters, id)).toList();
+        final long without = newest.voters & statuses.keySet().stream().filter(id -> statuses.get(id).namedLogs == null)
+            .mapToLong(MemberSet::of).reduce(MemberSet.EMPTY, (some, others) -> some | others);
         final boolean hasLogs =
             statuses.values().stream().anyMatch(status -> status.namedLogs != null && status.namedLogs.logs() > 0);
-        if (!without.isEmpty() && !hasLogs)
+        if (without != MemberSet.EMPTY && !hasLogs)
         {
             log.route().fail(Reason.NAMED_LOGS_DISABLED, "named logs are not enabled: set namedLogs=true on every " +
-                "member, which needs release 0.1.0 or later, and restart the members " + without);
+                "member, which needs release 0.1.0 or later, and restart " + StatusWords.members(without));
         }
     }
 }

@@ -129,7 +129,7 @@ final class NamedLogsTest
         for (int id = 0; id < 3; id++)
         {
             final String message = failure(Reason.NAMED_LOGS_DISABLED, () -> client.log("orders"));
-            assertTrue(message.contains("namedLogs=true"), message);
+            assertTrue(message.matches(".*namedLogs=true.* restart members? \\d.*"), message);
             nodes[id].close();
             nodes[id] = builder(id, 3).namedLogs().start();
         }
