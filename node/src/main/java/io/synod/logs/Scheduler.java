@@ -16,6 +16,13 @@ import io.synod.transport.aeron.Sleeper;
  */
 final class Scheduler
 {
+    /**
+     * With many ticking tasks, as after a restart, ticks come less often: otherwise they would leave no time for the
+     * work that lets the tasks rest. The longest interval is still shorter than what a replica takes for a pause.
+     */
+    private static final int TASKS_PER_STRETCH = 100;
+    private static final int MAX_STRETCH = 8;
+
     private final Sleeper thread;
     private final long tickNs;
     private final long sweepNs;
@@ -105,7 +112,7 @@ final class Scheduler
             tickedNs = nowNs;
             sweptNs = nowNs;
         }
-        if (nowNs - tickedNs >= tickNs)
+        if (nowNs - tickedNs >= tickNs * Math.min(MAX_STRETCH, 1 + ticking.size() / TASKS_PER_STRETCH))
         {
             tickedNs = nowNs;
             tick(nowNs);

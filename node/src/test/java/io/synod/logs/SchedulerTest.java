@@ -85,6 +85,17 @@ final class SchedulerTest
     }
 
     @Test
+    void aCrowdOfTasksGetsItsTicksLessOften()
+    {
+        final List<Counted> crowd = Stream.generate(Counted::new).limit(200).toList();
+        crowd.forEach(task -> task.hasTimers = true);
+
+        run(300 * TICK_NS);
+
+        crowd.forEach(task -> assertTrue(task.visits >= 95 && task.visits <= 110, task.visits + " visits"));
+    }
+
+    @Test
     void aTaskThatAlwaysHasWorkTakesTurnsWithTheOthers()
     {
         final List<Counted> busy = Stream.generate(Counted::new).limit(200).toList();
