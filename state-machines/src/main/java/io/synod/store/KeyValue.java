@@ -3,6 +3,7 @@ package io.synod.store;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 
 import io.synod.annotation.Internal;
 import io.synod.store.engine.Version;
@@ -89,7 +90,8 @@ public final class KeyValue
     public static KeyValue of(
         final byte[] key, final byte[] value, final long revision, final long created, final long version)
     {
-        return new KeyValue(key, value, revision, created, version, 0);
+        return new KeyValue(Objects.requireNonNull(key, "key must not be null"),
+            Objects.requireNonNull(value, "value must not be null"), revision, created, version, 0);
     }
 
     static boolean isLong(final Version version)
