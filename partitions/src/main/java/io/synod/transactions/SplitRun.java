@@ -34,8 +34,15 @@ final class SplitRun
             .thenCompose(isDone -> isDone || result.isDone() ? CompletableFuture.completedFuture(true) :
                 client.environment.backOff(tries).thenApply(due -> null)))
             .thenCompose(done -> target == Wire.NOBODY || wasOffered ? CompletableFuture.completedFuture(null) :
-                client.logs.drop(client.prefix + target)), result);
+                dropUnusedTarget()), result);
         return result;
+    }
+
+    /** An offer to an earlier log of the same name may have given it keys after all. */
+    private CompletableFuture<Void> dropUnusedTarget()
+    {
+        return client.describe(client.link(target), result::isDone).thenCompose(found ->
+            found.span() == null ? client.logs.drop(client.prefix + target) : CompletableFuture.completedFuture(null));
     }
 
     private CompletableFuture<Boolean> step()
@@ -44,9 +51,14 @@ final class SplitRun
         return client.describe(owner, result::isDone).thenCompose(found ->
         {
             final boolean isOwner = found.span() != null && found.span().has(key);
-            if (!isOwner || Arrays.equals(found.span().from(), key) || wasOffered && found.splitTarget() == target)
+            if (!isOwner || Arrays.equals(found.span().from(), key))
             {
-                return CompletableFuture.completedFuture(isOwner && Arrays.equals(found.span().from(), key));
+                return CompletableFuture.completedFuture(isOwner);
+            }
+            if (wasOffered && found.splitTarget() == target)
+            {
+                // This fails if a restore or an operator has removed the target, which would never respond.
+                return client.describe(client.link(target), result::isDone).thenApply(waiting -> false);
             }
             return (target == Wire.NOBODY || wasOffered ? createTarget() : offer(owner)).thenApply(done -> false);
         });

@@ -17,6 +17,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 class TransactionSeedsTest
 {
+    /** A restore removes the target of a split that is in progress. */
+    @Test
+    void aSeedThatOnceFailedDoesNotFailAgain()
+    {
+        assertNull(TransactionSeeds.run(1_798_298_589_848_400L).failure());
+    }
+
     @Test
     void transactionsStayStrictlySerializableUnderFaultsSplitsAndRestores()
     {
