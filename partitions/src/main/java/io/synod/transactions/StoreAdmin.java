@@ -85,10 +85,18 @@ final class StoreAdmin
     CompletableFuture<List<StorePartition>> partitions(final long timeoutNs)
     {
         return logs()
-            .thenCompose(found -> StoreClient.all(found.stream().map(log -> statusOf(log, timeoutNs)).toList()))
-            .thenApply(all -> all.stream().sorted(Comparator.comparing(
+            .thenCompose(found -> StoreClient.all(found.stream().map(log -> statusIfThere(log, timeoutNs)).toList()))
+            .thenApply(all -> all.stream().flatMap(Optional::stream).sorted(Comparator.comparing(
                 partition -> partition.range().map(KeyRange::fromKey).orElse(null),
                 Comparator.nullsLast(Arrays::compareUnsigned))).toList());
+    }
+
+    /** A split drops a target that it has not needed, which may be after the logs were listed. */
+    private CompletableFuture<Optional<StorePartition>> statusIfThere(final LogInfo log, final long timeoutNs)
+    {
+        return statusOf(log, timeoutNs).thenApply(Optional::of).exceptionallyCompose(thrown ->
+            numberOf(log) != 0 && PartitionLink.hasReason(thrown, Reason.NO_SUCH_LOG) ?
+            CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(thrown));
     }
 
     private CompletableFuture<StorePartition> statusOf(final LogInfo log, final long timeoutNs)

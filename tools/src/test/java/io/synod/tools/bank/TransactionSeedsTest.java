@@ -17,10 +17,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 class TransactionSeedsTest
 {
-    /** A restore removes the target of a split that is in progress. */
+    /** A split's target disappears while the split waits for it, and while a client opens the store. */
     @Test
-    void aSeedThatOnceFailedDoesNotFailAgain()
+    void seedsThatOnceFailedDoNotFailAgain()
     {
+        assertNull(TransactionSeeds.run(1_798_299_109_983_211L).failure());
         assertNull(TransactionSeeds.run(1_798_298_589_848_400L).failure());
     }
 
