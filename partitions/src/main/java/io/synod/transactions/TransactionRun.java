@@ -169,7 +169,8 @@ final class TransactionRun<T>
 
     private Void onRuling(final Commit commit, final List<TxnPart> parts, final Ruling ruling)
     {
-        if (ruling.verdict() == Verdict.UNKNOWN)
+        // An attempt without writes can be repeated whatever has become of it.
+        if (ruling.verdict() == Verdict.UNKNOWN && !attempt.isReadOnly())
         {
             stop(Reason.UNKNOWN_OUTCOME, "its coordinator no longer has a record of it", null);
         }

@@ -17,10 +17,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 class TransactionSeedsTest
 {
-    /** A split's target disappears while the split waits for it, and while a client opens the store. */
+    /** A split's target disappears under a client, or a coordinator forgets a read-only transaction. */
     @Test
     void seedsThatOnceFailedDoNotFailAgain()
     {
+        assertNull(TransactionSeeds.run(1_798_299_583_444_446L).failure());
         assertNull(TransactionSeeds.run(1_798_299_109_983_211L).failure());
         assertNull(TransactionSeeds.run(1_798_298_589_848_400L).failure());
     }
