@@ -60,7 +60,9 @@ final class SplitRun
                 // This fails if a restore or an operator has removed the target, which would never respond.
                 return client.describe(client.link(target), result::isDone).thenApply(waiting -> false);
             }
-            return (target == Wire.NOBODY || wasOffered ? createTarget() : offer(owner)).thenApply(done -> false);
+            // After a restore, another split may have given the target's number to the owner.
+            final boolean hasTarget = target != Wire.NOBODY && target != owner.number && !wasOffered;
+            return (hasTarget ? offer(owner) : createTarget()).thenApply(done -> false);
         });
     }
 

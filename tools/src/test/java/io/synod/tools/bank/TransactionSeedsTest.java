@@ -21,6 +21,7 @@ class TransactionSeedsTest
     @Test
     void seedsThatOnceFailedDoNotFailAgain()
     {
+        assertNull(TransactionSeeds.run(1_798_300_221_047_494L).failure());
         assertNull(TransactionSeeds.run(1_798_299_583_444_446L).failure());
         assertNull(TransactionSeeds.run(1_798_299_109_983_211L).failure());
         assertNull(TransactionSeeds.run(1_798_298_589_848_400L).failure());
