@@ -24,6 +24,12 @@
             <version>${kafka.version}</version>
         </dependency>
         <dependency>
+            <!-- The superclass of KafkaConfig, which kafka_2.13 brings only at run time. -->
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-server</artifactId>
+            <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
             <!-- It logs nothing: what it has to say goes to nobody. -->
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-nop</artifactId>
