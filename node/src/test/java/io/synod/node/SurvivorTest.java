@@ -3,8 +3,10 @@ package io.synod.node;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,17 +67,31 @@ final class SurvivorTest
 
     private Path copy(final Path member) throws IOException
     {
-        final Path copy = Files.createTempDirectory(directory, "copy");
-        try (Stream<Path> files = Files.walk(member))
+        while (true)
         {
-            for (final Path file : files.filter(Files::isRegularFile).toList())
+            final Path copy = Files.createTempDirectory(directory, "copy");
+            try (Stream<Path> files = Files.walk(member))
             {
-                final Path to = copy.resolve(member.relativize(file));
-                Files.createDirectories(to.getParent());
-                Files.copy(file, to);
+                for (final Path file : files.filter(Files::isRegularFile).toList())
+                {
+                    final Path to = copy.resolve(member.relativize(file));
+                    Files.createDirectories(to.getParent());
+                    Files.copy(file, to);
+                }
+                return copy;
+            }
+            catch (final NoSuchFileException ex)
+            {
+                // The member runs, and has renamed a file, such as a segment that it preallocated. Start over.
+            }
+            catch (final UncheckedIOException ex)
+            {
+                if (!(ex.getCause() instanceof NoSuchFileException))
+                {
+                    throw ex;
+                }
             }
         }
-        return copy;
     }
 
     private BackupSummary recover(final Survivor survivor) throws IOException
