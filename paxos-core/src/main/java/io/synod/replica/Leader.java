@@ -368,7 +368,7 @@ final class Leader extends ReplicaPart
             }
             return 1;
         }
-        final long heldThrough = successor.heldThrough(handOver.to(), streams);
+        final long heldThrough = streams.heldThrough(handOver.to());
         if (handOver.isReady(heldThrough, pipeline.decidedThrough(), pipeline.proposedThrough()) &&
             outbox.sendHandOver(handOver.to(), pipeline.ballot(), isHandOverAutomatic))
         {

@@ -93,9 +93,12 @@ final class PeerStreams extends ReplicaPart
         return cursorOf[peer];
     }
 
-    /** The last slot that a peer has accepted; {@code NONE} also if it is no member any more. */
-    long ackedThrough(final int peer)
+    /**
+     * How much of the log a peer has. Acknowledgements alone do not show that: there are none for fetched slots, and
+     * none while nothing was proposed since the election or since the last change of membership.
+     */
+    long heldThrough(final int peer)
     {
-        return isOpen(peer) ? cursorOf[peer].ackedThrough() : Slot.NONE;
+        return Math.max(isOpen(peer) ? cursorOf[peer].ackedThrough() : Slot.NONE, links.decidedThrough(peer));
     }
 }

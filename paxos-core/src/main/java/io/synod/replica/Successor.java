@@ -64,21 +64,12 @@ final class Successor extends ReplicaPart
         return best;
     }
 
-    /**
-     * How much of the log a peer has. A leader that was full when it was elected has proposed nothing, so nobody has
-     * accepted anything from it: then only heartbeats tell.
-     */
-    long heldThrough(final int peer, final PeerStreams streams)
-    {
-        return Math.max(streams.ackedThrough(peer), links.decidedThrough(peer));
-    }
-
     private int best(final long able, final PeerStreams streams, final long decidedThrough)
     {
         int best = MemberSet.NOBODY;
         for (int peer = MemberSet.first(able); peer != MemberSet.NOBODY; peer = MemberSet.next(able, peer))
         {
-            final boolean isUpToDate = heldThrough(peer, streams) >= decidedThrough;
+            final boolean isUpToDate = streams.heldThrough(peer) >= decidedThrough;
             if (isUpToDate && (best == MemberSet.NOBODY || rank(peer) < rank(best)))
             {
                 best = peer;

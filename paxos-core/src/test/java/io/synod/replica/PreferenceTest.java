@@ -5,11 +5,13 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.memory.Memberships;
 import io.synod.quorum.Membership;
 import io.synod.testkit.DirectCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Leadership returns to the best priority. The leader timeout is 250 ms, so ten reviews take 2.5 s. */
 final class PreferenceTest
@@ -27,6 +29,20 @@ final class PreferenceTest
         cluster.run(2 * SECOND);
         assertNotEquals(0, cluster.leader());
         cluster.run(2 * SECOND);
+        assertEquals(0, cluster.leader());
+    }
+
+    /** A new membership restarts the streams, so in an idle log no peer has acknowledged anything. */
+    @Test
+    void returnsInAnIdleLogAfterAChangeOfMembership()
+    {
+        start(0, 2, 2, 2);
+        awayAndBack(0);
+        cluster.run(SECOND);
+        assertNotEquals(0, cluster.leader());
+        assertTrue(cluster.replica(cluster.leader()).changeMembership(Memberships.describe(2, 0b1111, 0)) > 0);
+
+        cluster.run(4 * SECOND);
         assertEquals(0, cluster.leader());
     }
 
