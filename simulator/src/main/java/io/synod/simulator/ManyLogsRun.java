@@ -173,6 +173,11 @@ public final class ManyLogsRun
             final SimMember leader = log.leader().orElseThrow();
             strike(log, random.chance(0.7) ? leader : log.member(random.between(0, options.memberCount() - 1)));
             checks.awaitLeaders(everybody);
+            if (random.chance(0.3))
+            {
+                // The leader restarts its streams, and no later entry is acknowledged.
+                log.operator.renew();
+            }
             checks.awaitSleep(everybody);
         }
     }

@@ -57,6 +57,17 @@ final class SimOperator
         change(choice, TRIES);
     }
 
+    /** Proposes a membership with the same members, as a change of an address or a priority does. */
+    void renew()
+    {
+        isAtWork = true;
+        cluster.leader().ifPresent(leader ->
+        {
+            final Membership now = leader.replica().view().membership();
+            propose(leader, now.voters(), now.learners(), 1);
+        });
+    }
+
     private void change(final int choice, final int tries)
     {
         final int changesBefore = cluster.chosen.membershipChanges();

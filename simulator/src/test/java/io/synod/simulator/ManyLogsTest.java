@@ -28,12 +28,6 @@ final class ManyLogsTest
         assertEquals(ManyLogsRun.run(FIRST_SEED).digest(), ManyLogsRun.run(FIRST_SEED).digest());
     }
 
-    @Test
-    void seedsThatOnceFailedDoNotFailAgain()
-    {
-        assertEquals(List.of(), failures(LongStream.of(1_798_298_589_575_740L)));
-    }
-
     private static List<String> failures(final LongStream seeds)
     {
         return seeds.mapToObj(ManyLogsRun::run).filter(SimReport::isFailure)

@@ -90,6 +90,9 @@ final class IdleMutants
         Mutant.of("A campaign that has ended keeps its turn", "V10", LINKS,
             "isCandidate ? 1 : -1",
             "isCandidate ? 1 : 0"),
+        Mutant.of("Only acknowledgements show what a preferred member holds", "B5", "replica/PeerStreams.java",
+            ", links.decidedThrough(peer));",
+            ", Slot.NONE);"),
         Mutant.of("Alarms do not ring", "V11", "logs/Scheduler.java",
             "            ringAlarms(nowNs);\n",
             ""));
