@@ -14,6 +14,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +46,10 @@ public final class MutantRunner
     private static final Path PARTITIONS = Path.of("partitions", "src", "main", "java", "io", "synod");
     private static final Path LOG_STORE = Path.of("log-store", "src", "main", "java", "io", "synod");
 
+    /** A run may report such an error as text, like a failure of the code that it tests. */
+    private static final Pattern NOT_LINKED = Pattern.compile("ClassNotFoundException|(Linkage|NoClassDefFound|" +
+        "NoSuchMethod|NoSuchField|AbstractMethod|IllegalAccess|IncompatibleClassChange|ExceptionInInitializer)Error");
+
     /** One class of each place that classes come from. */
     private static final List<Class<?>> PLACES = List.of(
         Replica.class,
@@ -55,6 +61,9 @@ public final class MutantRunner
         ClientService.class,
         SimRun.class,
         DiskTorture.class);
+
+    /** The unchanged code, loaded once for each class path. */
+    private static final Map<String, ClassLoader> CONTROLS = new ConcurrentHashMap<>();
 
     private final Path root = findRoot();
     private final Class<?> target;
@@ -81,20 +90,19 @@ public final class MutantRunner
 
     /**
      * Runs up to {@code seeds} consecutive seeds with a mutant, or with none if that is null, until one fails that does
-     * not fail without it.
+     * not fail without it. The unchanged code runs in the same kind of class loader, so that a fault of that loader
+     * catches no mutant.
      */
     Result run(final Mutant mutant, final long firstSeed, final int seeds)
     {
         final Map<String, byte[]> changed = mutant == null ? Map.of() : compile(mutant);
         try (MutantLoader loader = new MutantLoader(urls(), changed))
         {
-            final Method run = loader.loadClass(target.getName()).getMethod("run", long.class);
-            final Method unchanged = target.getMethod("run", long.class);
             for (int i = 0; i < seeds; i++)
             {
                 final long seed = firstSeed + i;
-                final Result result = resultOf(run, seed, i + 1);
-                if (result.isKilled() && (mutant == null || !resultOf(unchanged, seed, 1).isKilled()))
+                final Result result = resultOf(loader, seed, i + 1);
+                if (result.isKilled() && (mutant == null || !resultOf(control(), seed, 1).isKilled()))
                 {
                     return result;
                 }
@@ -117,7 +125,24 @@ public final class MutantRunner
         return MemoryCompiler.compile(classPath(), mutant.texts(this::read));
     }
 
-    private static Result resultOf(final Method run, final long seed, final int count)
+    private ClassLoader control()
+    {
+        return CONTROLS.computeIfAbsent(classPath(), path -> new MutantLoader(urls(), Map.of()));
+    }
+
+    private Result resultOf(final ClassLoader loader, final long seed, final int count)
+        throws ReflectiveOperationException
+    {
+        final Result result = invoke(loader.loadClass(target.getName()).getMethod("run", long.class), seed, count);
+        if (result.isKilled() && NOT_LINKED.matcher(result.failure()).find())
+        {
+            throw new AssertionError("The mutant's classes do not link, so nothing was tested. Give the runner a " +
+                "class of the module that is missing. " + result.failure());
+        }
+        return result;
+    }
+
+    private static Result invoke(final Method run, final long seed, final int count)
         throws ReflectiveOperationException
     {
         try
