@@ -2,6 +2,7 @@
 package io.synod.simulator;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,13 +35,17 @@ final class SimPipes extends SimPart
     private final boolean[] isDown;
     private final long[] streamBytes;
     private final long[] repeatedBytes;
-    /** The frame length of each entry that was sent. */
-    private final Map<Copy, Integer> copies = new HashMap<>();
+    /** The first frame of each entry that was sent, unless it was lost with its sender. */
+    private final Map<Copy, Sent> copies = new HashMap<>();
     private final double loss;
     private final boolean hasBypass;
 
     /** An entry that was sent to one life of a member: in an accept of a ballot, or in a fill, with ballot 0. */
     private record Copy(int to, int life, long ballot, long slot)
+    {
+    }
+
+    private record Sent(int from, int length, long arrivesNs)
     {
     }
 
@@ -106,8 +111,8 @@ final class SimPipes extends SimPart
         pipe.sentNs = Math.max(pipe.sentNs, nowNs) + frame.length * pipe.nsPerByte;
         if (!isBypassing)
         {
-            count(to, new UnsafeBuffer(frame));
             pipe.arrivesNs = Math.max(pipe.arrivesNs, pipe.sentNs + (isLost ? 4 : 1) * pipe.oneWayNs);
+            count(to, new UnsafeBuffer(frame), new Sent(from, frame.length, pipe.arrivesNs));
             deliver(from, to, frame, pipe.arrivesNs);
         }
         else if (!isLost)
@@ -117,7 +122,7 @@ final class SimPipes extends SimPart
         return true;
     }
 
-    private void count(final int to, final UnsafeBuffer frame)
+    private void count(final int to, final UnsafeBuffer frame, final Sent sent)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
         final int block = FrameHeaderDecoder.ENCODED_LENGTH;
@@ -133,7 +138,7 @@ final class SimPipes extends SimPart
             final FillDecoder fill = new FillDecoder().wrap(frame, block, FillDecoder.BLOCK_LENGTH, version);
             copy = new Copy(to, lives[to], 0, fill.entry().slot());
         }
-        repeatedBytes[to] += copy == null || copies.put(copy, frame.capacity()) == null ? 0 : frame.capacity();
+        repeatedBytes[to] += copy == null || copies.putIfAbsent(copy, sent) == null ? 0 : frame.capacity();
         streamBytes[to] += templateId == HeartbeatDecoder.TEMPLATE_ID ? 0 : frame.capacity();
     }
 
@@ -154,6 +159,7 @@ final class SimPipes extends SimPart
     {
         lives[memberId]++;
         isDown[memberId] = !isAlive;
+        forgetUndelivered(memberId);
         for (int peer = 0; peer < pipes.length; peer++)
         {
             if (peer != memberId)
@@ -167,6 +173,16 @@ final class SimPipes extends SimPart
         }
     }
 
+    /** Entries that die in their sender's queue have not used the link, and the receiver must get them again. */
+    private void forgetUndelivered(final int from)
+    {
+        final List<Copy> lost = copies.entrySet().stream()
+            .filter(sent -> sent.getValue().from == from && sent.getValue().arrivesNs > events.nowNs())
+            .map(Map.Entry::getKey)
+            .toList();
+        lost.forEach(copy -> streamBytes[copy.to] -= copies.remove(copy).length);
+    }
+
     /** The bytes of all frames but heartbeats that were sent to a member. */
     long bytesTo(final int memberId)
     {
@@ -178,7 +194,7 @@ final class SimPipes extends SimPart
     {
         return copies.entrySet().stream()
             .filter(sent -> sent.getKey().to == memberId && sent.getKey().ballot != 0 && sent.getKey().ballot < ballot)
-            .mapToLong(Map.Entry::getValue)
+            .mapToLong(sent -> sent.getValue().length)
             .sum();
     }
 

@@ -194,8 +194,8 @@ public final class WideAreaRun
     }
 
     /**
-     * Accepts of the rivals that the first stable leader has deposed do not count. The allowance is for what a restart
-     * loses in flight, and what a new leader sends again.
+     * Accepts of the rivals that the first stable leader has deposed do not count. The allowance is for what a
+     * restarted member loses in flight, and what a new leader sends again.
      */
     private void checkBytes(final long firstBallot, final long allowance)
     {
@@ -212,7 +212,7 @@ public final class WideAreaRun
                 sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance + overtaken,
                 "B4", "bytes sent to a member, and bytes of commands", sent, offered);
             final long repeated = pipes.repeatedBytesTo(member.memberId);
-            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack + allowance,
+            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack,
                 "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
             requestBytes += member.clientSide.requestBytes;
         }
