@@ -265,6 +265,10 @@ final class Candidate extends ReplicaPart
         {
             return 0;
         }
+        if (campaign.nextSlot() + 1 < fetchLimit && fetchTimer.isLeftRunningBy(lastHolder, step.nowNs()))
+        {
+            outbox.sendFetch(fetchTimer.peer(), campaign.nextSlot(), campaign.nextSlot() + 1);
+        }
         fetchLimit = slotLimit;
         fetchTimer.onAsked(lastHolder, holders, !isAnswered, step.nowNs());
         return 1;

@@ -20,6 +20,8 @@ public final class CatchUp
     private final LinkTimes times;
     private final FetchTimer timer;
     private long requestLimit = Slot.NONE;
+    /** Where the last fetch ends, also after a missed slot has reset {@link #requestLimit}. */
+    private long responseLimit = Slot.NONE;
     private long missedSlot = -1;
     private long behindSinceNs = NEVER;
     private long seenDecided = Slot.NONE;
@@ -127,7 +129,12 @@ public final class CatchUp
         {
             return 0;
         }
+        if (fromSlot + 1 < responseLimit && timer.isLeftRunningBy(peer, nowNs))
+        {
+            outbox.sendFetch(timer.peer(), fromSlot, fromSlot + 1);
+        }
         timer.onAsked(peer, peers, fromSlot < requestLimit, nowNs);
+        responseLimit = slotLimit;
         requestLimit = slotLimit;
         askedNs = nowNs;
         return 1;

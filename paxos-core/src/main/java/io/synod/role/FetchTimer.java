@@ -11,6 +11,9 @@ public final class FetchTimer
     /** Accepts may go on for ever, so they prolong the wait only to so many timeouts. */
     private static final int MAX_TIMEOUTS_BEHIND_ACCEPTS = 8;
 
+    /** One for the request and its response, and two in which the transport can notice and repair a loss. */
+    private static final int ROUND_TRIPS_TO_RESPOND = 3;
+
     private final LinkTimes times;
     private int peer = MemberSet.NOBODY;
     private long progressNs = Long.MIN_VALUE / 2;
@@ -88,10 +91,19 @@ public final class FetchTimer
             return nowNs - progressNs >= timeoutNs;
         }
         final long deliveryNs = times.deliveryNs(peer, nowNs);
-        final long patientNs = timeoutNs + deliveryNs;
+        final long patientNs = Math.max(timeoutNs + deliveryNs, ROUND_TRIPS_TO_RESPOND * times.roundTripNs(peer));
         final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < patientNs &&
             nowNs - progressNs < MAX_TIMEOUTS_BEHIND_ACCEPTS * patientNs;
         return !isQueued && nowNs - progressNs >= times.backedOffNs(peer, patientNs, expiries, nowNs);
+    }
+
+    /**
+     * Whether the last fetch must be cut short if another peer is now asked for the rest of its slots. It may only be
+     * late, and both would send them all. A fetch of one slot does that, because it replaces the peer's last fetch.
+     */
+    public boolean isLeftRunningBy(final int next, final long nowNs)
+    {
+        return next != peer && times.isMeasured(peer) && !times.isDown(peer, nowNs);
     }
 
     /** How many fetches from measured peers were lost since the last entry arrived. */

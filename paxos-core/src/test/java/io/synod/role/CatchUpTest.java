@@ -135,6 +135,28 @@ final class CatchUpTest
         assertEquals(0, fetchesAfterResponseOfLeader(2 * PATIENCE));
     }
 
+    @Test
+    void stopsTheResponseOfAPeerWhenItAsksAnotherForTheSameSlots()
+    {
+        final MeasuredLinks measured = new MeasuredLinks(TIMING);
+        final CatchUp distant = new CatchUp(outbox, LIMITS, measured.times);
+        measured.decided(100);
+        measured.hear(1, 2, 0, 1000);
+        measured.hear(2, 2, 0, 1000);
+        distant.work(4, true, 50, 0b110, 0, 1000);
+        assertEquals(List.of("fetch -> 1 [5, 13)"), outbox.take());
+
+        distant.work(4, true, 50, 0b110, 0, 1000 + PATIENCE);
+        assertEquals(List.of("fetch -> 2 [5, 13)", "fetch -> 1 [5, 6)"), outbox.take(), "after a timeout");
+
+        distant.onOther(2, 6, 4, 1001 + PATIENCE);
+        distant.work(4, true, 50, 0b110, 0, 1001 + PATIENCE);
+        assertEquals(List.of("fetch -> 1 [5, 13)", "fetch -> 2 [5, 6)"), outbox.take(), "after a skipped slot");
+
+        distant.work(12, true, 50, 0b110, 0, 1002 + PATIENCE);
+        assertEquals(List.of("fetch -> 2 [13, 21)"), outbox.take(), "after a whole response");
+    }
+
     private int fetchesAfterResponseOfLeader(final long durationNs)
     {
         final MeasuredLinks measured = new MeasuredLinks(TIMING);

@@ -93,6 +93,16 @@ final class LinkTimesTest
     }
 
     @Test
+    void aFetchWaitsForTheTransportToRepairTheRequest()
+    {
+        links.hear(1, 320 * MS, 0, START);
+        timer.onAsked(1, 0b10, false, START);
+
+        assertFalse(timer.isLost(START + 959 * MS));
+        assertTrue(timer.isLost(START + 960 * MS));
+    }
+
+    @Test
     void aFetchDoesNotWaitForAnEntryThatWasDropped()
     {
         links.hear(1, MS, 1_000_000, START);

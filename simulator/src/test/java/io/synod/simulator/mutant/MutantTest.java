@@ -132,12 +132,14 @@ class MutantTest
     }
 
     @Test
-    void findsRareMistakesWithHandOvers() throws InterruptedException
+    void findsRareMistakes() throws InterruptedException
     {
         Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "a change of timing may need other seeds");
-        final MutantRunner rare = new MutantRunner(RareHandOvers.class);
+        final MutantTrial trial =
+            MutantTrial.run(new MutantRunner(RareSeeds.class), WideAreaMutants.RARE, RareSeeds.SEEDS.size());
 
-        assertEquals(List.of(), MutantTrial.run(rare, WideAreaMutants.RARE, RareHandOvers.SEEDS.size()).survivors());
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors());
     }
 
     @Test

@@ -42,14 +42,18 @@ final class WideAreaMutants
             "passedOver = MemberSet.with(passedOver, peer);",
             ""));
 
-    /** Chance needs thousands of seeds for these: {@link RareHandOvers} has seeds that show them. */
+    /** Chance needs thousands of seeds for these: {@link RareSeeds} has seeds that show them. */
     static final List<Mutant> RARE = List.of(
         Mutant.of("An automatic handover counts as an operator's", "13, V8", "replica/MemberRole.java",
             " && !isAutomatic;",
             ";"),
         Mutant.of("A follower campaigns against its leader's distant successor", "13, V8", "replica/PeerInputs.java",
             "follower.deferToSuccessor(from, heartbeat);",
-            ""));
+            ""),
+        Mutant.of("Two peers respond in full to a fetch whose request was delayed", "13, B4", "role/FetchTimer.java",
+            "ROUND_TRIPS_TO_RESPOND = 3;",
+            "ROUND_TRIPS_TO_RESPOND = 2;")
+            .and("return next != peer && ", "return next < 0 && "));
 
     private WideAreaMutants()
     {
