@@ -7,72 +7,42 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
-import io.synod.StateLimit;
 import io.synod.store.engine.HeapShare;
 import io.synod.store.engine.Keyspace;
+import io.synod.store.engine.ShareLimit;
 
 /**
  * Keeps the store within its share of the heap. Above it, transactions that put and new leases are refused; all else
  * goes on.
  */
-final class StoreLimit implements StateLimit
+final class StoreLimit extends ShareLimit
 {
     /** Part of the limit that the history may take when a member's heap is filling. */
     private static final int HISTORY_PART = 4;
 
-    private final HeapShare share = new HeapShare();
     private final ClientRules rules = new ClientRules();
     private volatile long mostHistory = Keyspace.DEFAULT_HISTORY_BYTES;
-
-    HeapShare share()
-    {
-        return share;
-    }
-
-    @Override
-    public void onStart(final int memberId, final long heapBytes)
-    {
-        share.onStart(memberId, heapBytes);
-    }
 
     /** The store has changed, or time has gone on. */
     void onApplied(final Keyspace keyspace, final long timeNs)
     {
-        share.onApplied(keyspace.heapBytes(), timeNs);
+        share().onApplied(keyspace.heapBytes(), timeNs);
         rules.onState(keyspace.leases().hasOwners());
         mostHistory = keyspace.mostHistoryBytes();
     }
 
     void onRestored(final Keyspace keyspace)
     {
-        share.onUsed(keyspace.heapBytes());
+        share().onUsed(keyspace.heapBytes());
         rules.onState(keyspace.leases().hasOwners());
         mostHistory = keyspace.mostHistoryBytes();
     }
 
     @Override
-    public long heapBytes()
-    {
-        return share.used();
-    }
-
-    @Override
-    public void onOthersHeap(final long bytes)
-    {
-        share.onOthers(bytes);
-    }
-
-    @Override
-    public void onOtherLogsHeap(final long bytes)
-    {
-        share.onOtherLogs(bytes);
-    }
-
-    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
-        return share.isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?
-            new UnsafeBuffer(Request.noRoom(share.used(), share.limit())) : null;
+        return share().isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?
+            new UnsafeBuffer(Request.noRoom(share().used(), share().limit())) : null;
     }
 
     @Override
@@ -106,22 +76,22 @@ final class StoreLimit implements StateLimit
     @Override
     public byte[] ownCommand()
     {
-        if (!share.isFilling())
+        if (!share().isFilling())
         {
             return null;
         }
-        final long mostWanted = share.lastingLimit() / HISTORY_PART;
+        final long mostWanted = share().lastingLimit() / HISTORY_PART;
         if (mostHistory > mostWanted)
         {
             return Request.of(Request.KEEP_HISTORY, mostWanted);
         }
-        return share.tryTell() ? Request.limit(share.memberId(), share.ownLimit()) : null;
+        return share().tryTell() ? Request.limit(share().memberId(), share().ownLimit()) : null;
     }
 
     @Override
     public String alarm()
     {
-        return share.isReached() ? text(share.used(), share.limit()) : null;
+        return share().isReached() ? text(share().used(), share().limit()) : null;
     }
 
     static String text(final long used, final long limit)

@@ -7,23 +7,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
-import io.synod.StateLimit;
 import io.synod.store.engine.HeapShare;
+import io.synod.store.engine.ShareLimit;
 
 /**
  * Keeps the tree within its share of the heap. Above it, changes that create nodes, or set data or access lists, are
  * refused; all else goes on, new sessions too, because clients need them to delete. It also decides which commands the
  * credentials of a Synod client allow.
  */
-final class TreeLimit implements StateLimit
+final class TreeLimit extends ShareLimit
 {
-    private final HeapShare share = new HeapShare();
     private volatile int clusterVersion;
-
-    HeapShare share()
-    {
-        return share;
-    }
 
     int clusterVersion()
     {
@@ -75,48 +69,24 @@ final class TreeLimit implements StateLimit
     }
 
     @Override
-    public void onStart(final int memberId, final long heapBytes)
-    {
-        share.onStart(memberId, heapBytes);
-    }
-
-    @Override
-    public long heapBytes()
-    {
-        return share.used();
-    }
-
-    @Override
-    public void onOthersHeap(final long bytes)
-    {
-        share.onOthers(bytes);
-    }
-
-    @Override
-    public void onOtherLogsHeap(final long bytes)
-    {
-        share.onOtherLogs(bytes);
-    }
-
-    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final byte[] refusal =
-            share.isReached() ? TreeRequest.refusalOf(new RecordReader(buffer, offset, length)) : null;
+            share().isReached() ? TreeRequest.refusalOf(new RecordReader(buffer, offset, length)) : null;
         return refusal == null ? null : new UnsafeBuffer(refusal);
     }
 
     @Override
     public byte[] ownCommand()
     {
-        return share.isFilling() && share.tryTell() ?
-            TreeRequest.limit(share.memberId(), share.ownLimit()) : null;
+        return share().isFilling() && share().tryTell() ?
+            TreeRequest.limit(share().memberId(), share().ownLimit()) : null;
     }
 
     @Override
     public String alarm()
     {
-        return share.isReached() ? HeapShare.text("the ZooKeeper tree", share.used(), share.limit()) +
+        return share().isReached() ? HeapShare.text("the ZooKeeper tree", share().used(), share().limit()) +
             ": delete nodes, or give all members more heap" : null;
     }
 }

@@ -7,56 +7,26 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
-import io.synod.StateLimit;
 import io.synod.store.engine.HeapShare;
+import io.synod.store.engine.ShareLimit;
 import io.synod.transactions.protocol.Wire;
 
 /**
  * Checks clients' rights, and reports a full heap through the log. A leader cannot substitute a rejection as the store
  * does, because a prepare arrives inside a batch of messages that must all be applied.
  */
-final class PartitionLimit implements StateLimit
+final class PartitionLimit extends ShareLimit
 {
     static final long REPORT_INTERVAL_NS = 1_000_000_000L;
 
-    private final HeapShare share = new HeapShare();
     private volatile String waiting;
     private boolean hasReported;
     private long reportedNs;
-
-    void onUsed(final long bytes)
-    {
-        share.onUsed(bytes);
-    }
 
     /** Sets the alarm about transactions that wait; null if there is none. */
     void onWaiting(final String text)
     {
         waiting = text;
-    }
-
-    @Override
-    public void onStart(final int memberId, final long heapBytes)
-    {
-        share.onStart(memberId, heapBytes);
-    }
-
-    @Override
-    public long heapBytes()
-    {
-        return share.used();
-    }
-
-    @Override
-    public void onOthersHeap(final long bytes)
-    {
-        share.onOthers(bytes);
-    }
-
-    @Override
-    public void onOtherLogsHeap(final long bytes)
-    {
-        share.onOtherLogs(bytes);
     }
 
     @Override
@@ -89,7 +59,7 @@ final class PartitionLimit implements StateLimit
     @Override
     public byte[] ownCommand()
     {
-        if (!share.isReached() || hasReported && System.nanoTime() - reportedNs < REPORT_INTERVAL_NS)
+        if (!share().isReached() || hasReported && System.nanoTime() - reportedNs < REPORT_INTERVAL_NS)
         {
             return null;
         }
@@ -101,6 +71,6 @@ final class PartitionLimit implements StateLimit
     @Override
     public String alarm()
     {
-        return share.isReached() ? HeapShare.text("the partition", share.used(), share.limit()) : waiting;
+        return share().isReached() ? HeapShare.text("the partition", share().used(), share().limit()) : waiting;
     }
 }

@@ -189,7 +189,7 @@ final class PartitionMachine implements MessagingMachine
         {
             timers.schedule(SWEEP_TIMER, timeNs + 1);
         }
-        limit.onUsed(keys.keyspace.heapBytes());
+        limit.share().onUsed(keys.keyspace.heapBytes());
     }
 
     @Override
@@ -324,7 +324,7 @@ final class PartitionMachine implements MessagingMachine
         splitter.read(own);
         participant.read(own);
         store.restore(in);
-        limit.onUsed(keys.keyspace.heapBytes());
+        limit.share().onUsed(keys.keyspace.heapBytes());
         limit.onWaiting(null);
     }
 }

@@ -9,7 +9,7 @@
  *   Leases   --&gt; Lease       deadlines by the lease clock, and the keys that end with them
  * </pre>
  *
- * May import: Agrona, nothing of Synod.
+ * May import: Agrona, and {@link io.synod.StateLimit}.
  */
 @Internal
 package io.synod.store.engine;

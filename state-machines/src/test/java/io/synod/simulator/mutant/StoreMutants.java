@@ -46,11 +46,11 @@ final class StoreMutants
 
     static final List<Mutant> ROOMS = List.of(
         Mutant.of("A put is refused only when the store takes twice its limit", "store.md, limits", LIMIT,
-            "return share.isReached() && CommandCost",
-            "return share.used() >= 2 * share.limit() && CommandCost"),
+            "return share().isReached() && CommandCost",
+            "return share().used() >= 2 * share().limit() && CommandCost"),
         Mutant.of("Without room, deletes are refused too", "store.md, limits", LIMIT,
-            "return share.isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?",
-            "return share.isReached() ?"),
+            "return share().isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?",
+            "return share().isReached() ?"),
         Mutant.of("Of a transaction only the part is looked at that is done if the conditions hold",
             "store.md, limits", "store/CommandCost.java",
             "puts(txn.steps(true)) || puts(txn.steps(false))",

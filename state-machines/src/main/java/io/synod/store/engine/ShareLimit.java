@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.store.engine;
+
+import io.synod.StateLimit;
+
+/** The part of a {@link StateLimit} that keeps a {@link HeapShare} up to date. */
+public abstract class ShareLimit implements StateLimit
+{
+    private final HeapShare share = new HeapShare();
+
+    public final HeapShare share()
+    {
+        return share;
+    }
+
+    @Override
+    public final void onStart(final int memberId, final long heapBytes)
+    {
+        share.onStart(memberId, heapBytes);
+    }
+
+    @Override
+    public final long heapBytes()
+    {
+        return share.used();
+    }
+
+    @Override
+    public final void onOthersHeap(final long bytes)
+    {
+        share.onOthers(bytes);
+    }
+
+    @Override
+    public final void onOtherLogsHeap(final long bytes)
+    {
+        share.onOtherLogs(bytes);
+    }
+}
