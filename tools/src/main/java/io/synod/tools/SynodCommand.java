@@ -22,6 +22,7 @@ import io.synod.tools.cluster.LogCommand;
 import io.synod.tools.cluster.MemberCommand;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.NodeCommand;
+import io.synod.tools.cluster.PartitionCommand;
 import io.synod.tools.cluster.RecoverCommand;
 import io.synod.tools.cluster.RestoreCommand;
 import io.synod.tools.cluster.SnapshotCommand;
@@ -45,9 +46,9 @@ import io.synod.tools.demo.DemoCommand;
 public final class SynodCommand extends CommandGroup
 {
     private static final List<String> NAMES = List.of(
-        "demo", "node", "append", "tail", "log", "topic", "group", "status", "doctor", "top", "subscriptions",
-        "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "xa", "simulate", "etcd", "zookeeper",
-        "bench", "warm-up", "help");
+        "demo", "node", "append", "tail", "log", "topic", "group", "partition", "status", "doctor", "top",
+        "subscriptions", "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "xa", "simulate",
+        "etcd", "zookeeper", "bench", "warm-up", "help");
 
     /** Ends the process with the exit code of the subcommand. */
     public static void main(final String[] args)
@@ -146,6 +147,7 @@ public final class SynodCommand extends CommandGroup
             case "log" -> new LogCommand();
             case "topic" -> new TopicCommand();
             case "group" -> new ConsumerGroupCommand();
+            case "partition" -> new PartitionCommand();
             case "status" -> new StatusCommand();
             case "doctor" -> new DoctorCommand();
             case "top" -> new TopCommand();

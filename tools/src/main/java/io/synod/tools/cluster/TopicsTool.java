@@ -1,116 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-import io.synod.SynodException;
-import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
-import io.synod.node.ClientConfig;
-import io.synod.node.SynodClient;
+import io.synod.NamedLogs;
 import io.synod.topics.Topics;
 
-/** The base of the commands for topics and consumer groups: a client, a timeout, and the exit codes of failures. */
+/** The base of the commands for topics and consumer groups. */
 @Command(footer = {
     "",
     "Exit codes: 0 success; 1 the cluster rejected the request, or a record could not be sent or read; 2 usage " +
         "error or a missing right; 3 the cluster does not respond."
 })
-abstract class TopicsTool extends ToolCommand implements Callable<Integer>
+abstract class TopicsTool extends LogsTool
 {
     static final String TOPIC = "The topic's name.";
 
-    @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
-
-    @Option(
-        names = "--timeout",
-        paramLabel = "TIME",
-        converter = TimeOption.Seconds.class,
-        description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
-    private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
-
-    /** Returns the exit code. An {@link IllegalArgumentException} is reported as a usage error. */
     abstract int run(Topics topics) throws InterruptedException;
 
     @Override
-    public final Integer call() throws InterruptedException
+    final int run(final NamedLogs logs) throws InterruptedException
     {
-        final ClientConfig config = cluster.toConfig();
-        try (SynodClient client = SynodClient.connect(config))
-        {
-            return run(Topics.on(client.logs()));
-        }
-        catch (final IllegalArgumentException ex)
-        {
-            return complain(ex.getMessage(), Exit.USAGE);
-        }
-        catch (final SynodException ex)
-        {
-            return switch (ex.reason())
-            {
-                case TIMED_OUT, UNREACHABLE, NO_LEADER ->
-                    complain(Silence.probe(config).causeOr(ex.getMessage()), Exit.UNREACHABLE);
-                case NOT_PERMITTED -> complain(ex.getMessage(), Exit.USAGE);
-                default -> complain(ex.getMessage());
-            };
-        }
-        finally
-        {
-            out().flush();
-        }
-    }
-
-    final long timeoutNs()
-    {
-        return timeoutNs;
-    }
-
-    final <T> T await(final CompletableFuture<T> future) throws InterruptedException
-    {
-        try
-        {
-            return future.get(timeoutNs, TimeUnit.NANOSECONDS);
-        }
-        catch (final ExecutionException ex)
-        {
-            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
-            throw new SynodException(reason, ex.getCause().getMessage(), ex);
-        }
-        catch (final TimeoutException ex)
-        {
-            throw timedOut();
-        }
-    }
-
-    final SynodException timedOut()
-    {
-        return new SynodException(
-            Reason.TIMED_OUT, "no result within " + TimeOption.text(timeoutNs) + "; run 'synod doctor'");
-    }
-
-    /** Prints rows in columns that fit their longest cell. */
-    final void printTable(final List<List<String>> rows)
-    {
-        final int[] widths = new int[rows.get(0).size()];
-        Arrays.setAll(widths, column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0));
-        for (final List<String> row : rows)
-        {
-            out().println(IntStream.range(0, widths.length)
-                .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length()))
-                .collect(Collectors.joining("  ")).stripTrailing());
-        }
+        return run(Topics.on(logs));
     }
 }

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.LogOptions;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.testing.LocalCluster;
+import io.synod.tools.Processes.Run;
+import io.synod.transactions.PartitionedStore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Tag("once")
+@Tag("slow")
+final class PartitionCommandTest
+{
+    private static final List<String> KEYS = List.of("a", "m", "n", "z");
+
+    private String members;
+
+    private String synod(final int exitCode, final String words)
+    {
+        final Run run = Processes.synod(("partition " + words + " --members " + members).split(" "));
+        assertEquals(exitCode, run.exitCode(), run.out() + run.err());
+        return run.out() + run.err();
+    }
+
+    private static void assertFinds(final String pattern, final String text)
+    {
+        assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(text).find(), text);
+    }
+
+    @Test
+    void oneCommandSplitsAPartitionThatAClientKeepsUsing()
+    {
+        try (LocalCluster cluster = LocalCluster.builder(1).namedLogs().start())
+        {
+            members = cluster.members();
+            final PartitionedStore store = PartitionedStore.create(
+                cluster.newClient().logs(), "bank", LogOptions.defaults()).join().withTimeout(Duration.ofSeconds(100));
+            store.transact(tx ->
+            {
+                KEYS.forEach(key -> tx.put(key, key));
+                return null;
+            });
+
+            final String two = "partition-0 +\"\" +1 .*partition-1 +\"m\" +3 .*serving\n$";
+            assertFinds(two, synod(0, "split bank m --timeout 100s"));
+            assertFinds(two, synod(0, "split bank m --timeout 100s"));
+            synod(0, "split bank --hex 6eff --timeout 100s");
+            assertFinds("\"m\" +2 .*partition-2 +\"n\\\\xff\" +1 ", synod(0, "list bank --timeout 100s"));
+            assertEquals(KEYS, store.transact(tx -> tx.list(KeyRange.all())).stream().map(KeyValue::text).toList());
+
+            assertFinds("there is no partitioned store bnak", synod(1, "split bnak m --timeout 100s"));
+            assertFinds("two hexadecimal digits", synod(2, "split bank --hex m"));
+            assertFinds("must have from 1 to", synod(2, "split bank --timeout 100s " + "k".repeat(100_000)));
+            assertFinds("KEY", synod(2, "split bank"));
+        }
+    }
+}
