@@ -6,6 +6,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -24,7 +26,9 @@ final class ClosedLoops
     private final AtomicInteger running;
     private final long[] counts;
     private final long fromNs;
-    private final long untilNs;
+    private final AtomicLong completedNs;
+    private final LongAccumulator longestPauseNs = new LongAccumulator(Math::max, 0);
+    private volatile long untilNs;
 
     /** Starts at once. Requests that complete during the warm-up are not counted. */
     ClosedLoops(
@@ -35,6 +39,7 @@ final class ClosedLoops
         counts = new long[loops];
         fromNs = System.nanoTime() + (long)(warmUpSeconds * 1e9);
         untilNs = fromNs + (long)(seconds * 1e9);
+        completedNs = new AtomicLong(fromNs);
         IntStream.range(0, loops).forEach(this::next);
     }
 
@@ -67,8 +72,16 @@ final class ClosedLoops
         if (nowNs - fromNs >= 0)
         {
             latencies.recordValue(nowNs - startNs);
+            longestPauseNs.accumulate(nowNs - completedNs.getAndAccumulate(nowNs, Math::max));
             counts[loop] += nowNs - untilNs < 0 ? 1 : 0;
         }
+    }
+
+    /** Ends the run early. */
+    ClosedLoops stop()
+    {
+        untilNs = System.nanoTime();
+        return this;
     }
 
     ClosedLoops await() throws InterruptedException
@@ -102,6 +115,12 @@ final class ClosedLoops
     double medianUs()
     {
         return latencies.getValueAtPercentile(50) / 1e3;
+    }
+
+    /** The longest time in which no request has completed. */
+    double longestPauseMs()
+    {
+        return longestPauseNs.get() / 1e6;
     }
 
     double longestMs()

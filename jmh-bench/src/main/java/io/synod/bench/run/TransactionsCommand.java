@@ -45,7 +45,7 @@ import io.synod.transactions.PartitionedStore;
     name = "transactions",
     mixinStandardHelpOptions = true,
     description = "Compares transactions and atomic appends with writes to one log: latency, throughput, contended " +
-    "keys, and the longest transaction when a member is killed. Use --forced for the default durability.")
+    "keys, and the delays from a backup and from a killed member. Use --forced for the default durability.")
 final class TransactionsCommand implements Callable<Integer>
 {
     private static final int PARTITIONS = 8;
@@ -71,7 +71,7 @@ final class TransactionsCommand implements Callable<Integer>
 
     @Option(
         names = "--only", split = ",", paramLabel = "RUN",
-        description = "Some of put, one, two, transfer, append, atomic, hot and kill (default: all).")
+        description = "Some of put, one, two, transfer, append, atomic, hot, backup and kill (default: all).")
     private List<String> only = List.of();
 
     private final StringBuilder report = new StringBuilder();
@@ -84,7 +84,7 @@ final class TransactionsCommand implements Callable<Integer>
         {
             throw new ConfigException("--seconds must be in (0, 3600], and --warm-up in [0, 3600]");
         }
-        if (!List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "kill").containsAll(only))
+        if (!List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "backup", "kill").containsAll(only))
         {
             throw new ConfigException("--only=" + String.join(",", only) + " names an unknown run: see --help");
         }
@@ -102,7 +102,7 @@ final class TransactionsCommand implements Callable<Integer>
             processes.startMembers();
             try (SynodClient client = StoreContender.connectClient(setup); Store store = Store.on(client))
             {
-                measure(client, store, processes);
+                measure(client, store, processes, setup);
             }
         }
         IoUtil.delete(setup.directory().toFile(), false);
@@ -111,7 +111,9 @@ final class TransactionsCommand implements Callable<Integer>
         return 0;
     }
 
-    private void measure(final SynodClient client, final Store store, final Processes processes) throws Exception
+    private void measure(
+        final SynodClient client, final Store store, final Processes processes, final ClusterSetup setup)
+        throws Exception
     {
         final PartitionedStore single = PartitionedStore.create(client.logs(), "single", LogOptions.defaults()).get();
         final PartitionedStore eight = PartitionedStore.create(client.logs(), "eight", LogOptions.defaults(),
@@ -119,7 +121,8 @@ final class TransactionsCommand implements Callable<Integer>
         say("| | median, 1 in flight | per second, %d in flight |%n|---|---|---|", IN_FLIGHT);
         compare("put", "`Store.put`", () -> store.put(keyIn(0), VALUE));
         compare("one", "a put in one partition", () -> write(single, keyIn(0), null));
-        compare("two", "puts in 2 of 8 partitions", () -> onTwo((first, second) -> write(eight, first, second)));
+        final Supplier<CompletableFuture<?>> two = () -> onTwo((first, second) -> write(eight, first, second));
+        compare("two", "puts in 2 of 8 partitions", two);
         compare("transfer", "gets and puts in 2 of 8 partitions",
             () -> onTwo((first, second) -> eight.transactAsync(tx -> swap(tx, first, second))));
         compareAppends(client.logs());
@@ -127,10 +130,13 @@ final class TransactionsCommand implements Callable<Integer>
         {
             contend(eight);
         }
+        if (isWanted("backup"))
+        {
+            say("%n%s", new BackupPause(setup).measure("eight", two));
+        }
         if (isWanted("kill") && options.members() > 1)
         {
-            final ClosedLoops loops =
-                new ClosedLoops(32, 0, 1 + seconds, () -> onTwo((first, second) -> write(eight, first, second)));
+            final ClosedLoops loops = new ClosedLoops(32, 0, 1 + seconds, two);
             processes.members().get(0).letRun(Duration.ofSeconds(1));
             processes.members().get(0).kill();
             say("%nA member is killed with 32 transactions in flight: the longest takes %,.0f ms.",

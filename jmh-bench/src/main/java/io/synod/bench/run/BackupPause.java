@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.synod.bench.system.ClusterSetup;
+import io.synod.testkit.JavaProcess;
+
+/** Runs {@code synod backup} as an operator would, in a new JVM, and measures how it delays a load. */
+final class BackupPause
+{
+    private static final int ROUNDS = 3;
+    private static final int IN_FLIGHT = 32;
+    private static final int LIMIT_SECONDS = 600;
+
+    private final ClusterSetup setup;
+    private final String tool = System.getProperty("synod.bench.tool", "./synod");
+
+    BackupPause(final ClusterSetup setup)
+    {
+        this.setup = setup;
+    }
+
+    /** Returns a sentence for the report. */
+    String measure(final String store, final Supplier<CompletableFuture<?>> request) throws InterruptedException
+    {
+        // The script builds the tool if it must, which is not to be measured.
+        run(List.of(tool, "--version"));
+        final List<String> command = new ArrayList<>(List.of(tool, "backup", setup.directory() + "/backup",
+            "--replace", "--log", store, "--members", "0=127.0.0.1:" + setup.port(0)));
+        if (setup.options().containsKey("keys"))
+        {
+            command.addAll(List.of("--keys", setup.options().get("keys")));
+        }
+        final StringJoiner pauses = new StringJoiner(", ");
+        final StringJoiner longest = new StringJoiner(", ");
+        for (int round = 0; round < ROUNDS; round++)
+        {
+            final ClosedLoops loops = new ClosedLoops(IN_FLIGHT, 0, LIMIT_SECONDS, request);
+            try
+            {
+                run(command);
+            }
+            finally
+            {
+                loops.stop();
+            }
+            pauses.add(Long.toString(Math.round(loops.await().longestPauseMs())));
+            longest.add(Long.toString(Math.round(loops.longestMs())));
+        }
+        return ROUNDS + " backups with " + IN_FLIGHT + " transactions in flight: commits pause for " + pauses +
+            " ms, and the longest transaction takes " + longest + " ms.";
+    }
+
+    private void run(final List<String> command)
+    {
+        final JavaProcess process = new JavaProcess(String.join(" ", command), setup.directory().resolve("backup.log"));
+        process.start(new ProcessBuilder(command));
+        if (!process.awaitEnd(LIMIT_SECONDS) || process.process().exitValue() != 0)
+        {
+            throw new RunFailure("the backup has failed: " + process);
+        }
+    }
+}
