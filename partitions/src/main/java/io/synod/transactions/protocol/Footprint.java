@@ -19,11 +19,26 @@ public final class Footprint
 
     private final List<Span> reads;
     private final List<Span> writes;
+    /** A bit for each key's hash, or all bits for a range. Most comparisons need nothing else. */
+    private final long readBits;
+    private final long writeBits;
 
     public Footprint(final List<Span> reads, final List<Span> writes)
     {
         this.reads = merged(reads);
         this.writes = merged(writes);
+        readBits = bitsOf(this.reads);
+        writeBits = bitsOf(this.writes);
+    }
+
+    private static long bitsOf(final List<Span> spans)
+    {
+        long bits = 0;
+        for (final Span span : spans)
+        {
+            bits |= span.isSingleKey() ? 1L << (Arrays.hashCode(span.from()) * 0x9e3779b9 >>> 26) : -1L;
+        }
+        return bits;
     }
 
     public static Footprint reading(final Span span)
@@ -65,6 +80,10 @@ public final class Footprint
     /** Returns whether either one writes a key that the other reads or writes. */
     public boolean conflictsWith(final Footprint other)
     {
+        if ((writeBits & (other.writeBits | other.readBits) | readBits & other.writeBits) == 0)
+        {
+            return false;
+        }
         return overlap(writes, other.writes) || overlap(writes, other.reads) || overlap(reads, other.writes);
     }
 
