@@ -23,7 +23,7 @@ import io.synod.ReplicatedStateMachine;
  * }</pre>
  * Clients submit commands and queries as usual. Messages travel as commands of the target log, so its subscribers see
  * them; {@link #isReserved} recognizes those commands. To test such state machines, use
- * {@code io.synod.simulation.LogsSimulation}.
+ * {@code io.synod.simulation.Simulation.ofLogs}.
  */
 public final class Messaging
 {

@@ -22,6 +22,7 @@ import io.synod.messaging.codec.FieldWriter;
 import io.synod.messaging.codec.PrefixedSnapshot;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
+import io.synod.simulation.Simulation;
 
 /**
  * Clients compete to move an offset from n to n + 1 under faults, each time with three commands for each of two logs.
@@ -58,7 +59,8 @@ public final class AtomicSeeds
 
     static LogsSimulation withTargets()
     {
-        final LogsSimulation simulation = LogsSimulation.of(new AtomicAppender.AppenderKind(), new Recording())
+        final LogsSimulation simulation = Simulation.ofLogs(new AtomicAppender.AppenderKind(), new Recording())
+            .withoutConsensus()
             .log("appender", Messaging.options(AppenderMachine.KIND));
         TARGETS.forEach(name -> simulation.log(name,
             LogOptions.defaults().withMachine(TargetMachine.KIND).withProperty(TargetMachine.APPENDER, "appender")));

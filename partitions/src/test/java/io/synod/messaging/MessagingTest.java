@@ -24,6 +24,7 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.simulation.Seeds;
+import io.synod.simulation.Simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -72,7 +73,8 @@ class MessagingTest
                 return machines.get(machines.size() - 1);
             }
         };
-        LogsSimulation.of(watched).log("a", Relay.OPTIONS).withoutFaults().atStart(program).run(Seeds.of(1));
+        Simulation.ofLogs(watched).withoutConsensus()
+            .log("a", Relay.OPTIONS).withoutFaults().atStart(program).run(Seeds.of(1));
     }
 
     private List<String> alarms()
@@ -116,7 +118,8 @@ class MessagingTest
     @Test
     void aLogMustDeclareItsOutboxSoThatBackupsPauseIt()
     {
-        final String failure = LogsSimulation.of(Relay.KIND).log("a", LogOptions.defaults().withMachine("relay"))
+        final String failure = Simulation.ofLogs(Relay.KIND).withoutConsensus()
+            .log("a", LogOptions.defaults().withMachine("relay"))
             .findFailure(1).orElseThrow();
         assertTrue(failure.contains("Messaging.options"), failure);
     }
@@ -140,7 +143,8 @@ class MessagingTest
             }
         });
         final LogOptions options = Messaging.options("recorder").withReplicas(1);
-        LogsSimulation.of(Relay.KIND, recorder).log("a", Relay.OPTIONS).log("b", options).withoutFaults()
+        Simulation.ofLogs(Relay.KIND, recorder).withoutConsensus()
+            .log("a", Relay.OPTIONS).log("b", options).withoutFaults()
             .atStart(host -> offer(host, 0).thenCompose(sent -> host.after(SECOND))
                 .thenCompose(due -> host.logs().drop("a")).thenCompose(gone -> host.logs().create("a", Relay.OPTIONS))
                 .thenCompose(created -> offer(host, 0)).thenCompose(sent -> host.after(SECOND))

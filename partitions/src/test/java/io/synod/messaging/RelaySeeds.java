@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
+import io.synod.simulation.Simulation;
 
 /** Relays that send to each other under faults, in some runs with a backup and a restore. */
 public final class RelaySeeds
@@ -33,9 +34,14 @@ public final class RelaySeeds
 
     static LogsSimulation simulation()
     {
-        final LogsSimulation simulation = LogsSimulation.of(Relay.KIND);
+        return withConsensus().withoutConsensus().programs(1, RelaySeeds::backUpAndRestore);
+    }
+
+    static LogsSimulation withConsensus()
+    {
+        final LogsSimulation simulation = Simulation.ofLogs(Relay.KIND);
         LOGS.forEach(name -> simulation.log(name, Relay.OPTIONS));
-        return simulation.programs(4, RelaySeeds::send).programs(1, RelaySeeds::backUpAndRestore)
+        return simulation.programs(4, RelaySeeds::send)
             .atEnd(host -> host.after(Duration.ofSeconds(20)).thenCompose(quiet -> checkCounts(host)));
     }
 

@@ -31,8 +31,8 @@ import io.synod.messaging.Messaging;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 import io.synod.simulation.LogsHost;
-import io.synod.simulation.LogsSimulation;
 import io.synod.simulation.Seeds;
+import io.synod.simulation.Simulation;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.protocol.KeyWrite;
@@ -76,7 +76,8 @@ class PartitionedStoreTest
                 return machine;
             }
         };
-        LogsSimulation.of(watched).log("s/partition-0", Messaging.options(kind.name())).withoutFaults()
+        Simulation.ofLogs(watched).withoutConsensus()
+            .log("s/partition-0", Messaging.options(kind.name())).withoutFaults()
             .atStart(newHost ->
             {
                 host = newHost;

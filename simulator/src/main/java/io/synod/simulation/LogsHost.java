@@ -79,6 +79,7 @@ public interface LogsHost
      * Commands in flight end with an unknown outcome.
      *
      * @param sequences the last command to keep, by the name of the log.
+     * @throws UnsupportedOperationException unless the simulation runs {@link LogsSimulation#withoutConsensus}.
      */
     void restore(Map<String, Long> sequences);
 }

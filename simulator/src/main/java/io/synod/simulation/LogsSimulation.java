@@ -15,34 +15,41 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import org.agrona.BitUtil;
+
 import io.synod.LogOptions;
 import io.synod.MachineKind;
+import io.synod.protocol.InvariantViolation;
 
 /**
  * Tests state machines and clients that use several named logs, on one thread and in virtual time. Use it for
- * everything that crosses logs, such as messages and transactions, and {@link Simulation} for one state machine.
+ * everything that crosses logs, such as messages and transactions.
  * <pre>{@code
- * LogsSimulation.of(accountKind)
+ * Simulation.ofLogs(accountKind)
  *     .log("alice", Messaging.options("account"))
  *     .log("bob", Messaging.options("account"))
  *     .programs(3, Payer::start)
  *     .atEnd(Auditor::start)
  *     .run(Seeds.first(100));
  * }</pre>
- * Consensus is not simulated here: each log is an ordered list of commands, which its replicas apply at their own pace.
- * A seed decides the delays and the faults:
+ * As in any {@link Simulation}, each log runs Synod's production code for consensus, journals, snapshots and clients,
+ * unless you call {@link #withoutConsensus}. The catalog is only modeled, and each log has its own members. A seed
+ * decides the delays and the faults:
  * <ul>
  * <li>Replicas crash, pause, and restart from snapshots. Leaders change, and a former leader may not know it yet.
+ * <li>The network loses messages and is partitioned. Sessions expire. Members are removed, added and replaced.
  * <li>A log loses its quorum, its clock jumps forward, or a client cannot reach it.
  * <li>A command ends with an unknown outcome, and is in the log at once, later or never.
  * <li>Programs pause, and crash and restart.
  * </ul>
- * A run fails if a state machine or a task throws, if replicas differ in their results, digests or snapshots, or if a
- * program fails or has not finished three virtual minutes after the last fault.
+ * A run fails if a state machine or a task throws, if replicas differ in their digests, or if a program fails or
+ * has not finished three virtual minutes after the last fault.
  */
 public final class LogsSimulation
 {
     private static final int MAX_PROGRAMS = 1_000;
+    /** Journals are small, so that they are truncated. A run that meets a longer command starts again. */
+    private static final int FIRST_LONGEST = 4 << 10;
 
     private final Map<String, MachineKind> kinds = new HashMap<>();
     private final Map<String, LogOptions> logs = new LinkedHashMap<>();
@@ -51,28 +58,18 @@ public final class LogsSimulation
     private Function<LogsHost, CompletableFuture<?>> first = host -> CompletableFuture.completedFuture(null);
     private Function<LogsHost, CompletableFuture<?>> last = first;
     private boolean hasFaults = true;
+    private boolean hasConsensus = true;
     private Consumer<String> lines;
 
-    private LogsSimulation()
+    LogsSimulation(final MachineKind... allKinds)
     {
-    }
-
-    /**
-     * Creates a simulation without logs or programs.
-     *
-     * @param kinds the kinds of state machine that logs may have.
-     */
-    public static LogsSimulation of(final MachineKind... kinds)
-    {
-        final LogsSimulation simulation = new LogsSimulation();
-        for (final MachineKind kind : kinds)
+        for (final MachineKind kind : allKinds)
         {
-            if (simulation.kinds.put(kind.name(), kind) != null)
+            if (kinds.put(kind.name(), kind) != null)
             {
                 throw new IllegalArgumentException("two kinds of state machine have the name " + kind.name());
             }
         }
-        return simulation;
     }
 
     /**
@@ -92,7 +89,7 @@ public final class LogsSimulation
     }
 
     /**
-     * Sets a program that runs alone, before the other programs and before any fault.
+     * Sets a program that runs alone, before the other programs and before any fault but lost messages.
      *
      * @param program returns a future that completes when it has finished. It must not block.
      * @return this.
@@ -137,6 +134,19 @@ public final class LogsSimulation
     public LogsSimulation withoutFaults()
     {
         hasFaults = false;
+        return this;
+    }
+
+    /**
+     * Replaces each log by an ordered list of commands, which its replicas apply at their own pace. Runs are then much
+     * faster, also compare the replicas' results and snapshots, and support {@link LogsHost#restore}. They have no
+     * network partitions, expiring sessions or membership changes.
+     *
+     * @return this.
+     */
+    public LogsSimulation withoutConsensus()
+    {
+        hasConsensus = false;
         return this;
     }
 
@@ -191,20 +201,37 @@ public final class LogsSimulation
     private Throwable failureOf(final long seed)
     {
         JvmFlag.check();
-        final VirtualWorld world = new VirtualWorld(seed, lines, kind -> faults.merge(kind, 1, Integer::sum));
+        int longest = hasConsensus ? FIRST_LONGEST : 0;
+        while (true)
+        {
+            final List<String> injected = new ArrayList<>();
+            final VirtualWorld world = new VirtualWorld(
+                seed, new VirtualWorld.Settings(hasFaults, programs.size(), longest), lines, injected::add);
+            runIn(world);
+            if (!(world.failure() instanceof LongCommand command))
+            {
+                injected.forEach(kind -> faults.merge(kind, 1, Integer::sum));
+                return world.failure();
+            }
+            longest = BitUtil.findNextPositivePowerOfTwo(2 * command.length);
+            world.tell("the run starts again, with room for that command");
+        }
+    }
+
+    private void runIn(final VirtualWorld world)
+    {
         try
         {
             final VirtualCatalog catalog = new VirtualCatalog(world, kinds);
             logs.forEach(catalog::create);
             final VirtualRun run = new VirtualRun(world, catalog);
             run.alone(first);
-            run.together(programs, hasFaults);
+            run.together(programs);
             run.alone(last);
         }
-        catch (final RuntimeException | AssertionError ex)
+        catch (final RuntimeException | AssertionError | InvariantViolation ex)
         {
             world.fail(ex);
         }
-        return world.failure();
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
+import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.simulator.MachineSettings;
 
@@ -111,6 +112,18 @@ public final class Simulation<M extends ReplicatedStateMachine>
     public static <M extends ReplicatedStateMachine> Simulation<M> of(final Supplier<M> machines)
     {
         return new Simulation<>(Objects.requireNonNull(machines, "machines must not be null"));
+    }
+
+    /**
+     * Creates a simulation of several named logs, for state machines that send messages to each other, and for clients
+     * that use more than one log.
+     *
+     * @param kinds the kinds of state machine that logs may have.
+     * @return a simulation without logs or programs.
+     */
+    public static LogsSimulation ofLogs(final MachineKind... kinds)
+    {
+        return new LogsSimulation(kinds);
     }
 
     /**

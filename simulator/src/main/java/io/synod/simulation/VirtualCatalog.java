@@ -18,8 +18,9 @@ final class VirtualCatalog
 {
     private final VirtualWorld world;
     private final Map<String, MachineKind> kinds;
-    private final Map<String, VirtualLog> logs = new TreeMap<>();
+    private final Map<String, SimulatedLog> logs = new TreeMap<>();
     private int lastId = 1;
+    private boolean isCalm;
 
     VirtualCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds)
     {
@@ -27,7 +28,7 @@ final class VirtualCatalog
         this.kinds = kinds;
     }
 
-    VirtualLog create(final String name, final LogOptions options)
+    SimulatedLog create(final String name, final LogOptions options)
     {
         if (logs.containsKey(name))
         {
@@ -37,22 +38,24 @@ final class VirtualCatalog
         if (kind == null && options.machine().isPresent())
         {
             throw new SynodException(Reason.NO_STATE_MACHINE, "log " + name + " needs the kind of state machine " +
-                options.machine().get() + ": pass it to LogsSimulation.of");
+                options.machine().get() + ": pass it to Simulation.ofLogs");
         }
         final List<Integer> replicas = IntStream.range(0, options.replicas()).boxed().toList();
-        final VirtualLog log =
-            new VirtualLog(world, this, new LogInfo(name, ++lastId, options, replicas, LogInfo.State.LIVE), kind);
+        final LogInfo info = new LogInfo(name, ++lastId, options, replicas, LogInfo.State.LIVE);
+        final SimulatedLog log = world.hasConsensus() ?
+            new ConsensusLog(world, this, info, kind, !isCalm && world.hasFaults()) :
+            new VirtualLog(world, this, info, kind);
         logs.put(name, log);
         log.start();
         return log;
     }
 
-    Optional<VirtualLog> find(final String name)
+    Optional<SimulatedLog> find(final String name)
     {
         return Optional.ofNullable(logs.get(name));
     }
 
-    VirtualLog get(final String name)
+    SimulatedLog get(final String name)
     {
         return find(name).orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "there is no log " + name));
     }
@@ -63,7 +66,13 @@ final class VirtualCatalog
         logs.remove(name);
     }
 
-    List<VirtualLog> all()
+    void calm()
+    {
+        isCalm = true;
+        logs.values().forEach(SimulatedLog::calm);
+    }
+
+    List<SimulatedLog> all()
     {
         return List.copyOf(logs.values());
     }

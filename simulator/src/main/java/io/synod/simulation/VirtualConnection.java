@@ -23,17 +23,15 @@ final class VirtualConnection implements OrderedLog
 
     private final VirtualWorld world;
     private final VirtualProcess process;
-    private final VirtualLog log;
-    private final long sessionId;
+    private final SimulatedLog.Inlet inlet;
     private long arrivalNs;
     private long responseNs;
 
-    VirtualConnection(final VirtualWorld world, final VirtualProcess process, final VirtualLog log)
+    VirtualConnection(final VirtualWorld world, final VirtualProcess process, final SimulatedLog log)
     {
         this.world = world;
         this.process = process;
-        this.log = log;
-        sessionId = log.newSessionId();
+        inlet = log.connect(process);
     }
 
     void cut(final long durationNs)
@@ -68,8 +66,8 @@ final class VirtualConnection implements OrderedLog
             arrivalNs = Math.max(arrivalNs, world.nowNs() + world.delayNs());
             // A query that is lost is repeated later, and then overtaken.
             final boolean isRepeated = consistency != null && world.isFaulty() && world.random.nextInt(30) == 0;
-            log.receiveAfter(arrivalNs - world.nowNs() + (isRepeated ? world.between(0, 100 * VirtualWorld.MS) : 0),
-                sessionId, request[0]);
+            inlet.receiveAfter(arrivalNs - world.nowNs() + (isRepeated ? world.between(0, 100 * VirtualWorld.MS) : 0),
+                request[0]);
         }
         return future;
     }
@@ -81,7 +79,7 @@ final class VirtualConnection implements OrderedLog
         final int fate = world.random.nextInt(3);
         if (fate > 0)
         {
-            log.receiveAfter(fate == 1 ? 0 : world.between(0, 30 * VirtualWorld.MS), sessionId, request);
+            inlet.receiveAfter(fate == 1 ? 0 : world.between(0, 30 * VirtualWorld.MS), request);
         }
     }
 

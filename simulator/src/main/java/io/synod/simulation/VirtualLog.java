@@ -13,10 +13,9 @@ import io.synod.LogInfo;
 import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
-import io.synod.failure.Reason;
 
 /** A log without consensus: it decides commands in the order of their arrival, whenever it has a leader. */
-final class VirtualLog
+final class VirtualLog extends SimulatedLog
 {
     private static final long EPOCH_NS = 1_700_000_000_000L * VirtualWorld.MS;
 
@@ -26,8 +25,6 @@ final class VirtualLog
     {
     }
 
-    final LogInfo info;
-    final MachineKind kind;
     final List<VirtualEntry> entries = new ArrayList<>();
     final List<VirtualReplica> replicas = new ArrayList<>();
     /** The snapshot that was written last; null if there is none. */
@@ -37,19 +34,21 @@ final class VirtualLog
     private final Queue<Runnable> withoutLeader = new ArrayDeque<>();
     private VirtualReplica leader;
     private long leaderlessUntilNs;
-    private long clockNs = EPOCH_NS;
+    private long clockNs;
     private long lastSessionId;
     private int restores;
     private boolean isDropped;
 
     VirtualLog(final VirtualWorld world, final VirtualCatalog catalog, final LogInfo info, final MachineKind kind)
     {
+        super(info, kind);
         this.world = world;
         this.catalog = catalog;
-        this.info = info;
-        this.kind = kind;
+        // Logs have different leaders, whose clocks need not agree.
+        clockNs = EPOCH_NS + info.id() % 3 * 2_000L * VirtualWorld.MS;
     }
 
+    @Override
     void start()
     {
         replicas.clear();
@@ -60,11 +59,14 @@ final class VirtualLog
         depose(world.delayNs());
     }
 
-    long newSessionId()
+    @Override
+    Inlet connect(final VirtualProcess process)
     {
-        return ++lastSessionId;
+        final long sessionId = ++lastSessionId;
+        return (delayNs, request) -> receiveAfter(delayNs, sessionId, request);
     }
 
+    @Override
     long lastSequence()
     {
         return entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence;
@@ -75,12 +77,30 @@ final class VirtualLog
         return clockNs + world.nowNs();
     }
 
-    void advanceClock(final long byNs)
+    @Override
+    void inject(final LogsFault fault, final long durationNs)
     {
-        clockNs += byNs;
+        final VirtualReplica replica = anyReplica();
+        world.onFault(fault.name(), replica.process);
+        switch (fault)
+        {
+            case REPLICA_CRASH -> crash(replica);
+            case REPLICA_PAUSE -> replica.process.pause(durationNs);
+            case SNAPSHOT_INSTALL -> replica.installImage();
+            case LEADER_CHANGE -> depose(world.delayNs());
+            case QUORUM_LOSS -> stopLeader(durationNs);
+            case CLOCK_JUMP -> clockNs += durationNs << world.random.nextInt(10);
+            default -> replica.process.cutOneConnection(durationNs);
+        }
     }
 
-    void receiveAfter(final long delayNs, final long sessionId, final VirtualRequest request)
+    @Override
+    void calm()
+    {
+        // Each fault of this log has a duration.
+    }
+
+    private void receiveAfter(final long delayNs, final long sessionId, final VirtualRequest request)
     {
         final int restoresBefore = restores;
         world.after(delayNs, () -> whenLed(() ->
@@ -103,9 +123,8 @@ final class VirtualLog
 
     private void abandon(final VirtualRequest request)
     {
-        request.respond(null, isDropped ?
-            SynodException.unsafeToRetry(Reason.NO_SUCH_LOG, "log " + info.name() + " was dropped", null) :
-            new UnknownOutcomeException("the cluster was restored from a backup"));
+        request.respond(
+            null, isDropped ? dropped() : new UnknownOutcomeException("the cluster was restored from a backup"));
     }
 
     private void whenLed(final Runnable action)
@@ -153,13 +172,13 @@ final class VirtualLog
         }
     }
 
-    VirtualReplica anyReplica()
+    private VirtualReplica anyReplica()
     {
         return replicas.get(world.random.nextInt(replicas.size()));
     }
 
     /** The old leader learns of it only later. */
-    void depose(final long durationNs)
+    private void depose(final long durationNs)
     {
         final VirtualReplica old = leader;
         leader = null;
@@ -180,6 +199,7 @@ final class VirtualLog
         });
     }
 
+    @Override
     void stopLeader(final long durationNs)
     {
         final VirtualReplica old = leader;
@@ -190,7 +210,7 @@ final class VirtualLog
         }
     }
 
-    void crash(final VirtualReplica replica)
+    private void crash(final VirtualReplica replica)
     {
         if (replica == leader)
         {
@@ -200,6 +220,7 @@ final class VirtualLog
         replica.close().forEach(query -> receiveAfter(world.delayNs(), 0, query));
     }
 
+    @Override
     void restore(final long sequence)
     {
         restores++;
@@ -210,6 +231,7 @@ final class VirtualLog
         start();
     }
 
+    @Override
     void drop()
     {
         isDropped = true;

@@ -2,6 +2,7 @@
 package io.synod.simulation;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,9 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     private final VirtualWorld world;
     private final VirtualCatalog catalog;
     private final String name;
-    private final Map<VirtualLog, VirtualConnection> connections = new LinkedHashMap<>();
+    private final Map<SimulatedLog, VirtualConnection> connections = new LinkedHashMap<>();
     private final Queue<Runnable> late = new ArrayDeque<>();
+    private final List<Runnable> killActions = new ArrayList<>();
     private long pausedUntilNs;
     private boolean isAlive = true;
 
@@ -88,6 +90,13 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     void kill()
     {
         isAlive = false;
+        killActions.forEach(Runnable::run);
+        killActions.clear();
+    }
+
+    void onKill(final Runnable action)
+    {
+        killActions.add(action);
     }
 
     boolean isAlive()

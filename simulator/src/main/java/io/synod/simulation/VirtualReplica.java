@@ -11,17 +11,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledExecutorService;
 
-import io.synod.LogOptions;
-import io.synod.MachineContext;
-import io.synod.NamedLogs;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /** One life of a replica of a {@link VirtualLog}: it applies entries, fires timers, serves queries, and snapshots. */
-final class VirtualReplica implements MachineContext, ReplicatedStateMachine.Timers
+final class VirtualReplica extends ReplicaContext implements ReplicatedStateMachine.Timers
 {
     private static final int SNAPSHOT_INTERVAL = 97;
     private static final long PATIENCE_NS = 300 * VirtualWorld.MS;
@@ -30,11 +26,8 @@ final class VirtualReplica implements MachineContext, ReplicatedStateMachine.Tim
     {
     }
 
-    final VirtualProcess process;
     private final VirtualWorld world;
     private final VirtualLog log;
-    private final int memberId;
-    private final List<Runnable> closeActions = new ArrayList<>();
     private final Map<Long, Long> timers = new TreeMap<>();
     private final List<Asked> queries = new ArrayList<>();
     private final ReplicatedStateMachine machine;
@@ -45,10 +38,9 @@ final class VirtualReplica implements MachineContext, ReplicatedStateMachine.Tim
 
     VirtualReplica(final VirtualWorld world, final VirtualCatalog catalog, final VirtualLog log, final int memberId)
     {
+        super(world, catalog, log.info, memberId);
         this.world = world;
         this.log = log;
-        this.memberId = memberId;
-        process = new VirtualProcess(world, catalog, "replica " + memberId + " of " + log.info.name());
         machine = log.kind.create(this);
         machine.onStart(this);
         if (world.random.nextInt(4) > 0)
@@ -234,7 +226,6 @@ final class VirtualReplica implements MachineContext, ReplicatedStateMachine.Tim
     List<VirtualRequest> close()
     {
         process.kill();
-        closeActions.forEach(Runnable::run);
         return queries.stream().map(Asked::query).toList();
     }
 
@@ -251,50 +242,8 @@ final class VirtualReplica implements MachineContext, ReplicatedStateMachine.Tim
     }
 
     @Override
-    public String logName()
-    {
-        return log.info.name();
-    }
-
-    @Override
-    public int logId()
-    {
-        return log.info.id();
-    }
-
-    @Override
-    public LogOptions options()
-    {
-        return log.info.options();
-    }
-
-    @Override
-    public int memberId()
-    {
-        return memberId;
-    }
-
-    @Override
-    public NamedLogs logs()
-    {
-        return process;
-    }
-
-    @Override
     public boolean isLeader()
     {
         return isLeader;
-    }
-
-    @Override
-    public ScheduledExecutorService executor()
-    {
-        return process.executor;
-    }
-
-    @Override
-    public void onClose(final Runnable action)
-    {
-        closeActions.add(action);
     }
 }

@@ -4,9 +4,10 @@ package io.synod.simulation;
 import java.util.function.BiConsumer;
 
 import io.synod.Consistency;
+import io.synod.simulator.MachineClient;
 
 /** A command or query on its way. It gets one response, however many replicas apply it. */
-final class VirtualRequest
+final class VirtualRequest implements MachineClient.Request
 {
     final byte[] bytes;
     /** Null for a command. */
@@ -30,6 +31,31 @@ final class VirtualRequest
             isDone = true;
             onResponse.accept(result, failure);
         }
+    }
+
+    @Override
+    public byte[] bytes()
+    {
+        return bytes;
+    }
+
+    @Override
+    public Consistency consistency()
+    {
+        return consistency;
+    }
+
+    @Override
+    public void onReply(final long itsSequence, final byte[] reply)
+    {
+        sequence = itsSequence;
+        respond(reply, null);
+    }
+
+    @Override
+    public void onFailure(final RuntimeException failure)
+    {
+        respond(null, failure);
     }
 
     boolean isDone()

@@ -21,12 +21,6 @@ import io.synod.NamedLogs;
 /** Starts the programs of one run, and injects the faults. */
 final class VirtualRun
 {
-    private enum Kind
-    {
-        REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,
-        PROGRAM_CRASH, PROGRAM_PAUSE, PROGRAM_CUT
-    }
-
     private final VirtualWorld world;
     private final VirtualCatalog catalog;
     private final Map<Class<?>, Object> shared = new HashMap<>();
@@ -45,14 +39,15 @@ final class VirtualRun
     }
 
     /** Each run has its own mix of faults, because some bugs show only while other faults are absent. */
-    void together(final List<Function<LogsHost, CompletableFuture<?>>> programs, final boolean hasFaults)
+    void together(final List<Function<LogsHost, CompletableFuture<?>>> programs)
     {
-        world.beginFaultPeriod(hasFaults);
+        world.beginFaultPeriod();
         for (int i = 0; i < programs.size(); i++)
         {
             start(i + 1, programs.get(i));
         }
-        final List<Kind> kinds = Stream.of(Kind.values()).filter(kind -> world.random.nextInt(3) > 0).toList();
+        final List<LogsFault> kinds = Stream.of(LogsFault.values())
+            .filter(kind -> kind.isPossible(world.hasConsensus()) && world.random.nextInt(3) > 0).toList();
         injectLater(kinds, (50 * VirtualWorld.MS) << world.random.nextInt(5));
         world.runUntil(() -> running.isEmpty() && !world.isFaulty());
     }
@@ -73,7 +68,7 @@ final class VirtualRun
         }));
     }
 
-    private void injectLater(final List<Kind> kinds, final long intervalNs)
+    private void injectLater(final List<LogsFault> kinds, final long intervalNs)
     {
         world.after(world.between(1, intervalNs), () ->
         {
@@ -86,6 +81,10 @@ final class VirtualRun
                 }
                 injectLater(kinds, intervalNs);
             }
+            else if (world.hasFaults())
+            {
+                catalog.calm();
+            }
         });
     }
 
@@ -94,36 +93,20 @@ final class VirtualRun
         return all.get(world.random.nextInt(all.size()));
     }
 
-    private void inject(final Kind kind, final long durationNs)
+    private void inject(final LogsFault kind, final long durationNs)
     {
-        final List<VirtualLog> logs = catalog.all().stream().filter(log -> log.kind != null).toList();
-        if (kind.compareTo(Kind.PROGRAM_CRASH) >= 0 && !running.isEmpty())
+        final List<SimulatedLog> logs = catalog.all().stream().filter(log -> log.kind != null).toList();
+        if (kind.strikesProgram() && !running.isEmpty())
         {
             inject(kind, any(running), durationNs);
         }
-        else if (kind.compareTo(Kind.PROGRAM_CRASH) < 0 && !logs.isEmpty())
+        else if (!kind.strikesProgram() && !logs.isEmpty())
         {
-            inject(kind, any(logs), durationNs);
+            any(logs).inject(kind, durationNs);
         }
     }
 
-    private void inject(final Kind kind, final VirtualLog log, final long durationNs)
-    {
-        final VirtualReplica replica = log.anyReplica();
-        world.onFault(kind.name(), replica.process);
-        switch (kind)
-        {
-            case REPLICA_CRASH -> log.crash(replica);
-            case REPLICA_PAUSE -> replica.process.pause(durationNs);
-            case SNAPSHOT_INSTALL -> replica.installImage();
-            case LEADER_CHANGE -> log.depose(world.delayNs());
-            case QUORUM_LOSS -> log.stopLeader(durationNs);
-            case CLOCK_JUMP -> log.advanceClock(durationNs << world.random.nextInt(10));
-            default -> replica.process.cutOneConnection(durationNs);
-        }
-    }
-
-    private void inject(final Kind kind, final Host host, final long durationNs)
+    private void inject(final LogsFault kind, final Host host, final long durationNs)
     {
         world.onFault(kind.name(), host.process);
         switch (kind)
@@ -229,7 +212,7 @@ final class VirtualRun
         public void restore(final Map<String, Long> sequences)
         {
             world.onFault("RESTORE", sequences);
-            for (final VirtualLog log : catalog.all())
+            for (final SimulatedLog log : catalog.all())
             {
                 if (sequences.containsKey(log.info.name()))
                 {

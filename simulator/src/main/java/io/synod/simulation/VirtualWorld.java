@@ -1,40 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import java.util.Comparator;
 import java.util.Locale;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+
+import io.synod.simulator.EventQueue;
 
 /** The time, the chance and the verdict of one run of a {@link LogsSimulation}. */
 final class VirtualWorld
 {
     static final long MS = 1_000_000L;
 
-    private record Due(long timeNs, long order, Runnable action)
+    /**
+     * What holds for a whole run.
+     *
+     * @param longest the length of the longest command that logs with consensus take; 0 if logs have no consensus.
+     */
+    record Settings(boolean hasFaults, int programs, int longest)
     {
     }
 
+    final Settings settings;
+    final EventQueue events = new EventQueue();
     final Random random;
-    private final PriorityQueue<Due> events =
-        new PriorityQueue<>(Comparator.comparingLong(Due::timeNs).thenComparingLong(Due::order));
     private final Consumer<String> lines;
     private final Consumer<String> faults;
     /** One in so many delays is long. */
     private final int slowOdds;
-    private long nowNs;
-    private long order;
     private long faultsUntilNs;
-    private boolean hasFaults;
     private Throwable failure;
 
-    VirtualWorld(final long seed, final Consumer<String> lines, final Consumer<String> faults)
+    VirtualWorld(final long seed, final Settings settings, final Consumer<String> lines, final Consumer<String> faults)
     {
         // The first numbers of neighboring seeds would be alike.
         random = new Random(new Random(seed).nextLong() ^ seed * 0x9e3779b97f4a7c15L);
+        this.settings = settings;
         this.lines = lines;
         this.faults = faults;
         slowOdds = 4 << random.nextInt(5);
@@ -42,12 +45,22 @@ final class VirtualWorld
 
     long nowNs()
     {
-        return nowNs;
+        return events.nowNs();
+    }
+
+    boolean hasConsensus()
+    {
+        return settings.longest > 0;
+    }
+
+    boolean hasFaults()
+    {
+        return settings.hasFaults;
     }
 
     void after(final long delayNs, final Runnable action)
     {
-        events.add(new Due(nowNs + Math.min(delayNs, Long.MAX_VALUE / 2), order++, action));
+        events.after(Math.min(delayNs, Long.MAX_VALUE / 2), action);
     }
 
     /** Draws the time that a message or a write takes. */
@@ -61,35 +74,31 @@ final class VirtualWorld
         return least + (long)(random.nextDouble() * (limit - least));
     }
 
-    void beginFaultPeriod(final boolean newHasFaults)
+    void beginFaultPeriod()
     {
-        hasFaults = newHasFaults;
-        faultsUntilNs = nowNs + between(1_000 * MS, 5_000 * MS);
+        // Requests take longer with consensus.
+        faultsUntilNs = nowNs() + between(1_000 * MS, 5_000 * MS) * (hasConsensus() ? 2 : 1);
     }
 
     boolean isFaultPeriod()
     {
-        return nowNs < faultsUntilNs;
+        return nowNs() < faultsUntilNs;
     }
 
     boolean isFaulty()
     {
-        return hasFaults && isFaultPeriod();
+        return hasFaults() && isFaultPeriod();
     }
 
     void runUntil(final BooleanSupplier isDone)
     {
-        final long limitNs = Math.max(nowNs, faultsUntilNs) + 180_000 * MS;
+        final long limitNs = Math.max(nowNs(), faultsUntilNs) + 180_000 * MS;
         while (failure == null && !isDone.getAsBoolean())
         {
-            final Due next = events.poll();
-            if (next == null || next.timeNs > limitNs)
+            if (!events.step(limitNs))
             {
                 fail(new AssertionError("a program does not finish, although all faults have stopped"));
-                return;
             }
-            nowNs = next.timeNs;
-            next.action.run();
         }
     }
 
@@ -103,7 +112,7 @@ final class VirtualWorld
     {
         if (lines != null)
         {
-            lines.accept(String.format(Locale.ROOT, "%9.4f s  %s", nowNs / 1e9, line));
+            lines.accept(String.format(Locale.ROOT, "%9.4f s  %s", nowNs() / 1e9, line));
         }
     }
 

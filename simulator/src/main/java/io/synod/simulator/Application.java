@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 
 import io.synod.Consistency;
-import io.synod.ReplicatedStateMachine;
 import io.synod.annotation.Internal;
 
 /**
@@ -13,22 +12,13 @@ import io.synod.annotation.Internal;
  * program, and hears what members and clients do. Whatever it throws ends the run.
  */
 @Internal
-public interface Application extends ClientListener
+public interface Application extends ClientListener, MachineSource
 {
-    /** A new machine for a member that starts. It gets the log from the beginning, or a snapshot first. */
-    ReplicatedStateMachine newMachine(int memberId);
-
     /** Called before the first member starts. The phase is odd between a backup and the restore from it. */
     default void restores(final IntSupplier phase)
     {
         // Few want to know.
     }
-
-    /** A member has died. */
-    void onCrash(int memberId);
-
-    /** A member leads. */
-    void onLeader(int memberId);
 
     /** Something is about to fail, or to be whole again. */
     void onFault(Fault fault);

@@ -49,7 +49,7 @@ final class SimClientService implements ResponseLinks, Feeds
     private Entries entries;
     private long formation;
     private RequestAdapter requests;
-    private final Application application;
+    private final MachineSource application;
     private final SimRandom random;
     /** In every fourth run almost every answer of a state machine is long, and cut into parts. */
     private final int maxWholeReply;
@@ -66,7 +66,7 @@ final class SimClientService implements ResponseLinks, Feeds
     SimClientService(
         final int memberId,
         final SimOptions options,
-        final Application application,
+        final MachineSource application,
         final boolean isNamedLog,
         final Runnable wake)
     {

@@ -27,7 +27,7 @@ final class SimCluster
     private final SimNodes nodes;
     private final int logId;
     final ChosenLog chosen;
-    private final Application application;
+    private final MachineSource application;
     final OrderChecker order;
     final SimNetwork network;
     final Trace trace;
@@ -44,18 +44,29 @@ final class SimCluster
     }
 
     /** Members host the state machines of an application, if there is one. */
-    SimCluster(final SimOptions options, final Application application, final Consumer<String> lines)
+    SimCluster(final SimOptions options, final MachineSource application, final Consumer<String> lines)
     {
         this(options, application, null, lines);
     }
 
     /** One of several logs on the same nodes, unless those are null. */
     SimCluster(
-        final SimOptions options, final Application application, final SimNodes nodes, final Consumer<String> lines)
+        final SimOptions options, final MachineSource application, final SimNodes nodes, final Consumer<String> lines)
+    {
+        this(options, application, nodes, nodes == null ? new EventQueue() : nodes.events, lines);
+    }
+
+    /** Shares its time with whatever else uses the events. */
+    SimCluster(
+        final SimOptions options,
+        final MachineSource application,
+        final SimNodes nodes,
+        final EventQueue events,
+        final Consumer<String> lines)
     {
         this.options = options;
         this.nodes = nodes;
-        events = nodes == null ? new EventQueue() : nodes.events;
+        this.events = events;
         logId = nodes == null ? 0 : nodes.nextLogId();
         this.application = application;
         order = new OrderChecker(application == null);

@@ -30,9 +30,12 @@ final class BankSimulation
 
     private final Accounts accounts;
     private final boolean hasRestores;
+    private final int ballastLength;
 
-    BankSimulation(final long seed, final boolean hasRestores)
+    /** With long commands, the journals of a run with consensus would be too large to be truncated. */
+    BankSimulation(final long seed, final boolean hasRestores, final boolean hasConsensus)
     {
+        ballastLength = hasConsensus ? 1 : BALLAST_LENGTH;
         final Random random = new Random(seed * 0x9e3779b97f4a7c15L);
         accounts = new Accounts(2 + random.nextInt(6), random.nextBoolean() ? 1 : 10);
         this.hasRestores = hasRestores;
@@ -60,7 +63,7 @@ final class BankSimulation
     {
         for (int i = 0; i < BALLAST_KEYS; i++)
         {
-            tx.put("z" + i, new byte[BALLAST_LENGTH]);
+            tx.put("z" + i, new byte[ballastLength]);
         }
         return accounts.open(tx);
     }

@@ -14,6 +14,7 @@ import io.synod.failure.Reason;
 import io.synod.messaging.Messaging;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
+import io.synod.simulation.Simulation;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.AsyncTransaction;
@@ -40,7 +41,7 @@ final class SimulatedStore
     static LogsSimulation simulation()
     {
         final MachineKind kind = PartitionedStore.machineKind();
-        return LogsSimulation.of(kind).log(NAME + "/partition-0", Messaging.options(kind.name()));
+        return Simulation.ofLogs(kind).log(NAME + "/partition-0", Messaging.options(kind.name()));
     }
 
     static CompletableFuture<PartitionedStore> create(final LogsHost host, final List<String> splitKeys)

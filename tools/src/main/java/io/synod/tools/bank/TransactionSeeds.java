@@ -37,13 +37,20 @@ public final class TransactionSeeds
     public static Result run(final long seed, final Consumer<String> lines)
     {
         final String workload = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
+        // Runs without consensus try many more schedules in the same time. Only they can restore, or limit latency.
+        final boolean hasConsensus =
+            Math.floorMod(seed, 5) == 2 && !"bank with restores".equals(workload) && !"contention".equals(workload);
         final LogsSimulation simulation = switch (workload)
         {
             case "list-append" -> new ListSimulation(seed, true).simulation();
             case "registers" -> new ListSimulation(seed, false).simulation();
             case "contention" -> ContentionSimulation.simulation();
-            default -> new BankSimulation(seed, !"bank".equals(workload)).simulation();
+            default -> new BankSimulation(seed, !"bank".equals(workload), hasConsensus).simulation();
         };
+        if (!hasConsensus)
+        {
+            simulation.withoutConsensus();
+        }
         final String failure = simulation.trace(lines).findFailure(seed).orElse(null);
         return new Result(failure, failure == null ? null : workload, simulation.faults());
     }

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("once")
+@Tag("slow")
 class TransactionSeedsTest
 {
     /** A split's target disappears under a client, or a coordinator forgets a read-only transaction. */
@@ -37,7 +38,8 @@ class TransactionSeedsTest
             assertNull(result.failure(), "seed " + seed + ", " + result.invariant());
             result.faults().forEach((kind, count) -> faults.merge(kind, count, Integer::sum));
         }
-        assertTrue(faults.keySet().containsAll(Set.of("QUORUM_LOSS", "PROGRAM_CRASH", "RESTORE")), faults.toString());
+        assertTrue(faults.keySet().containsAll(Set.of(
+            "QUORUM_LOSS", "PROGRAM_CRASH", "RESTORE", "NETWORK_PARTITION", "MEMBERSHIP_CHANGE")), faults.toString());
     }
 
     @Test

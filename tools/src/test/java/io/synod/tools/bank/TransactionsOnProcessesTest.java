@@ -47,7 +47,7 @@ class TransactionsOnProcessesTest
     private volatile boolean isOver;
 
     @Test
-    void theHistoryIsStrictlySerializableDespitePausesPartitionsSplitsAndALostMember() throws Exception
+    void theHistoryIsStrictlySerializableDespitePausesPartitionsSplitsCrashesAndALostMember() throws Exception
     {
         final ExecutorService threads = Executors.newCachedThreadPool();
         try (ProcessCluster cluster =
@@ -91,6 +91,11 @@ class TransactionsOnProcessesTest
         awaitCommits();
         cluster.heal();
         store.split(ListKeys.LANE_STARTS.get(1)).get();
+        awaitReplicas(client);
+        cluster.kill(2);
+        awaitCommits();
+        cluster.start(2);
+        cluster.awaitMembers();
         awaitReplicas(client);
         cluster.kill(3);
         final long startNs = System.nanoTime();

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+/** The faults of a {@link LogsSimulation}. Those from {@link #PROGRAM_CRASH} on strike a program, the others a log. */
+enum LogsFault
+{
+    REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,
+    NETWORK_PARTITION, SESSION_EXPIRY, MEMBERSHIP_CHANGE, PROGRAM_CRASH, PROGRAM_PAUSE, PROGRAM_CUT;
+
+    boolean strikesProgram()
+    {
+        return compareTo(PROGRAM_CRASH) >= 0;
+    }
+
+    /** With consensus, a replica installs a snapshot whenever it needs one. */
+    boolean isPossible(final boolean hasConsensus)
+    {
+        return hasConsensus ? this != SNAPSHOT_INSTALL :
+            this != NETWORK_PARTITION && this != SESSION_EXPIRY && this != MEMBERSHIP_CHANGE;
+    }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import io.synod.LogInfo;
+import io.synod.MachineKind;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/** A log of a {@link LogsSimulation}, with consensus or without. */
+abstract class SimulatedLog
+{
+    /** One process's way to the log. */
+    interface Inlet
+    {
+        void receiveAfter(long delayNs, VirtualRequest request);
+    }
+
+    final LogInfo info;
+    /** Null if the log has no state machine. */
+    final MachineKind kind;
+
+    SimulatedLog(final LogInfo info, final MachineKind kind)
+    {
+        this.info = info;
+        this.kind = kind;
+    }
+
+    abstract void start();
+
+    abstract Inlet connect(VirtualProcess process);
+
+    abstract long lastSequence();
+
+    abstract void inject(LogsFault fault, long durationNs);
+
+    /** Ends the faults that have no duration. */
+    abstract void calm();
+
+    abstract void stopLeader(long durationNs);
+
+    abstract void restore(long sequence);
+
+    abstract void drop();
+
+    final RuntimeException dropped()
+    {
+        return SynodException.unsafeToRetry(Reason.NO_SUCH_LOG, "log " + info.name() + " was dropped", null);
+    }
+}

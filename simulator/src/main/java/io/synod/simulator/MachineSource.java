@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.annotation.Internal;
+
+/** Gives each life of a member its state machine. */
+@Internal
+public interface MachineSource
+{
+    /** A new machine for a member that starts. It gets the log from the beginning, or a snapshot first. */
+    ReplicatedStateMachine newMachine(int memberId);
+
+    /** A member has died. */
+    void onCrash(int memberId);
+
+    /** A member leads. */
+    void onLeader(int memberId);
+}
