@@ -38,6 +38,7 @@ final class StoreClient
     final ClientEnvironment environment;
     private final long clientId;
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong lastTicketNs = new AtomicLong(Long.MIN_VALUE);
     private final Map<Integer, PartitionLink> links = new ConcurrentHashMap<>();
     private final Map<Long, TransactionRun<?>> running = new ConcurrentHashMap<>();
     private final AtomicBoolean isSweeping = new AtomicBoolean();
@@ -127,6 +128,17 @@ final class StoreClient
     Stamp newStamp(final PartitionLink coordinator)
     {
         return new Stamp(coordinator.timeNs(), clientId, numbers.incrementAndGet());
+    }
+
+    /** The partitions' clocks may differ, so a ticket also follows all that this client has seen in a queue. */
+    Stamp newTicket(final PartitionLink link)
+    {
+        return new Stamp(Math.max(link.timeNs(), lastTicketNs.get() + 1), clientId, numbers.incrementAndGet());
+    }
+
+    void onTicket(final long bornNs)
+    {
+        lastTicketNs.accumulateAndGet(Math.min(bornNs, Stamp.LAST.bornNs() - 2), Math::max);
     }
 
     /** One timer checks all deadlines, which is cheaper than a timer for each transaction. */

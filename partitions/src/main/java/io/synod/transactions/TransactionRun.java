@@ -213,7 +213,7 @@ final class TransactionRun<T>
         if (turn == null)
         {
             final PartitionLink any = client.linkOf(touched.spans().findFirst().orElseThrow().from());
-            turn = new Turn(client, client.newStamp(any), isAbandoned);
+            turn = new Turn(client, client.newTicket(any), isAbandoned);
         }
         return turn.await(touched);
     }

@@ -76,7 +76,11 @@ final class Turn
     {
         final FieldWriter command = Wire.begin(Wire.CLAIM, ticket);
         footprint.write(command);
-        return link.submit(command, isAbandoned);
+        return link.submit(command, isAbandoned).thenApply(response ->
+        {
+            client.onTicket(response.body().getLong());
+            return response;
+        });
     }
 
     /** Keeps the claims of an attempt that is slow. */

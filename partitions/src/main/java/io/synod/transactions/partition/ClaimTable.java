@@ -39,6 +39,12 @@ final class ClaimTable
         }
     }
 
+    /** Returns the time of the last ticket in the queue, which must not be empty. */
+    long lastTicketNs()
+    {
+        return byTicket.lastKey().bornNs();
+    }
+
     void remove(final Stamp ticket)
     {
         byTicket.remove(ticket);

@@ -108,7 +108,7 @@ final class PartitionMachine implements MessagingMachine
             {
                 final Stamp ticket = Stamp.read(in);
                 claims.put(ticket, Footprint.read(in), timeNs);
-                begin(queries.turn(ticket, timeNs), timeNs);
+                begin(queries.turn(ticket, timeNs), timeNs).putLong(claims.lastTicketNs());
             }
             case Wire.UNCLAIM ->
             {

@@ -5,8 +5,8 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
 /**
- * Identifies one attempt to commit. The stamp of a transaction's first conflict is also its ticket: of two claims, the
- * one with the lower ticket goes first.
+ * Identifies one attempt to commit, or is a transaction's ticket: of two claims, the one with the lower ticket goes
+ * first.
  *
  * @param bornNs the client's estimate of the coordinator's replicated time.
  * @param client a random number of the client.

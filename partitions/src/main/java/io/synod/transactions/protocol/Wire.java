@@ -25,7 +25,7 @@ public final class Wire
     public static final int COMMIT = 0x60;
     /** Command: id. Returns the outcome, and fences a transaction that has not arrived. */
     public static final int RESOLVE = 0x61;
-    /** Command: ticket, footprint. */
+    /** Command: ticket, footprint. Returns the time of the last ticket in the queue. */
     public static final int CLAIM = 0x62;
     /** Command: ticket. */
     public static final int UNCLAIM = 0x63;

@@ -9,10 +9,13 @@ import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.transactions.PartitionedStore;
 
-/** Without faults, a slow client competes with fast ones for two keys. All its transactions must commit soon. */
+/**
+ * Without faults, a slow client competes with fast ones, most of which stay within a partition whose clock differs from
+ * the first one's. All transactions must commit soon.
+ */
 final class ContentionSimulation
 {
-    private static final Accounts ACCOUNTS = new Accounts(2, 1_000);
+    private static final Accounts ACCOUNTS = new Accounts(3, 1_000);
 
     private ContentionSimulation()
     {
@@ -30,8 +33,9 @@ final class ContentionSimulation
 
     private static CompletableFuture<?> transfer(final LogsHost host, final PartitionedStore store)
     {
-        final int from = host.random().nextInt(2);
-        return store.transactAsync(tx -> ACCOUNTS.transfer(tx, from, 1 - from, 1)
+        final int other = host.number() <= 2 ? 0 : 2;
+        final boolean isPaying = host.random().nextBoolean();
+        return store.transactAsync(tx -> ACCOUNTS.transfer(tx, isPaying ? 1 : other, isPaying ? other : 1, 1)
             .thenCompose(moved -> host.after(Duration.ofMillis(host.number() == 1 ? 50 : 0))));
     }
 }

@@ -61,6 +61,8 @@ class TransactionMutantTest
         Mutant.of("A timeout is reported as an abort", OUTCOMES, RUN, "attempt.isReadOnly() ? null : commit", "null"),
         Mutant.of("Claims are ignored", "transactions.md, progress", PARTICIPANT,
             " || claims.hasEarlierConflict(ticket, footprint)", ""),
+        Mutant.of("Tickets follow only the clocks", "transactions.md, progress", "transactions/StoreClient.java",
+            "Math.max(link.timeNs(), lastTicketNs.get() + 1)", "link.timeNs()"),
         Mutant.of("Claims never expire", "transactions.md, progress", "transactions/partition/ClaimTable.java",
             "claim.untilNs <= timeNs", "claim.untilNs < 0"),
         Mutant.of("Keys are written while they are copied", SPLITS, PARTICIPANT, "splitter.isMoving(part) || ", ""),
