@@ -67,6 +67,12 @@ final class CatalogConnection implements CatalogLink
         }
     }
 
+    /** Identifies the catalog that has responded last. It changes when another cluster takes over the addresses. */
+    synchronized long formation()
+    {
+        return log == null ? 0 : log.route().lastFormation();
+    }
+
     private synchronized NamedLog log()
     {
         if (log == null || log.route().hasFailed())

@@ -154,6 +154,7 @@ final class ClusterLogs implements NamedLogs
     {
         private final LogRoute route;
         private final NamedLog log;
+        private final long catalogFormation = connection.formation();
         private final AtomicBoolean isLookingUp = new AtomicBoolean();
 
         Known(final CatalogEntry entry)
@@ -171,7 +172,11 @@ final class ClusterLogs implements NamedLogs
 
         boolean forgetIfBefore(final int id)
         {
-            if (route.id() < id)
+            if (route.id() < id && catalogFormation != connection.formation())
+            {
+                route.onReplaced();
+            }
+            else if (route.id() < id)
             {
                 route.fail(Reason.NO_SUCH_LOG, "the log '" + route.name() + "' was dropped");
             }

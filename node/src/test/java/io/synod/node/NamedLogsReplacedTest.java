@@ -50,12 +50,14 @@ final class NamedLogsReplacedTest
         {
             final OrderedLog used;
             final OrderedLog unused;
-            try (SynodNode first = start(directory.resolve("first"), "a", "b"))
+            final OrderedLog missing;
+            try (SynodNode first = start(directory.resolve("first"), "a", "b", "c"))
             {
                 // Only the connection to log 0 notices a new cluster, so it must have met this one.
                 assertTrue(client.admin().leader(Duration.ofNanos(TestCluster.DEADLINE_NS)).isPresent());
                 used = client.log("a");
                 unused = client.log("b");
+                missing = client.log("c");
                 resultOf(used.append(new byte[1]));
                 assertEquals(2, resultOf(first.log("a").append(new byte[1])));
             }
@@ -64,6 +66,9 @@ final class NamedLogsReplacedTest
                 resultOf(client.append(new byte[1]));
                 assertReplaced(used);
                 assertReplaced(unused);
+                // A lookup can find a log missing before its own connection has met the new cluster.
+                assertTrue(resultOf(client.logs().find("c")).isEmpty());
+                assertReplaced(missing);
 
                 assertEquals(1, resultOf(client.log("a").append(new byte[1])));
                 assertEquals(1, resultOf(client.log("b").append(new byte[1])));

@@ -49,6 +49,7 @@ public final class LogRoute
     /** Of the log, as first reported; 0 before. */
     private final AtomicLong formation = new AtomicLong();
     /** See {@link SharedChannels#replacedBy}. */
+    private volatile long lastFormation;
     private volatile long cluster;
     private volatile boolean outlivesCluster;
 
@@ -131,6 +132,7 @@ public final class LogRoute
 
     void onFormation(final long reportedFormation)
     {
+        lastFormation = reportedFormation;
         formation.compareAndSet(0, reportedFormation);
         if (formation.get() != reportedFormation)
         {
@@ -138,8 +140,14 @@ public final class LogRoute
         }
     }
 
-    /** The new cluster may have given this id to a log with another name. */
-    private void onReplaced()
+    /** Returns the formation that a replica has reported last; 0 before the first report. */
+    public long lastFormation()
+    {
+        return lastFormation;
+    }
+
+    /** Fails this route, because the new cluster may have given this id to a log with another name. */
+    public void onReplaced()
     {
         if (!outlivesCluster && failure == null)
         {
