@@ -131,7 +131,7 @@ final class MemberPagesTest
     void metricsTellWhatHasHappenedByTheRulesOfPrometheus() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null,
-            config -> NodeSetup.of(config.withDurability(Durability.FLUSHED)).withHttp(ANY_PORT)))
+            config -> TestCluster.steady(config.withDurability(Durability.FLUSHED)).withHttp(ANY_PORT)))
         {
             assertTrue(cluster.node(0).awaitLeader(Duration.ofSeconds(30)));
             for (int i = 0; i < COMMANDS; i++)
@@ -146,8 +146,9 @@ final class MemberPagesTest
             final int peer = (leaderId + 1) % 3;
             TestCluster.await("the rounds to a peer are measured",
                 () -> value(leader, "synod_peer_round_seconds_count{peer=\"" + peer + "\"}") >= COMMANDS);
-            assertTrue(value(leader, "synod_link_round_trip_seconds{peer=\"" + peer + "\"}") > 0);
-            assertTrue(value(leader, "synod_link_sent_bytes_total{peer=\"" + peer + "\"}") > COMMANDS);
+            TestCluster.await("the link to a peer is measured", () ->
+                value(leader, "synod_link_round_trip_seconds{peer=\"" + peer + "\"}") > 0 &&
+                value(leader, "synod_link_sent_bytes_total{peer=\"" + peer + "\"}") > COMMANDS);
             assertTrue(value(leader, "synod_link_receive_buffer_limit_bytes{peer=\"" + peer + "\"}") >= 0);
             assertTrue(value(cluster.node(peer), "synod_disk_force_seconds_count") > 0);
             assertEquals(1, value(leader, "synod_hears{peer=\"" + peer + "\"}"));
@@ -197,6 +198,7 @@ final class MemberPagesTest
     void repliesWhileTheReplicasThreadStandsStill() throws Exception
     {
         final CountDownLatch release = new CountDownLatch(1);
+        final CompletableFuture<Void> held = new CompletableFuture<>();
         final ReplicatedStateMachine machine = new ReplicatedStateMachine()
         {
             @Override
@@ -208,13 +210,10 @@ final class MemberPagesTest
             @Override
             public void onCommand(final Command command, final Reply reply)
             {
-                try
+                if (Thread.currentThread().getName().startsWith("synod-replica"))
                 {
-                    release.await();
-                }
-                catch (final InterruptedException ex)
-                {
-                    Thread.currentThread().interrupt();
+                    held.complete(null);
+                    TestCluster.await(release);
                 }
             }
         };
@@ -222,9 +221,16 @@ final class MemberPagesTest
             directory, 1, i -> machine, config -> NodeSetup.of(config).withHttp(ANY_PORT)))
         {
             final SynodNode node = cluster.node(0);
-            final CompletableFuture<?> append = node.append(new byte[1]);
+            CompletableFuture<?> append;
             try
             {
+                // The applier's thread may take a short command first.
+                do
+                {
+                    append = node.append(new byte[1]);
+                    CompletableFuture.anyOf(append, held).get(30, TimeUnit.SECONDS);
+                }
+                while (!held.isDone());
                 TestCluster.await("the thread stands still", () -> value(node, "synod_stalled_seconds") > 1);
                 final HttpResponse<String> ready = get(node, "/readyz");
                 assertEquals(503, ready.statusCode());

@@ -18,6 +18,8 @@ import io.synod.Appender;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.journal.Durability;
+import io.synod.protocol.Ballot;
+import io.synod.role.Timing;
 import io.synod.testkit.LoopbackPorts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,6 +32,7 @@ final class TestCluster implements AutoCloseable
     {
     };
     private static final int SEGMENT_LENGTH = 4 << 20;
+    private static final long STALL_NS = 3_000_000_000L;
 
     private final Path directory;
     private final String members;
@@ -61,6 +64,15 @@ final class TestCluster implements AutoCloseable
         {
             await("all take part", () -> takesPart(node));
         }
+    }
+
+    /** For tests that an unplanned election would fail: the leader survives stalls of its threads and its disk. */
+    static NodeSetup steady(final NodeConfig config)
+    {
+        final Timing usual = config.timing();
+        return NodeSetup.of(config.withTiming(new Timing(
+            usual.heartbeatIntervalNs(), STALL_NS, usual.retransmitIntervalNs(), DEADLINE_NS,
+            usual.handOverTimeoutNs())));
     }
 
     static int[] freePorts(final int count)
@@ -124,11 +136,13 @@ final class TestCluster implements AutoCloseable
         final int[] leader = { -1 };
         await("someone leads", () ->
         {
+            long newest = Ballot.NONE;
             for (final SynodNode node : nodes)
             {
-                leader[0] = node == null ? leader[0] : Math.max(leader[0], node.leaderMemberId());
+                newest = node == null ? newest : Math.max(newest, node.leaderBallot());
             }
-            return leader[0] >= 0 && nodes[leader[0]] != null;
+            leader[0] = newest == Ballot.NONE ? -1 : Ballot.memberId(newest);
+            return leader[0] >= 0 && nodes[leader[0]] != null && nodes[leader[0]].leaderBallot() == newest;
         });
         return leader[0];
     }

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.StoreMachine;
@@ -45,8 +44,10 @@ class MoveLeaderTest
         final String members = FreePorts.members(MEMBERS);
         for (int i = 0; i < MEMBERS; i++)
         {
-            nodes.add(SynodNode.launch(
-                NodeConfig.defaults(i, members, directory.resolve("member" + i)), new StoreMachine()));
+            // With the default timeouts, a stall on a busy machine would elect another leader.
+            nodes.add(SynodNode.builder(i, members, directory.resolve("member" + i)).stateMachine(new StoreMachine())
+                .option("timing.leaderTimeout", "3s").option("timing.handOverTimeout", "3s")
+                .option("timing.diskStallLimit", "30s").start());
             gateways.add(EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nodes.get(i)));
             callers.add(new Caller(gateways.get(i).port()));
         }
