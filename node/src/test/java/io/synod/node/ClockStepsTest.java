@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -121,7 +122,9 @@ final class ClockStepsTest
         start(builder);
         for (final String step : List.of("+1h", "-1h", "+1y", "+0"))
         {
-            Files.writeString(offset, step + "\n");
+            // The library must never read the file while it is empty.
+            Files.move(
+                Files.writeString(directory.resolve("next"), step + "\n"), offset, StandardCopyOption.ATOMIC_MOVE);
             awaitRounds();
         }
     }

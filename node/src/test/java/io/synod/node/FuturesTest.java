@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,28 @@ final class FuturesTest
         }
     }
 
+    /** Appends until the action is attached to a future that is not done yet, so that another thread runs it. */
+    private CompletableFuture<Void> runInCallback(final Runnable action)
+    {
+        final Thread caller = Thread.currentThread();
+        final AtomicBoolean isTooLate = new AtomicBoolean();
+        CompletableFuture<Void> ran;
+        do
+        {
+            ran = append().thenRun(() ->
+            {
+                if (caller.equals(Thread.currentThread()))
+                {
+                    isTooLate.set(true);
+                    return;
+                }
+                action.run();
+            });
+        }
+        while (isTooLate.getAndSet(false));
+        return ran;
+    }
+
     private void awaitRelease()
     {
         try
@@ -115,7 +138,7 @@ final class FuturesTest
     @Test
     void aCallbackThatBlocksHoldsUpNoOtherCommand() throws Exception
     {
-        final CompletableFuture<Void> blocked = append().thenRun(this::awaitRelease);
+        final CompletableFuture<Void> blocked = runInCallback(this::awaitRelease);
         final List<CompletableFuture<Long>> others = new ArrayList<>();
         for (int i = 0; i < 2 * ROOM; i++)
         {
@@ -123,7 +146,7 @@ final class FuturesTest
         }
         for (int i = 0; i < others.size(); i++)
         {
-            assertEquals(i + 2, others.get(i).get());
+            assertEquals(others.get(0).get() + i, others.get(i).get());
         }
         assertFalse(blocked.isDone());
         release.countDown();
@@ -148,7 +171,7 @@ final class FuturesTest
     @Test
     void aCallbackMayThrowAndInterruptItsThread() throws Exception
     {
-        final CompletableFuture<Void> failed = append().thenRun(() ->
+        final CompletableFuture<Void> failed = runInCallback(() ->
         {
             Thread.currentThread().interrupt();
             throw new StackOverflowError("as of a chain that is too long");

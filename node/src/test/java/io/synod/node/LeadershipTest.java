@@ -143,8 +143,9 @@ final class LeadershipTest
         {
             final SynodNode node = cluster.node(0);
             final Told told = new Told();
-            node.onLeaderChange((memberId, ballot) -> node.close());
             node.onLeaderChange(told);
+            told.awaitLeaderOf(node);
+            node.onLeaderChange((memberId, ballot) -> node.close());
             told.awaitEnd();
             assertThrows(IllegalStateException.class, () -> node.awaitLeader(Duration.ofSeconds(0)));
         }
@@ -178,7 +179,7 @@ final class LeadershipTest
             try (SynodNode node = SynodNode.launch(NodeConfig.defaults(0, members, directory)))
             {
                 assertTrue(client.awaitLeader(Duration.ofSeconds(30)));
-                assertEquals(0, node.leaderMemberId());
+                TestCluster.await("the member publishes that it leads", () -> node.leaderMemberId() == 0);
             }
         }
         assertThrows(IllegalStateException.class, () -> client.awaitLeader(Duration.ofSeconds(30)));

@@ -183,6 +183,9 @@ final class NamedLogsTest
             get(client.logs().create(name, DEFAULTS.withMachine("echo").withReplicas(name.startsWith("one") ? 1 : 3)));
             append(client.log(name), name);
         }
+        // A log may start on a majority only. Until it has settled, the planner moves the other logs instead.
+        await("all have their replicas", () -> list().stream().allMatch(
+            log -> log.state() == LogInfo.State.LIVE && log.replicas().size() == log.options().replicas()));
         nodes[3] = builder(3, 4).namedLogs().join().start();
         admit(3);
         assertEquals(MemberChangeResult.DONE, client.admin().change(MemberChange.PROMOTE, 3, PATIENCE));

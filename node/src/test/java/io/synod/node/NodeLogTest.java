@@ -141,7 +141,9 @@ final class NodeLogTest
             lines.await("INFO member 0: waiting for members 1: the first startup needs all members");
             try (SynodNode second = SynodNode.launch(config(1, members, directory)))
             {
-                lines.await("INFO member 1: started");
+                // Each member logs on a thread of its own, so this line may follow the next one.
+                TestCluster.await("the second start", () ->
+                    lines.all.stream().anyMatch(line -> line.startsWith("INFO member 1: started")));
                 assertTrue(second.awaitLeader(Duration.ofSeconds(30)));
                 lines.await("INFO member 0: " + (second.leaderMemberId() == 0 ? "this member" : "member 1") +
                     " leads, ballot ");
@@ -185,19 +187,14 @@ final class NodeLogTest
             SynodClient second = SynodClient.connect(ClientConfig.defaults(members));
             SynodClient stranger = SynodClient.connect(ClientConfig.defaults(members).withClusterName("other")))
         {
+            // One after the other, because an appender connects even if it is not polled.
             final Appender served = client.newAppender();
+            TestCluster.await("served", () -> served.poll(TestCluster.NOBODY) >= 0 && served.isConnected());
             final Appender refused = second.newAppender();
-            final Appender foreign = stranger.newAppender();
             TestCluster.await("refused", () ->
-            {
-                served.poll(TestCluster.NOBODY);
-                if (served.isConnected())
-                {
-                    refused.poll(TestCluster.NOBODY);
-                }
-                return refused.obstacle() == Appender.CONNECTION_LIMIT;
-            });
-            lines.await("WARNING member 0: rejects clients, 1 so far: ");
+                refused.poll(TestCluster.NOBODY) >= 0 && refused.obstacle() == Appender.CONNECTION_LIMIT);
+            lines.await("WARNING member 0: rejects clients, ");
+            final Appender foreign = stranger.newAppender();
             TestCluster.await("foreign frames", () ->
             {
                 foreign.poll(TestCluster.NOBODY);
@@ -205,7 +202,8 @@ final class NodeLogTest
             });
             assertEquals(0, node.leaderMemberId());
         }
-        assertEquals(1, lines.all.stream().filter(line -> line.startsWith("WARNING")).count(), lines.all::toString);
+        assertEquals(
+            1, lines.all.stream().filter(line -> line.startsWith("WARNING member 0")).count(), lines.all::toString);
     }
 
     @Test

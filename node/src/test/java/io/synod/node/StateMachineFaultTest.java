@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -106,7 +107,17 @@ final class StateMachineFaultTest
     void goesOnWithoutTheCommandThatAllMembersSkip() throws Exception
     {
         final AtomicLong[] applied = { new AtomicLong(), new AtomicLong(), new AtomicLong() };
-        try (TestCluster cluster = new TestCluster(directory, 3, i -> machine(applied[i])))
+        final CountDownLatch atPoison = new CountDownLatch(3);
+        try (TestCluster cluster = new TestCluster(directory, 3, i -> (command, reply) ->
+        {
+            if (command.length() == 3)
+            {
+                // If two members ended at once, the third might never learn that the command was decided.
+                atPoison.countDown();
+                TestCluster.await(atPoison);
+            }
+            machine(applied[i]).onCommand(command, reply);
+        }))
         {
             // given: a command that ends all members
             assertEquals(1, cluster.node(0).append(new byte[1]).get());

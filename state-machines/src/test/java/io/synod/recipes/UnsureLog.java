@@ -108,9 +108,11 @@ final class UnsureLog implements OrderedLog
         {
             throw new InterruptedException("the test has interrupted it");
         }
+        // Read first: after a concurrent release, the field holds a future that nobody completes.
+        final CompletableFuture<Void> gate = released;
         if (command[0] == lateKind)
         {
-            final CompletableFuture<byte[]> late = log.submit(command).thenCombine(released, (bytes, nothing) -> bytes);
+            final CompletableFuture<byte[]> late = log.submit(command).thenCombine(gate, (bytes, nothing) -> bytes);
             heldOne.complete(null);
             return late;
         }
@@ -125,11 +127,12 @@ final class UnsureLog implements OrderedLog
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
         throws InterruptedException
     {
+        final CompletableFuture<Void> gate = released;
         if (!isHeldBack.test(query[0]))
         {
             return log.query(query, consistency).thenApply(answer -> count(query, answer));
         }
-        final CompletableFuture<byte[]> answer = released.thenCompose(nothing -> ask(query, consistency));
+        final CompletableFuture<byte[]> answer = gate.thenCompose(nothing -> ask(query, consistency));
         heldOne.complete(null);
         return answer;
     }
