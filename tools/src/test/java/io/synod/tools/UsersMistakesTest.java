@@ -98,8 +98,8 @@ final class UsersMistakesTest
     @Test
     void oneNameThatCannotBeResolvedStopsNobody()
     {
-        final Run run = Processes.synod(
-            "status", "--timeout", "100", "--members", "0=no.such.host.invalid:20110,1=127.0.0.1:20120");
+        final Run run = Processes.synod("status", "--timeout", "100",
+            "--members", "0=no.such.host.invalid:20110," + Processes.addresses(2).get(1));
         assertEquals(3, run.exitCode(), run.err());
     }
 
@@ -171,7 +171,8 @@ final class UsersMistakesTest
     void theFileOfAMemberWillDoForAClient() throws IOException
     {
         final Path file = Files.writeString(directory.resolve("node.properties"),
-            "memberId=0\nmembers=0=127.0.0.1:20110\ndataDirectory=data\ntiming.heartbeatInterval=20ms\n");
+            "memberId=0\nmembers=" + Processes.addresses(1).get(0) +
+            "\ndataDirectory=data\ntiming.heartbeatInterval=20ms\n");
         final Run run = Processes.synod("status", "--timeout", "100", "--config", file.toString());
         assertEquals(3, run.exitCode(), run.err());
     }

@@ -3,13 +3,13 @@ package io.synod.etcd;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+
+import io.synod.testkit.LoopbackPorts;
 
 /** An etcd of this machine with a directory of its own, to be compared with. */
 final class EtcdProcess implements AutoCloseable
@@ -43,12 +43,9 @@ final class EtcdProcess implements AutoCloseable
         return new EtcdProcess(process, port);
     }
 
-    static int freePort() throws IOException
+    static int freePort()
     {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            return socket.getLocalPort();
-        }
+        return LoopbackPorts.find(1)[0];
     }
 
     int port()

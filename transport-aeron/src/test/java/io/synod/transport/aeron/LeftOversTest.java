@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -72,29 +73,26 @@ class LeftOversTest
         }
         final String prefix = own.getFileName().toString().replaceFirst("-\\d+-[0-9a-f]+$", "-");
         final long[] lengths = { 0, 100, CncFileDescriptor.META_DATA_LENGTH + 1, 8 << 20 };
+        // Drivers of other processes delete leftovers too, so each gets its name only when it is complete.
+        final Path next = own.resolveSibling("next-" + own.getFileName());
+        final List<Path> left = new ArrayList<>();
         for (final long pid : new long[]{ 99_999_999, USED_AGAIN, ProcessHandle.current().pid() })
         {
             for (final long length : lengths)
             {
-                final Path left = Files.createDirectory(own.resolveSibling(prefix + pid + "-a" + length));
-                leaveUnfinished(left.resolve("driver"), length);
-                Files.createFile(left.resolve("lock"));
+                leaveUnfinished(next.resolve("driver"), length);
+                Files.createFile(next.resolve("lock"));
+                left.add(Files.move(next, own.resolveSibling(prefix + pid + "-a" + length)));
             }
-            Files.setLastModifiedTime(
-                Files.createDirectory(own.resolveSibling(prefix + pid + "-b")), FileTime.fromMillis(0));
-            Files.createFile(Files.createDirectory(own.resolveSibling(prefix + pid + "-c")).resolve("lock"));
+            Files.setLastModifiedTime(Files.createDirectory(next), FileTime.fromMillis(0));
+            left.add(Files.move(next, own.resolveSibling(prefix + pid + "-b")));
+            Files.createFile(Files.createDirectory(next).resolve("lock"));
+            left.add(Files.move(next, own.resolveSibling(prefix + pid + "-c")));
         }
         atOnce(() -> launch(CONFIG)).close();
 
-        for (final long pid : new long[]{ 99_999_999, USED_AGAIN, ProcessHandle.current().pid() })
-        {
-            for (final long length : lengths)
-            {
-                assertFalse(Files.exists(own.resolveSibling(prefix + pid + "-a" + length)), pid + " " + length);
-            }
-            assertFalse(Files.exists(own.resolveSibling(prefix + pid + "-b")));
-            assertFalse(Files.exists(own.resolveSibling(prefix + pid + "-c")));
-        }
+        // Another process may have locked one of them first.
+        left.forEach(each -> Await.until(each + " is deleted", Thread::onSpinWait, () -> !Files.exists(each)));
     }
 
     /** Release 0.0.1 has no lock, and does not notice if its directory is renamed while it starts. */

@@ -78,20 +78,23 @@ class TransportDriverTest
         {
             own = Path.of(driver.directory()).getParent();
             final String prefix = own.getFileName().toString().replaceFirst("-\\d+-[0-9a-f]+$", "-");
-            final Path dead = Files.createDirectory(own.resolveSibling(prefix + NO_PID + "-aa"));
-            Files.createFile(Files.createDirectory(dead.resolve("driver")).resolve("some.logbuffer"));
-            final Path beating = Files.createDirectory(own.resolveSibling(prefix + NO_PID + "-bb"));
+            // Drivers of other processes delete leftovers too, so each gets its name only when it is complete.
+            final Path next = own.resolveSibling("next-" + own.getFileName());
+            Files.createFile(Files.createDirectories(next.resolve("driver")).resolve("some.logbuffer"));
+            final Path dead = Files.move(next, own.resolveSibling(prefix + NO_PID + "-aa"));
             Files.copy(
                 Path.of(driver.directory()).resolve(CncFileDescriptor.CNC_FILE),
-                Files.createDirectory(beating.resolve("driver")).resolve(CncFileDescriptor.CNC_FILE));
+                Files.createDirectories(next.resolve("driver")).resolve(CncFileDescriptor.CNC_FILE));
+            final Path beating = Files.move(next, own.resolveSibling(prefix + NO_PID + "-bb"));
             launch(CONFIG).close();
 
-            assertFalse(Files.exists(dead));
+            // Another process may have locked it first.
+            Await.until("deleted", Thread::onSpinWait, () -> !Files.exists(dead));
             assertTrue(Files.exists(beating));
             assertTrue(Files.exists(own));
             Files.delete(beating.resolve("driver").resolve(CncFileDescriptor.CNC_FILE));
             launch(CONFIG).close();
-            assertFalse(Files.exists(beating));
+            Await.until("deleted", Thread::onSpinWait, () -> !Files.exists(beating));
         }
     }
 
