@@ -50,6 +50,8 @@ final class FlightEventsTest
         assertTrue(events.stream().anyMatch(event -> "synod.SlowForce".equals(event.getEventType().getName()) &&
             event.getDuration("took").toNanos() == FlightEvents.SLOW_FORCE_NS), events.toString());
         assertEquals(List.of(2L, 1L), Stream.of("synod.Stall", "synod.Snapshot").map(name ->
-            events.stream().filter(event -> name.equals(event.getEventType().getName())).count()).toList());
+            // The member's own threads may report a real stall.
+            events.stream().filter(event -> name.equals(event.getEventType().getName()) &&
+            Thread.currentThread().getName().equals(event.getThread().getJavaName())).count()).toList());
     }
 }

@@ -151,7 +151,8 @@ final class ClosingTest
             for (int i = 11; i <= 20; i++)
             {
                 COMMAND.putLong(0, i);
-                appender.offer(COMMAND, 0, 8);
+                TestCluster.await("offered", () ->
+                    appender.offer(COMMAND, 0, 8) > 0 || appender.poll(TestCluster.NOBODY) < 0);
             }
 
             // when

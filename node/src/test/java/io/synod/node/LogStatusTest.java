@@ -47,6 +47,7 @@ final class LogStatusTest
             directory, 1, null, config -> NodeSetup.of(config).withRetention(retention));
             ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
         {
+            TestCluster.await("the disk is measured", () -> ask(admin).log.freeBytes() > 0);
             final LogStatus whole = ask(admin).log;
             assertEquals(1, whole.firstSequence());
             assertEquals(0, whole.snapshotSlot());

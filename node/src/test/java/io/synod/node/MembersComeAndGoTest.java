@@ -111,7 +111,7 @@ class MembersComeAndGoTest
             {
                 final int fresh = old + 3;
                 start(fresh, members(0, 6), "", true);
-                assertEquals(DONE, operator.change(MemberChange.ADMIT, fresh, TIMEOUT));
+                assertEquals(DONE, changeOnceAsked(operator, MemberChange.ADMIT, fresh));
                 assertEquals(DONE, operator.change(MemberChange.PROMOTE, fresh, TIMEOUT));
                 assertEquals(DONE, operator.change(MemberChange.REMOVE, old, TIMEOUT));
                 awaitEndOf(old);
@@ -207,7 +207,7 @@ class MembersComeAndGoTest
             // One that is to read only stays so.
             assertEquals(DONE, operator.change(MemberChange.DEMOTE, 1, TIMEOUT));
             assertEquals(DONE, operator.change(new MemberOrder(MemberChange.PRIORITY, 1, 8), TIMEOUT));
-            assertEquals(0b101, leaderOf(operator).voters);
+            assertEquals(0b101, operator.leader(TIMEOUT).orElseThrow().voters);
         }
         // A start of all of them begins with the new membership.
         for (int id = 0; id < 3; id++)

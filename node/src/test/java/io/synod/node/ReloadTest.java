@@ -109,7 +109,7 @@ final class ReloadTest
             assertEquals(List.of(), node.reload(options.option("clients.commandsPerSecond", "").setup()));
             for (final CompletableFuture<Long> command : waiting)
             {
-                assertTrue(command.get(2, TimeUnit.SECONDS) > 0);
+                assertTrue(command.get(LONG.toSeconds(), TimeUnit.SECONDS) > 0);
             }
         }
     }
@@ -150,7 +150,9 @@ final class ReloadTest
                 assertEquals(List.of(), node.reload(options.option("logLevel", after).setup()));
             }
             TestCluster.await("the end is logged", () -> !isEndLogged || has(lines, "stopped cleanly"));
-            TestCluster.await("the start is logged", () -> !isStartLogged || has(lines, "started, "));
+            TestCluster.await("the start is logged", () ->
+                !isStartLogged || has(lines, "started, ") && has(lines, "serves the status page"));
+            TestCluster.await("the change is logged", () -> has(lines, "logLevel="));
         }
         finally
         {

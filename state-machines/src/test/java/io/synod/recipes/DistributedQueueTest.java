@@ -82,7 +82,7 @@ class DistributedQueueTest extends TwoPrograms
             all.add(resultOf(element));
         }
         assertEquals(150, all.size());
-        assertTrue(put.stream().allMatch(CompletableFuture::isDone));
+        resultOf(CompletableFuture.allOf(put.toArray(CompletableFuture<?>[]::new)));
         assertTrue(mine.take(Duration.ofMillis(50)).isEmpty());
     }
 

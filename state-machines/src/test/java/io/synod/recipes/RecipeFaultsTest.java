@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.synod.recipes.UnsureLog.Loss;
+import io.synod.store.KeyRange;
 import io.synod.store.Store;
 
 import static io.synod.recipes.TestCluster.bytes;
@@ -140,7 +141,12 @@ class RecipeFaultsTest
             final Optional<ClaimedElement> claimed = queue.claim(Duration.ofMillis(300));
             if (claimed.isEmpty())
             {
-                return done;
+                // On a busy machine, the claim can time out although elements are left.
+                if (resultOf(store.list(KeyRange.prefix("queues/faults//"))).isEmpty())
+                {
+                    return done;
+                }
+                continue;
             }
             try (ClaimedElement element = claimed.get())
             {

@@ -209,10 +209,10 @@ final class BackupCommandsTest
         assertEquals(-1, lengthOf(file() + ".new"));
 
         members.get(2).destroyForcibly();
-        assertHolds(Processes.synod("backup", "--members", addresses, "--replace", "--timeout", "2", file()), 0,
-            "commands 1 to 3,000");
-        assertHolds(Processes.synod("backup", "--members", addresses, "--replace", "--timeout", "1", file()), 0,
-            "there is no leader: recently acknowledged commands may be missing");
+        Processes.awaitOutput(0, "commands 1 to 3,000",
+            "backup", "--members", addresses, "--replace", "--timeout", "2", file());
+        Processes.awaitOutput(0, "there is no leader: recently acknowledged commands may be missing",
+            "backup", "--members", addresses, "--replace", "--timeout", "1", file());
     }
 
     private static long lengthOf(final String name)

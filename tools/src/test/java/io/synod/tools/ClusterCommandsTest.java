@@ -130,17 +130,15 @@ final class ClusterCommandsTest
 
     private void looksAtHealthyMembers()
     {
-        final Run status = Processes.synod("status", "--members", all(), "--timeout", "20000");
-        assertEquals(0, status.exitCode(), status.out());
-        assertEquals(2, status.out().lines().filter(line -> line.contains(" follower ")).count(), status.out());
-        assertEquals(6, status.out().lines().filter(line -> line.matches(". -> . .* ms .*")).count(), status.out());
-        assertEquals(1, status.out().lines().filter(line -> line.contains(" leader ")).count(), status.out());
+        final Run status = Processes.awaitResult(run -> run.exitCode() == 0 &&
+            count(run, ".* leader .*") == 1 && count(run, ".* follower .*") == 2 &&
+            count(run, ". -> . .* ms .*") == 6 && count(run, ".*  1 to 501 .*") == 3,
+            "status", "--members", all(), "--timeout", "20000");
         assertHolds(status.out(), " leads, ballot ");
         assertHolds(status.out(), "last backup: none recorded");
-        assertEquals(3, status.out().lines().filter(line -> line.contains("  1 to 501 ")).count(), status.out());
-        final Run json = Processes.synod("status", "--members", all(), "--timeout", "20000", "--json");
+        final Run json = Processes.awaitOutput(0, "\"reach\":\"ANSWERED\",\"role\":\"leader\"",
+            "status", "--members", all(), "--timeout", "20000", "--json");
         assertHolds(json.out(), "\"firstSequence\":1,\"snapshotSlot\":0,");
-        assertHolds(json.out(), "\"reach\":\"ANSWERED\",\"role\":\"leader\"");
         final Run names = Processes.synod("subscriptions", "--members", all());
         assertEquals(0, names.exitCode(), names.err());
         assertHolds(names.out(), "there are no named subscriptions");
@@ -158,10 +156,11 @@ final class ClusterCommandsTest
             return doctor.exitCode() == 0 && doctor.out().startsWith("healthy: all 3 members answer") &&
                 doctor.out().contains("round trip");
         });
-        final Run top = Processes.synod("top", "--members", all(), "--interval", "100", "--count", "1");
+        final Run top = Processes.awaitResult(
+            run -> run.out().matches("(?s).* member [0-2] is the leader.*\\b501 +0 .*"),
+            "top", "--members", all(), "--interval", "100", "--count", "1");
         assertEquals(0, top.exitCode(), top.err());
         assertHolds(top.out(), "\nlast backup: none");
-        assertTrue(top.out().matches("(?s).* member [0-2] is the leader.*\\b501 +0 .*"), top.out());
         assertTrue(top.out().lines().allMatch(line -> line.length() <= 80), top.out());
     }
 
@@ -267,12 +266,10 @@ final class ClusterCommandsTest
     {
         members.get(2).destroyForcibly();
         processes.awaitExit(members.get(2), logOf(2));
-        final Run doctor = Processes.synod("doctor", "--members", all(), "--timeout", "500", "--pause", "100");
-        assertEquals(1, doctor.exitCode(), doctor.out());
-        assertHolds(doctor.out(), "member 2 at " + addresses.get(2).substring(2) + " does not answer");
-        final Run status = Processes.synod("status", "--members", all(), "--timeout", "500");
-        assertEquals(1, status.exitCode(), status.out());
-        assertHolds(status.out(), "unreachable: no response from this address");
+        Processes.awaitOutput(1, "member 2 at " + addresses.get(2).substring(2) + " does not answer",
+            "doctor", "--members", all(), "--timeout", "500", "--pause", "100");
+        Processes.awaitOutput(1, "unreachable: no response from this address",
+            "status", "--members", all(), "--timeout", "500");
         assertEquals(1, Processes.synod("status", "--dir", dirOf(2)).exitCode());
 
         members.get(0).destroy();
@@ -294,6 +291,11 @@ final class ClusterCommandsTest
             "append", "--members", all(), "--timeout", "1", "--file", directory.resolve("lines").toString());
         assertEquals(3, append.exitCode());
         assertHolds(append.err(), "gave up after 1 s, nothing was appended: no process is listening at ");
+    }
+
+    private static long count(final Run run, final String line)
+    {
+        return run.out().lines().filter(each -> each.matches(line)).count();
     }
 
     private static void assertHolds(final String text, final String part)

@@ -92,7 +92,8 @@ final class KeysCommandTest
         try (SynodNode node = SynodNode.launch(open.withTransport(open.transport().withKeys(cluster.toString()))))
         {
             node.append(new byte[1]).get(1, TimeUnit.MINUTES);
-            final Run status = Processes.synod("status", "--members", members, "--keys", billing.toString());
+            final Run status = Processes.synod(
+                "status", "--members", members, "--keys", billing.toString(), "--timeout", "30s");
             assertEquals(0, status.exitCode(), status.toString());
             assertRefusal("'billing append,read' has no right to administer", Processes.synod(
                 "member", "remove", "0", "--members", members, "--keys", billing.toString()));

@@ -87,7 +87,8 @@ final class MemberCommandsTest
     @Test
     void memberThatLostItsDiskIsReplaced() throws InterruptedException
     {
-        assertSays(member("list"), 0, "members 0, 1, 2 vote, so the cluster survives the failure of 1");
+        Processes.awaitOutput(0, "members 0, 1, 2 vote, so the cluster survives the failure of 1",
+            "member", "list", "--members", all());
         members[1].destroyForcibly();
         processes.awaitExit(members[1], "first1");
         final Run refused = member("replace", "1");
@@ -99,18 +100,18 @@ final class MemberCommandsTest
 
         final Process second = startNode(1, "second", "--join");
         Processes.await("it asks", () -> processes.log("second1").contains("needs to be admitted"));
-        final Run doctor = Processes.synod("doctor", "--members", all(), "--timeout", "500", "--pause", "100");
-        assertSays(doctor, 1, "run 'synod member replace 1 --members ...'");
+        Processes.awaitOutput(1, "run 'synod member replace 1 --members ...'",
+            "doctor", "--members", all(), "--timeout", "500", "--pause", "100");
         assertSays(member("replace", "1"), 0, "members 0, 1, 2 vote");
         assertSays(member("demote", "1"), 0, "members 0, 2 vote, so the cluster survives the failure of none");
-        assertSays(Processes.synod("status", "--members", all(), "--timeout", "20000"), 0, " learner ");
-        assertSays(member("list"), 0, "learner");
+        Processes.awaitOutput(0, " learner ", "status", "--members", all(), "--timeout", "20000");
+        Processes.awaitOutput(0, "learner", "member", "list", "--members", all());
         assertSays(member("promote", "1"), 0, "members 0, 1, 2 vote");
         assertSays(member("priority", "1", "3"), 0, "member 1 has priority 3");
         assertSays(member("priority", "1", "3"), 0, "member 1 has priority 3");
         assertSays(member("priority", "1", "9"), 2, "priority=9 must be in [0, 8]");
         assertSays(member("remove", "1"), 0, "members 0, 2 vote");
         assertEquals(Exit.REMOVED, processes.awaitExit(second, "second1"), processes.log("second1"));
-        assertSays(Processes.synod("status", "--members", all()), 0, "release " + Release.NAME);
+        Processes.awaitOutput(0, "release " + Release.NAME, "status", "--members", all());
     }
 }

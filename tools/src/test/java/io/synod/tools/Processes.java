@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -128,6 +129,28 @@ final class Processes implements AutoCloseable
     {
         assertTrue(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS), () -> "it does not end: " + log(logName));
         return process.exitValue();
+    }
+
+    /**
+     * Repeats a command that only looks at a cluster until its result is as expected. Such a command gives up on a
+     * member after a second or less, and it may meet an election.
+     */
+    static Run awaitResult(final Predicate<Run> isExpected, final String... args)
+    {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
+        Run run = synod(args);
+        while (!isExpected.test(run))
+        {
+            assertTrue(System.nanoTime() - deadlineNs < 0, List.of(args) + ": " + run);
+            run = synod(args);
+        }
+        return run;
+    }
+
+    /** As {@link #awaitResult}, for an exit code and a part of the output. */
+    static Run awaitOutput(final int exitCode, final String part, final String... args)
+    {
+        return awaitResult(run -> run.exitCode() == exitCode && (run.out() + run.err()).contains(part), args);
     }
 
     static void await(final String what, final BooleanSupplier condition)

@@ -159,7 +159,7 @@ class GatewayApartTest
         {
             assertTrue(assertThrows(ExecutionException.class, () -> apart.status().get()).getCause()
                 instanceof IllegalStateException);
-            assertTrue(ServerProcess.ask(apart.port(), "srvr").contains("not currently serving"));
+            assertTrue(ServerProcess.askPatiently(apart.port(), "srvr").contains("not currently serving"));
             assertEquals(1, node.append(new byte[1]).get(), "nothing was written");
         }
     }

@@ -181,8 +181,8 @@ class ZooKeeperLauncherTest
         {
             assertEquals(120_000, client.timeoutMs);
         }
-        assertEquals("imok", ServerProcess.ask(port, "ruok"));
-        final String refusal = ServerProcess.ask(port, "envi");
+        assertEquals("imok", ServerProcess.askPatiently(port, "ruok"));
+        final String refusal = ServerProcess.askPatiently(port, "envi");
         assertTrue(refusal.contains("whitelist"), refusal);
         assertStopsCleanly();
     }

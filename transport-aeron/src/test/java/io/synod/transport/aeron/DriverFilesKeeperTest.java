@@ -54,6 +54,7 @@ class DriverFilesKeeperTest
             IoUtil.delete(new File(old.driver.directory()).getParentFile(), true);
             Await.until("recreated", dutyCycle,
                 () -> Files.exists(cncFile(member.driver)) && Files.exists(cncFile(old.driver)));
+            Await.until("reported", dutyCycle, () -> !member.errors.isEmpty());
             assertTrue(member.errors.get(0).getMessage().contains("were removed and have been recreated. systemd " +
                 "removes"));
 
