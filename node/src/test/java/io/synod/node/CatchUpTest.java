@@ -30,6 +30,9 @@ final class CatchUpTest
     /** Commands a second when it comes back; 0 for as many as the cluster takes: then it takes its share of that. */
     private static final int PACE = Integer.getInteger("synod.pace", 20_000);
     private static final double MIN_RATIO = IS_LONG && PACE > 0 ? 0.9 : 0.4;
+    /** Counters are published this often, so the measured time may be too long by as much. */
+    private static final long LAG_NS = 100_000_000L;
+    private static final long LONGEST_STEP_NS = 20_000_000L;
 
     @TempDir
     private Path directory;
@@ -67,13 +70,16 @@ final class CatchUpTest
             // then
             final long ackedAtVote = load.acked();
             final long decided = cluster.counter(leader, "decidedSequence");
-            final long filledNs = awaitFilled(cluster, away, decided) - seatedNs;
-            final double rateDuring = (load.acked() - ackedAtVote) * 1e9 / Math.max(1, filledNs - votesNs);
+            final long runningNs = awaitFilled(cluster, away, decided);
+            final long filledNs = System.nanoTime() - seatedNs;
+            final long ackedDuring = load.acked() - ackedAtVote;
+            final double rateDuring = ackedDuring * 1e9 / Math.max(1, filledNs - votesNs);
             final double rateAfter = load.rate(TURN_NS);
             System.out.printf("away for %d commands: votes after %.1f ms, %d slots behind then; filled after " +
                 "%.1f s; %.0f commands/s before, %.0f while it filled, %.0f after%n", missing, votesNs / 1e6, behind,
                 filledNs / 1e9, rateBefore, rateDuring, rateAfter);
-            assertTrue(rateDuring > MIN_RATIO * Math.min(rateBefore, rateAfter), () -> "ratio too small");
+            assertTrue(ackedDuring > MIN_RATIO * Math.min(rateBefore, rateAfter) * (runningNs - LAG_NS) / 1e9,
+                "ratio too small");
             load.settle();
             Orders.check(cluster, load);
         }
@@ -87,10 +93,18 @@ final class CatchUpTest
         return System.nanoTime();
     }
 
+    /** Returns how long that took, without the pauses of this process, in which the load offers nothing. */
     private static long awaitFilled(final ProcessCluster cluster, final int away, final long decided)
     {
+        final long[] runningNs = { 0 };
+        final long[] lookedNs = { System.nanoTime() };
         ProcessCluster.await(() -> "its hole is filled to " + decided, DEADLINE_NS, () ->
-            cluster.counter(away, "decidedSequence") >= decided);
-        return System.nanoTime();
+        {
+            final long nowNs = System.nanoTime();
+            runningNs[0] += Math.min(nowNs - lookedNs[0], LONGEST_STEP_NS);
+            lookedNs[0] = nowNs;
+            return cluster.counter(away, "decidedSequence") >= decided;
+        });
+        return runningNs[0];
     }
 }

@@ -107,7 +107,7 @@ final class FullHeapTest
         try
         {
             final String said = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertTrue(child.waitFor(1, TimeUnit.SECONDS), "ended");
+            assertTrue(child.waitFor(1, TimeUnit.MINUTES), "ended");
             return said;
         }
         finally

@@ -5,11 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -136,7 +138,7 @@ final class KeysTest
         final Path ofCluster = directory.resolve("cluster.keys");
         final MemberAddress address = MemberAddresses.parse(members).address(0);
         final long[] read = new long[1];
-        final long[] longestNs = new long[1];
+        final int[] mostPolls = new int[1];
         try (SynodNode node = SynodNode.launch(config.withDurability(Durability.WRITTEN));
             SynodClient billing = client("billing", "append,read");
             Subscription log = billing.subscribe(1, (sequence, timeNs, session, buffer, offset, length) ->
@@ -144,15 +146,19 @@ final class KeysTest
         {
             final Callable<Long> appendAndRead = () ->
             {
-                final long startNs = System.nanoTime();
                 final long sequence = read[0] + 1;
-                assertEquals(sequence, billing.append(new byte[1]).get());
-                TestCluster.await("read", () -> log.poll(1) >= 0 && read[0] == sequence);
-                longestNs[0] = Math.max(longestNs[0], System.nanoTime() - startNs);
+                final CompletableFuture<Long> appended = billing.append(new byte[1]);
+                // Polls measure the wait, so that a pause of the whole process counts as only one.
+                for (int polls = 1; read[0] < sequence || !appended.isDone(); polls++)
+                {
+                    log.poll(1, Duration.ofMillis(10));
+                    mostPolls[0] = Math.max(mostPolls[0], polls);
+                }
+                assertEquals(sequence, appended.get());
                 return sequence;
             };
             appendAndRead.call();
-            longestNs[0] = 0;
+            mostPolls[0] = 0;
 
             final Keys both = KeyFile.renew(ofCluster);
             final Keys newest = KeyFile.retire(
@@ -166,7 +172,7 @@ final class KeysTest
             KeyFile.retire(ofCluster);
             repeatUntil(appendAndRead, () -> !isAnswered(address, cluster));
             appendAndRead.call();
-            assertTrue(longestNs[0] < 2_000_000_000L, longestNs[0] + " ns");
+            assertTrue(mostPolls[0] < 200, mostPolls[0] + " polls of 10 ms");
             assertNull(node.fault());
         }
     }

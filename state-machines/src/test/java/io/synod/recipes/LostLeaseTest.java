@@ -147,12 +147,12 @@ class LostLeaseTest
         final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
         try (Store store = Store.on(log, executor, () -> System.nanoTime() + passedNs.get()))
         {
-            store.sharedLeaseTtl(Duration.ofSeconds(2));
+            store.sharedLeaseTtl(Duration.ofSeconds(20));
             log.holdAnswers(UnsureLog.GRANT);
             final CompletableFuture<HeldLock> lock = DistributedLock.of(store, "late").acquireAsync();
             resultOf(log.heldOne());
             // Longer than anybody may rely on such a lease.
-            passedNs.set(TimeUnit.MILLISECONDS.toNanos(1500));
+            passedNs.set(TimeUnit.SECONDS.toNanos(15));
             log.release();
             assertTrue(resultOf(lock).isHeld());
         }

@@ -24,7 +24,7 @@ final class PumpTest
     @Test
     void aWindowIsFilledAndNoMore()
     {
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 10, 0, 0, 1), System.nanoTime());
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 10, 0, 0, 100), System.nanoTime());
 
         pump.turn(System.nanoTime());
         pump.turn(System.nanoTime());
@@ -50,7 +50,7 @@ final class PumpTest
         // Due at 0, 100 .. 500 ms, and all told now, half a second after the start.
         assertEquals(6, pump.acksThatCount());
         assertTrue(pump.latencies().getMaxValue() >= SECOND_NS / 2);
-        assertTrue(pump.latencies().getMinValue() < SECOND_NS / 4);
+        assertTrue(pump.latencies().getMinValue() < System.nanoTime() - startNs - SECOND_NS / 4);
     }
 
     @Test
@@ -121,7 +121,7 @@ final class PumpTest
     @Test
     void theClientMaySleepWhenTheWindowIsFull()
     {
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 100, 0, 0, 1), System.nanoTime());
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 100, 0, 0, 100), System.nanoTime());
 
         pump.turn(System.nanoTime());
         pump.turn(System.nanoTime());
@@ -181,7 +181,7 @@ final class PumpTest
     @Test
     void anAckThatComesTwiceIsAFault()
     {
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 2, 0, 0, 1), System.nanoTime());
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 2, 0, 0, 100), System.nanoTime());
         client.ackable = 1;
         pump.turn(System.nanoTime());
 

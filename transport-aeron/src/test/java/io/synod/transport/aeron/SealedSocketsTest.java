@@ -66,12 +66,15 @@ final class SealedSocketsTest
         return inbox.frames.stream().map(frame -> new String(frame, StandardCharsets.US_ASCII)).toList();
     }
 
+    /** A pause of this thread counts as 10 ms at most, so that the drivers get their turns on a busy machine too. */
     private static void runFor(final long ms, final Runnable dutyCycle)
     {
-        final long endNs = System.nanoTime() + ms * 1_000_000;
-        while (System.nanoTime() - endNs < 0)
+        long leftNs = ms * 1_000_000;
+        while (leftNs > 0)
         {
+            final long startNs = System.nanoTime();
             dutyCycle.run();
+            leftNs -= Math.min(System.nanoTime() - startNs, 10_000_000);
         }
     }
 
