@@ -83,6 +83,10 @@
             <choice name="lacksRoom" sinceVersion="2" description="Its journal has no room for commands">2</choice>
         </set>
 
+        <set name="GapFlags" encodingType="uint32">
+            <choice name="report" description="Responds only to entries that are staged: no sign of a loss">0</choice>
+        </set>
+
         <set name="HandOverFlags" encodingType="uint32">
             <choice name="automatic" description="The leader chose its successor, not an operator">0</choice>
         </set>
@@ -152,6 +156,7 @@
     <sbe:message name="Gap" id="6" description="Answers an accept that does not continue its stream">
         <field name="ballot" id="1" type="Ballot" description="Of the stream: its member is the receiver"/>
         <field name="expectedSlot" id="2" type="Slot" description="Would continue it; none if nothing of it is here"/>
+        <field name="flags" id="3" type="GapFlags" sinceVersion="3" description="What it responds to"/>
     </sbe:message>
 
     <sbe:message name="Nack" id="7" description="Refuses a prepare or accept below the promise">

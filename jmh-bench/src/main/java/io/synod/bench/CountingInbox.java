@@ -59,7 +59,7 @@ final class CountingInbox implements Inbox
     }
 
     @Override
-    public void onGap(final int from, final long ballot, final long expectedSlot)
+    public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
         taken++;
     }

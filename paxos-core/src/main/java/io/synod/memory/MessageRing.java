@@ -23,6 +23,7 @@ final class MessageRing
         RE_ACCEPT,
         ACCEPTED,
         GAP,
+        REPORT,
         NACK,
         HEARTBEAT,
         FETCH,
@@ -93,7 +94,8 @@ final class MessageRing
             case ACCEPT -> inbox.onAccept(m.from, m.a, m.b, m.c, m.d, m.entry);
             case RE_ACCEPT -> inbox.onReAccept(m.from, m.a, m.b, m.c, m.d, m.entry);
             case ACCEPTED -> inbox.onAccepted(m.from, m.a, m.b);
-            case GAP -> inbox.onGap(m.from, m.a, m.b);
+            case GAP -> inbox.onGap(m.from, m.a, m.b, false);
+            case REPORT -> inbox.onGap(m.from, m.a, m.b, true);
             case NACK -> inbox.onNack(m.from, m.a, m.b);
             case HEARTBEAT -> inbox.onHeartbeat(m.from, m.heartbeat);
             case FETCH -> inbox.onFetch(m.from, m.a, m.b);
@@ -172,9 +174,9 @@ final class MessageRing
         }
 
         @Override
-        public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+        public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
         {
-            return post(Type.GAP, to, ballot, expectedSlot);
+            return post(isReport ? Type.REPORT : Type.GAP, to, ballot, expectedSlot);
         }
 
         @Override

@@ -22,7 +22,7 @@ public interface Inbox
 
     void onAccepted(int from, long ballot, long acceptedThrough);
 
-    void onGap(int from, long ballot, long expectedSlot);
+    void onGap(int from, long ballot, long expectedSlot, boolean isReport);
 
     void onNack(int from, long ballot, long promisedBallot);
 

@@ -38,9 +38,10 @@ public interface Outbox
 
     /**
      * Tells a leader which slot this member needs next: after an accept that does not continue the stream, or while
-     * recovered slots are staged. {@code Slot.NONE} says that this member has nothing of the stream.
+     * recovered slots are staged. {@code Slot.NONE} says that this member has nothing of the stream. A report
+     * responds only to entries that are staged, so it is no sign of a loss.
      */
-    boolean sendGap(int to, long ballot, long expectedSlot);
+    boolean sendGap(int to, long ballot, long expectedSlot, boolean isReport);
 
     /** Refuses a message whose ballot is below the promise. */
     boolean sendNack(int to, long ballot, long promisedBallot);

@@ -101,6 +101,12 @@ final class Candidate extends ReplicaPart
         campaign.onPromise(from, part, step.nowNs());
     }
 
+    /** A former leader's response to a fetch may be queued behind more of its accepts. */
+    void onAnyAccept(final int from)
+    {
+        fetchTimer.onAccept(from, step.nowNs());
+    }
+
     /** A peer sends the entry of a slot: its body may be the one that the next recovered value lacks here. */
     void onFill(final int from, final Entry entry)
     {

@@ -20,6 +20,8 @@ final class Follower extends ReplicaPart
 
     /** The ballot whose leader is to be told which slot this member expects; {@code NONE} if nothing is to be told. */
     private long gapBallot = Ballot.NONE;
+    /** Whether an entry has failed to fit since the last gap was sent. If not, the next gap is only a report. */
+    private boolean hasMissed;
 
     Follower(final ReplicaPart replica)
     {
@@ -62,6 +64,12 @@ final class Follower extends ReplicaPart
         }
     }
 
+    /** A peer's response to a fetch may be queued behind more of its accepts, also if their ballot is outdated. */
+    void onAnyAccept(final int from)
+    {
+        catchUp.onAccept(from, step.nowNs());
+    }
+
     /** Phase 2b. */
     void onAccept(final long streamFrom, final long fence, final long leaderDecided, final Entry entry)
     {
@@ -70,7 +78,6 @@ final class Follower extends ReplicaPart
         {
             return;
         }
-        catchUp.onAccept(Ballot.memberId(ballot), step.nowNs());
         switch (acceptor.fit(ballot, entry.slot(), streamFrom))
         {
             case DUPLICATE -> onDuplicate(ballot);
@@ -187,11 +194,12 @@ final class Follower extends ReplicaPart
     int sendGap()
     {
         if (gapBallot == Ballot.NONE ||
-            !outbox.sendGap(Ballot.memberId(gapBallot), gapBallot, acceptor.expectedSlot(gapBallot)))
+            !outbox.sendGap(Ballot.memberId(gapBallot), gapBallot, acceptor.expectedSlot(gapBallot), !hasMissed))
         {
             return 0;
         }
         gapBallot = Ballot.NONE;
+        hasMissed = false;
         return 1;
     }
 
@@ -229,6 +237,7 @@ final class Follower extends ReplicaPart
     private void onGap(final long ballot)
     {
         step.ignore(Ignored.GAP);
+        hasMissed = true;
         gapBallot = ballot;
     }
 

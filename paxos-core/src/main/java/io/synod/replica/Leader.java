@@ -274,11 +274,16 @@ final class Leader extends ReplicaPart
         }
     }
 
-    void onGap(final int from, final long expectedSlot)
+    void onGap(final int from, final long expectedSlot, final boolean isReport)
     {
         if (streams.isOpen(from))
         {
             final PeerCursor stream = streams.to(from);
+            if (isReport)
+            {
+                stream.onReport(expectedSlot, pipeline, step.nowNs());
+                return;
+            }
             stream.onGap(expectedSlot, pipeline, step.nowNs());
             // The peer may lack a recovered value that its promise reported: from now on it gets the body.
             campaign.holdsNot(from, stream.nextSlot());

@@ -74,6 +74,8 @@ final class PeerInputs extends ReplicaPart implements Inbox
         final Entry entry)
     {
         leader.beginInput();
+        follower.onAnyAccept(from);
+        candidate.onAnyAccept(from);
         if (!ignoresProposer(from, ballot) && !follower.nacks(from, ballot))
         {
             memberRole.onHigherBallot(ballot);
@@ -112,12 +114,12 @@ final class PeerInputs extends ReplicaPart implements Inbox
     }
 
     @Override
-    public void onGap(final int from, final long ballot, final long expectedSlot)
+    public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
         leader.beginInput();
         if (!ignoresStranger(from) && leadsAt(ballot))
         {
-            leader.onGap(from, expectedSlot);
+            leader.onGap(from, expectedSlot, isReport);
         }
         step.end();
     }

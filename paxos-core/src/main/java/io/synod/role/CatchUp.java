@@ -96,7 +96,7 @@ public final class CatchUp
         timer.onStored(from, nowNs);
     }
 
-    /** An accept has come from the leader. */
+    /** An accept has come from a leader, or from a former one. */
     public void onAccept(final int from, final long nowNs)
     {
         timer.onAccept(from, nowNs);

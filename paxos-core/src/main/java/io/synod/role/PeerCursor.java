@@ -56,6 +56,8 @@ public final class PeerCursor
     private boolean isInDoubt;
     /** The link was down at a silence: the peer's next progress may be a restart's report of what it had before. */
     private boolean wasDown;
+    /** The peer marks its reports of staged slots, so its response to a probe of such a slot shows no loss. */
+    private boolean isReporting;
     /** The longest entry sent since the peer last had them all; 0 if all were short. */
     private int sendingLength;
 
@@ -78,6 +80,7 @@ public final class PeerCursor
         sentNs = nowNs;
         rewoundNs = Long.MIN_VALUE / 2;
         isProbing = false;
+        isReporting = false;
         sendingLength = 0;
         startStream(firstUndecided, nowNs);
     }
@@ -91,8 +94,21 @@ public final class PeerCursor
     }
 
     /**
-     * The peer says which slot it needs next: because later ones came, or because it stores recovered slots and must
-     * not acknowledge them yet. {@link Slot#NONE} means that it has nothing of this stream.
+     * The peer has staged the recovered slots before this one, and must not acknowledge them yet. It repeats that for
+     * each probe and duplicate, so a report without progress is no reason to send anything again.
+     */
+    public void onReport(final long slot, final Pipeline pipeline, final long nowNs)
+    {
+        isReporting = true;
+        if (slot > expectedSlot)
+        {
+            onGap(slot, pipeline, nowNs);
+        }
+    }
+
+    /**
+     * The peer says which slot it needs next, because later ones came. Older releases also send their reports in this
+     * way. {@link Slot#NONE} means that the peer has nothing of this stream.
      */
     public void onGap(final long slot, final Pipeline pipeline, final long nowNs)
     {
@@ -245,12 +261,23 @@ public final class PeerCursor
         isProbing = true;
         isInDoubt = true;
         wasDown |= times.isDown(peer, nowNs);
-        if (outbox.sendReAccept(
-            peer, pipeline.ballot(), chainFrom, pipeline.fence(), pipeline.decidedThrough(), scratch))
+        if (probe(pipeline))
         {
             probes = times.isDown(peer, nowNs) ? 0 : Math.min(probes + 1, LinkTimes.MAX_BACKOFF);
             isProbeOpen = true;
+            final long unreported = Math.min(expectedSlot, nextSlot - 1);
+            if (isReporting && unreported > firstUnvouched() && journal.read(unreported, scratch))
+            {
+                probe(pipeline);
+            }
         }
+    }
+
+    /** Asks whether the peer has the entry that was read last. */
+    private boolean probe(final Pipeline pipeline)
+    {
+        return outbox.sendReAccept(
+            peer, pipeline.ballot(), chainFrom, pipeline.fence(), pipeline.decidedThrough(), scratch);
     }
 
     private boolean isMuchInFlight()

@@ -233,7 +233,7 @@ final class ReplicaFollowerTest
     void ignoresAnswersToWhatItDoesNotLead()
     {
         replica.inbox().onAccepted(0, Ballot.pack(1, 1), 5);
-        replica.inbox().onGap(0, Ballot.pack(1, 1), 5);
+        replica.inbox().onGap(0, Ballot.pack(1, 1), 5, false);
         replica.inbox().onNack(0, Ballot.pack(1, 1), B2);
         assertEquals(3, replica.ignored(Ignored.OTHER_BALLOT));
         replica.inbox().onHandOver(0, B1, false);

@@ -333,6 +333,45 @@ final class PeerCursorTest
     }
 
     @Test
+    void repeatedReportsOfStagedSlotsAreNoLoss()
+    {
+        sendLongAndHearReport();
+
+        send(LATE);
+        outbox.take();
+        for (int i = 0; i < 4; i++)
+        {
+            cursor.onReport(3, pipeline, LATE);
+        }
+
+        assertEquals(0, send(LATE));
+    }
+
+    @Test
+    void aPeerThatStagesIsAlsoProbedForTheFirstSlotThatItHasNotReported()
+    {
+        sendLongAndHearReport();
+
+        send(LATE);
+        assertEquals(slots(1, 3), slotsOf(outbox.take()));
+        cursor.onGap(3, pipeline, LATE);
+
+        assertEquals(1, send(LATE));
+        assertEquals(List.of("accept -> 1 3.0 slot 3 chain from 1 fence 0 decided 0"), outbox.take());
+    }
+
+    private void sendLongAndHearReport()
+    {
+        for (int i = 0; i < 5; i++)
+        {
+            proposeLong();
+        }
+        send(0);
+        cursor.onReport(3, pipeline, 0);
+        outbox.take();
+    }
+
+    @Test
     void aRecoveredSlotGoesWithoutBodyToWhoeverHoldsIt()
     {
         // given: recovered slots 1 and 2; peer 1 has reported the first of them

@@ -246,9 +246,9 @@ public final class DirectCluster
         }
 
         @Override
-        public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+        public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
         {
-            return post(to, inbox -> inbox.onGap(from, ballot, expectedSlot));
+            return post(to, inbox -> inbox.onGap(from, ballot, expectedSlot, isReport));
         }
 
         @Override

@@ -97,7 +97,7 @@ public final class RecordingOutbox implements Outbox
     }
 
     @Override
-    public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+    public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         return add("gap -> %d %s expected %d", to, Ballot.toString(ballot), expectedSlot);
     }

@@ -74,10 +74,10 @@ record SpyOutbox(
     }
 
     @Override
-    public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+    public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         crashPoint.onCall();
-        return outbox.sendGap(to, ballot, expectedSlot);
+        return outbox.sendGap(to, ballot, expectedSlot, isReport && network.isMeasured());
     }
 
     @Override

@@ -35,7 +35,7 @@ final class WideAreaTest
     {
         final LongStream seeds = LongStream.of(
             1934, 2015, 1_798_287_697_247_284L, 1_798_288_660_595_069L, 1_798_293_151_730_268L,
-            1_798_299_541_329_285L, 1_798_302_150_044_560L);
+            1_798_299_541_329_285L, 1_798_302_150_044_560L, 1_798_302_565_981_100L, 1_798_302_565_981_252L);
 
         assertEquals(List.of(), failures(seeds, WideAreaRun::run));
     }

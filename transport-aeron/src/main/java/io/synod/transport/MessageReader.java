@@ -28,6 +28,7 @@ import io.synod.protocol.MembershipDescriptor;
 final class MessageReader
 {
     private static final int KNOWN_LINK_FLAGS = 0b111;
+    private static final int KNOWN_GAP_FLAGS = 0b1;
     private static final int KNOWN_HAND_OVER_FLAGS = 0b1;
     private static final int KNOWN_STANDING_FLAGS = 0b1;
 
@@ -197,7 +198,12 @@ final class MessageReader
         {
             return FrameError.SLOT;
         }
-        inbox.onGap(from, ballot, expectedSlot);
+        final boolean hasFlags = layout.version() >= GapDecoder.flagsSinceVersion();
+        if (hasFlags && !layout.isNewer() && (gap.flags().getRaw() & ~KNOWN_GAP_FLAGS) != 0)
+        {
+            return FrameError.FLAGS;
+        }
+        inbox.onGap(from, ballot, expectedSlot, hasFlags && gap.flags().report());
         return FrameError.NONE;
     }
 

@@ -133,11 +133,13 @@ public final class PeerEncoder implements Outbox
     }
 
     @Override
-    public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+    public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         gap.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot)
-            .expectedSlot(expectedSlot);
+            .expectedSlot(expectedSlot)
+            .flags().clear()
+            .report(isReport);
         return head.send(to, GapEncoder.TEMPLATE_ID, GapEncoder.BLOCK_LENGTH, gap.limit());
     }
 

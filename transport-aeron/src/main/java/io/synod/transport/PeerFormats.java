@@ -41,6 +41,7 @@ final class PeerFormats
         .with(ReAcceptDecoder.TEMPLATE_ID, ReAcceptDecoder.BLOCK_LENGTH)
         .with(AcceptedDecoder.TEMPLATE_ID, AcceptedDecoder.BLOCK_LENGTH)
         .with(GapDecoder.TEMPLATE_ID, GapDecoder.BLOCK_LENGTH)
+        .grownAt(GapDecoder.TEMPLATE_ID, GapDecoder.flagsSinceVersion(), GapDecoder.flagsEncodingOffset())
         .with(NackDecoder.TEMPLATE_ID, NackDecoder.BLOCK_LENGTH)
         .with(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.BLOCK_LENGTH)
         .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.readRoundSinceVersion(),

@@ -70,7 +70,7 @@ class AllocationTest
             encoder.sendAccept(Frames.RECEIVER, own, 12, 14, 16, batch) &&
             encoder.sendReAccept(Frames.RECEIVER, own, 12, 14, 16, batch) &&
             encoder.sendAccepted(Frames.RECEIVER, others, 3) &&
-            encoder.sendGap(Frames.RECEIVER, others, 3) &&
+            encoder.sendGap(Frames.RECEIVER, others, 3, true) &&
             encoder.sendNack(Frames.RECEIVER, others, others + 0x100) &&
             encoder.sendHeartbeat(Frames.RECEIVER, heartbeat) &&
             encoder.sendFetch(Frames.RECEIVER, 1, 3) &&

@@ -25,6 +25,7 @@ enum Message
     RE_ACCEPT,
     ACCEPTED,
     GAP,
+    GAP_REPORT,
     NACK,
     HEARTBEAT,
     HEARTBEAT_ANSWERING,
@@ -48,7 +49,8 @@ enum Message
             case ACCEPT_NO_OP -> outbox.sendAccept(Frames.RECEIVER, theirs(5), 12, 14, 16, noOp());
             case RE_ACCEPT -> outbox.sendReAccept(Frames.RECEIVER, theirs(5), 12, 14, 11, batch().slot(13));
             case ACCEPTED -> outbox.sendAccepted(Frames.RECEIVER, ours(6), 21);
-            case GAP -> outbox.sendGap(Frames.RECEIVER, ours(6), 0);
+            case GAP -> outbox.sendGap(Frames.RECEIVER, ours(6), 0, false);
+            case GAP_REPORT -> outbox.sendGap(Frames.RECEIVER, ours(6), 13, true);
             case NACK -> outbox.sendNack(Frames.RECEIVER, ours(6), theirs(9));
             case HEARTBEAT -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat());
             case HEARTBEAT_ANSWERING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().reads(0, 12));

@@ -173,7 +173,7 @@ final class RangeInbox implements Inbox
     }
 
     @Override
-    public void onGap(final int from, final long ballot, final long expectedSlot)
+    public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
         called(from);
         isOwned(ballot, Frames.RECEIVER);

@@ -51,7 +51,7 @@ record Message(
             case ACCEPT -> inbox.onAccept(from, ballot, first, second, third, Copies.of(entry));
             case RE_ACCEPT -> inbox.onReAccept(from, ballot, first, second, third, Copies.of(entry).noBody());
             case ACCEPTED -> inbox.onAccepted(from, ballot, first);
-            case GAP -> inbox.onGap(from, ballot, first);
+            case GAP -> inbox.onGap(from, ballot, first, second != 0);
             case NACK -> inbox.onNack(from, ballot, first);
             case HEARTBEAT -> inbox.onHeartbeat(from, heartbeat);
             case FETCH -> inbox.onFetch(from, first, second);

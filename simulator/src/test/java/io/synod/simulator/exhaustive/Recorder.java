@@ -127,9 +127,9 @@ final class Recorder implements Outbox
     }
 
     @Override
-    public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+    public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
-        return add(Message.Kind.GAP, to, ballot, expectedSlot, 0, 0);
+        return add(Message.Kind.GAP, to, ballot, expectedSlot, isReport ? 1 : 0, 0);
     }
 
     @Override

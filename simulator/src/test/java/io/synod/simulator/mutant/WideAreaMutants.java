@@ -53,7 +53,13 @@ final class WideAreaMutants
         Mutant.of("Two peers respond in full to a fetch whose request was delayed", "13, B4", "role/FetchTimer.java",
             "ROUND_TRIPS_TO_RESPOND = 3;",
             "ROUND_TRIPS_TO_RESPOND = 2;")
-            .and("return next != peer && ", "return next < 0 && "));
+            .and("return next != peer && ", "return next < 0 && "),
+        Mutant.of("A repeated report of staged slots counts as a loss", "13, B4", "replica/Follower.java",
+            ", !hasMissed))",
+            ", false))"),
+        Mutant.of("A fetch does not wait behind a former leader's accepts", "13, B4", "replica/PeerInputs.java",
+            "follower.onAnyAccept(from);",
+            "if (ballot >= log.acceptor.promisedBallot()) follower.onAnyAccept(from);"));
 
     private WideAreaMutants()
     {

@@ -103,10 +103,10 @@ final class LetterOutbox implements Outbox
     }
 
     @Override
-    public boolean sendGap(final int to, final long ballot, final long expectedSlot)
+    public boolean sendGap(final int to, final long ballot, final long expectedSlot, final boolean isReport)
     {
         return post(to, "gap", Names.ofBallot(ballot) + " expected=" + expectedSlot,
-            inbox -> inbox.onGap(from, ballot, expectedSlot));
+            inbox -> inbox.onGap(from, ballot, expectedSlot, isReport));
     }
 
     @Override
