@@ -137,5 +137,6 @@ final class PortMapping implements AutoCloseable
     public void close()
     {
         thread.interrupt();
+        TestCluster.await("the port is free again", () -> !thread.isAlive());
     }
 }

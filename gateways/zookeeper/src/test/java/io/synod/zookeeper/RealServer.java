@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.apache.zookeeper.metrics.impl.DefaultMetricsProvider;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxnFactory;
@@ -50,5 +52,11 @@ final class RealServer implements AutoCloseable
     public void close()
     {
         connections.shutdown();
+        // The server does not wait for a snapshot that it is still writing, and tests go on to copy its files.
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(5);
+        while (Thread.getAllStackTraces().keySet().stream().anyMatch(each -> "Snapshot Thread".equals(each.getName())))
+        {
+            idle.idle();
+        }
     }
 }
