@@ -90,10 +90,12 @@ class SnapshotTest
         {
             fill(caller);
             final AtomicBoolean isSaved = new AtomicBoolean();
-            final CompletableFuture<Integer> writing = CompletableFuture.supplyAsync(() -> write(synod, isSaved));
+            final CompletableFuture<Void> written = new CompletableFuture<>();
+            final CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(synod, written, isSaved));
+            CompletableFuture.anyOf(written, writing).join();
             run("etcdctl", "--endpoints", "127.0.0.1:" + synod.port(), "snapshot", "save", saved.toString());
             isSaved.set(true);
-            assertTrue(writing.join() > 0, "others write meanwhile");
+            writing.join();
             final long revision = EtcdSnapshot.read(saved).revision();
             assertTrue(run("etcdctl", "snapshot", "status", saved.toString(), "-w", "json")
                 .contains("\"revision\":" + revision + ","), "the status has the newest revision");
@@ -107,18 +109,17 @@ class SnapshotTest
         }
     }
 
-    private static int write(final SynodServer synod, final AtomicBoolean isSaved)
+    private static void write(
+        final SynodServer synod, final CompletableFuture<Void> written, final AtomicBoolean isSaved)
     {
         try (Caller caller = new Caller(synod.port()))
         {
-            int count = 0;
-            while (!isSaved.get())
+            for (int count = 0; !isSaved.get(); count++)
             {
                 caller.call("KV/Put key: \"k" + count % 200 + "\" value: \"during " + count + "\"");
                 caller.call("KV/DeleteRange key: \"k" + count * 7 % 200 + "\"");
-                count++;
+                written.complete(null);
             }
-            return count;
         }
         catch (final Exception ex)
         {
