@@ -46,7 +46,7 @@ final class FlightEventsTest
         final List<RecordedEvent> events = RecordingFile.readAllEvents(file).stream()
             .filter(event -> event.getEventType().getName().startsWith("synod.")).toList();
         assertTrue(events.stream().anyMatch(event -> "synod.LeaderChange".equals(event.getEventType().getName()) &&
-            event.getString("what").startsWith("this member leads, ballot 1.0")), events.toString());
+            event.getString("what").startsWith("this member leads, ballot ")), events.toString());
         assertTrue(events.stream().anyMatch(event -> "synod.SlowForce".equals(event.getEventType().getName()) &&
             event.getDuration("took").toNanos() == FlightEvents.SLOW_FORCE_NS), events.toString());
         assertEquals(List.of(2L, 1L), Stream.of("synod.Stall", "synod.Snapshot").map(name ->

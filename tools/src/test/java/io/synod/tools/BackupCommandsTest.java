@@ -45,10 +45,9 @@ final class BackupCommandsTest
     private String addresses;
 
     @BeforeEach
-    void start()
+    void prepare()
     {
         processes = new Processes(directory);
-        start("old", 3);
     }
 
     @AfterEach
@@ -57,7 +56,7 @@ final class BackupCommandsTest
         processes.close();
     }
 
-    private void start(final String name, final int count)
+    private void start(final String name, final int count, final String... more)
     {
         if (!Files.exists(directory.resolve(name)))
         {
@@ -66,8 +65,10 @@ final class BackupCommandsTest
         members = new ArrayList<>();
         for (int id = 0; id < count; id++)
         {
-            members.add(processes.start(name + id, null, "node", "--id", Integer.toString(id), "--members", addresses,
-                "--dir", dirOf(name, id), "--set", "segmentLength=4m"));
+            final List<String> args = new ArrayList<>(List.of("node", "--id", Integer.toString(id), "--members",
+                addresses, "--dir", dirOf(name, id), "--set", "segmentLength=4m"));
+            args.addAll(List.of(more));
+            members.add(processes.start(name + id, null, args.toArray(new String[0])));
         }
         Processes.await("no leader", () -> IntStream.range(0, count).allMatch(
             id -> processes.log(name + id).contains(" ballot ")));
@@ -123,6 +124,7 @@ final class BackupCommandsTest
     @Test
     void aClusterThatIsBackedUpWhileItWorksComesBackUpToAnyCommand() throws IOException, InterruptedException
     {
+        start("old", 3);
         final Process append = processes.start(
             "append", null, "append", "--members", addresses, "--rate", "500", "--file", lines().toString());
         Processes.await("nothing was appended", () -> processes.log("append").lines().count() > 100);
@@ -165,6 +167,7 @@ final class BackupCommandsTest
     @Test
     void mistakesAndDamageAreNamed() throws IOException
     {
+        start("old", 3);
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
         final String none = directory.resolve("none").resolve("file").toString();
@@ -195,6 +198,8 @@ final class BackupCommandsTest
     @Test
     void anotherMemberGivesTheBackupIfOneStopsInTheMiddle() throws IOException, InterruptedException
     {
+        // The leader is asked last, so it must not change between the status and the backup.
+        start("old", 3, "--set", "timing.leaderTimeout=3s");
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
         final String status = Processes.synod("status", "--members", addresses, "--json", "--timeout", "20000").out();
@@ -224,6 +229,7 @@ final class BackupCommandsTest
     void aFullDiskIsNamedAndNothingIsLeft() throws IOException, InterruptedException
     {
         Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "PipedBackupTest has a broken disk in each build");
+        start("old", 3);
         final Path mount = Files.createDirectory(directory.resolve("mount"));
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
