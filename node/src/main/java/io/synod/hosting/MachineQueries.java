@@ -22,7 +22,10 @@ final class MachineQueries
 
     /** A client asks again after half a second, perhaps another member. */
     private static final long PATIENCE_NS = 300_000_000L;
-    /** Between two rounds of those that wait, however much the state changes. */
+    /**
+     * Between two rounds of those that wait, however much the state changes. The thread spins meanwhile, so named logs,
+     * which share one and may wait for each other, pause only for as long as the last round took.
+     */
     private static final long INTERVAL_NS = 500_000L;
 
     /** Of all queries that wait. With more, queries are answered as things are. */
@@ -102,7 +105,7 @@ final class MachineQueries
         waiting.removeIf(query -> tryAnswer(query, isChanged, nowNs));
         // Many queries must not keep the machine from its commands.
         final long endNs = clock.nanoTime();
-        nextNs = endNs + Math.max(INTERVAL_NS, endNs - nowNs);
+        nextNs = endNs + Math.max(mailbox.isSmall() ? 0 : INTERVAL_NS, endNs - nowNs);
         return before - waiting.size();
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.ControlledMessageHandler.Action;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 /** A log of single commands, all of them short, that the replica's thread may apply in place of the applier's. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
@@ -99,22 +101,41 @@ final class ApplierAgentTest
     @BeforeEach
     void start() throws IOException
     {
+        startWith(mailbox, SystemNanoClock.INSTANCE);
+    }
+
+    private void startWith(final ApplierMailbox box, final NanoClock clock) throws IOException
+    {
         final EntryReader log = (slot, into) ->
         {
             final Entry entry = Entries.batch(slot, Ballot.pack(1, 0), slot, 1, slot);
             into.slot(slot).kind(entry.kind()).firstSequence(slot).body(entry.buffer(), entry.offset(), entry.length());
             return true;
         };
-        agent = new ApplierAgent(log, machine, mailbox, decided::get, applied::set, (memberId, sequence, effect) ->
+        agent = new ApplierAgent(log, machine, box, decided::get, applied::set, (memberId, sequence, effect) ->
             new IllegalStateException(effect), 0, 8, SkipList.read(directory),
-            SnapshotStore.open(new DiskSnapshotStorage(directory), false), SystemNanoClock.INSTANCE);
-        assertFalse(mailbox.applyShort(1), "it has not restored its snapshot yet");
+            SnapshotStore.open(new DiskSnapshotStorage(directory), false), clock);
+        assertFalse(box.applyShort(1), "it has not restored its snapshot yet");
         agent.onStart();
     }
 
     private void ask()
     {
         assertTrue(mailbox.putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
+    }
+
+    @Test
+    void aNamedLogDoesNotSpinUntilItAsksWaitingQueriesAgain() throws IOException
+    {
+        final ApplierMailbox small = ApplierMailbox.small(problem -> fail(problem), new Sleeper(), new Sleeper());
+        startWith(small, () -> 0);
+        machine.waitsForChange = true;
+        assertTrue(small.putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
+        agent.doWork();
+
+        decided.set(1);
+        agent.doWork();
+        assertEquals(0, agent.doWork());
     }
 
     @Test
