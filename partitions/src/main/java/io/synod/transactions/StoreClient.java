@@ -180,7 +180,7 @@ final class StoreClient
             }
             else
             {
-                run.renewClaims(nowNs);
+                run.renewClaims();
             }
         });
     }

@@ -31,9 +31,8 @@ final class TransactionRun<T>
 {
     /** Leaves room for the header in a query. */
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
-    private static final long RENEW_INTERVAL_NS = 300_000_000L;
     /** An attempt that waits for a partition without a quorum must not keep its claims for long. */
-    private static final int MAX_RENEWALS = 12;
+    private static final int MAX_RENEWALS = 8;
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final StoreClient client;
@@ -47,7 +46,6 @@ final class TransactionRun<T>
     private volatile Ruling lastRuling;
     private volatile boolean isStopped;
     private final AtomicInteger renewalsLeft = new AtomicInteger();
-    private volatile long renewedNs;
     /** The commit that was sent and whose outcome is not known; null if there is none. */
     private Commit inDoubt;
     private long watchKey;
@@ -85,7 +83,6 @@ final class TransactionRun<T>
         attempts.incrementAndGet();
         if (turn != null)
         {
-            renewedNs = client.environment.clock().nanoTime() - RENEW_INTERVAL_NS / 2;
             renewalsLeft.set(MAX_RENEWALS);
         }
         CompletableFuture.completedFuture(attempt)
@@ -275,11 +272,10 @@ final class TransactionRun<T>
     }
 
     /** Called about ten times a second, on the timer's thread. */
-    void renewClaims(final long nowNs)
+    void renewClaims()
     {
-        if (renewalsLeft.get() > 0 && nowNs - renewedNs >= RENEW_INTERVAL_NS && renewalsLeft.getAndDecrement() > 0)
+        if (renewalsLeft.get() > 0 && turn.isRenewalDue() && renewalsLeft.getAndDecrement() > 0)
         {
-            renewedNs = nowNs;
             turn.renew();
         }
     }

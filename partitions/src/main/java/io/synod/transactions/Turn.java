@@ -22,12 +22,15 @@ final class Turn
 {
     private static final int MAX_SPAN_BYTES = 8 << 10;
     private static final long STUCK_PAUSE_NS = 200_000_000L;
+    /** Claims last for a second, and a round may add 300 ms to this. */
+    private static final long RENEW_AFTER_NS = 450_000_000L;
 
     final Stamp ticket;
     private final StoreClient client;
     private final BooleanSupplier isAbandoned;
     private final Set<Integer> claimed = new TreeSet<>();
     private volatile Footprint footprint = Footprint.NONE;
+    private volatile long claimedNs;
     private boolean wasRenewed;
 
     Turn(final StoreClient client, final Stamp ticket, final BooleanSupplier isAbandoned)
@@ -37,12 +40,12 @@ final class Turn
         this.isAbandoned = isAbandoned;
     }
 
-    /** Each round renews the claims, and ends after some 300 ms at most if all partitions have leaders. */
+    /** Each round ends after some 300 ms at most if all partitions have leaders. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
     CompletableFuture<?> await(final Footprint touched)
     {
         footprint = footprint.with(touched, MAX_SPAN_BYTES);
-        return StoreClient.repeat(tries -> StoreClient.all(toClaim().stream().map(this::claim).toList())
+        return StoreClient.repeat(tries -> StoreClient.all(askAll(tries == 0))
             .thenCompose(verdicts ->
             {
                 if (verdicts.contains(Verdict.STUCK))
@@ -55,27 +58,42 @@ final class Turn
             }));
     }
 
-    private synchronized List<PartitionLink> toClaim()
+    /** A request that fails costs only fairness: the next attempt reports any lasting failure. */
+    private synchronized List<CompletableFuture<Verdict>> askAll(final boolean isFootprintNew)
     {
-        final List<PartitionLink> links =
-            isAbandoned.getAsBoolean() ? List.of() : footprint.spans().flatMap(client::linksOf).distinct().toList();
-        links.forEach(link -> claimed.add(link.number));
-        return links;
+        if (isAbandoned.getAsBoolean())
+        {
+            return List.of();
+        }
+        final List<PartitionLink> links = footprint.spans().flatMap(client::linksOf).distinct().toList();
+        final boolean mustClaim =
+            claimed.addAll(links.stream().map(link -> link.number).toList()) || isFootprintNew || isRenewalDue();
+        return links.stream().map(link -> (mustClaim ? claim(link) : ask(link))
+            .handle((response, thrown) -> thrown == null ? response.verdict() : Verdict.UNKNOWN)).toList();
     }
 
-    /** A claim that fails costs only fairness: the next attempt reports any lasting failure. */
-    private CompletableFuture<Verdict> claim(final PartitionLink link)
+    /** Renewals are commands, and those of a long queue would slow down the transaction at its head. */
+    boolean isRenewalDue()
     {
-        return sendClaim(link)
-            .thenCompose(response -> response.verdict() == Verdict.PENDING ?
-                link.query(Wire.begin(Wire.TURN, ticket), isAbandoned) : CompletableFuture.completedFuture(response))
-            .handle((response, thrown) -> thrown == null ? response.verdict() : Verdict.UNKNOWN);
+        return client.environment.clock().nanoTime() - claimedNs >= RENEW_AFTER_NS;
+    }
+
+    private CompletableFuture<PartitionLink.Response> claim(final PartitionLink link)
+    {
+        return sendClaim(link).thenCompose(response ->
+            response.verdict() == Verdict.PENDING ? ask(link) : CompletableFuture.completedFuture(response));
+    }
+
+    private CompletableFuture<PartitionLink.Response> ask(final PartitionLink link)
+    {
+        return link.query(Wire.begin(Wire.TURN, ticket), isAbandoned);
     }
 
     private CompletableFuture<PartitionLink.Response> sendClaim(final PartitionLink link)
     {
         final FieldWriter command = Wire.begin(Wire.CLAIM, ticket);
         footprint.write(command);
+        claimedNs = client.environment.clock().nanoTime();
         return link.submit(command, isAbandoned).thenApply(response ->
         {
             client.onTicket(response.body().getLong());

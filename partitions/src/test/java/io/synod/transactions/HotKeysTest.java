@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ class HotKeysTest
     private static final int KEYS = 10;
     private static final int ROUNDS = 3;
 
+    private Duration thinking = Duration.ZERO;
     private int commits;
     /** The most transactions that have committed while one was running. */
     private int mostOvertaking;
@@ -52,8 +54,9 @@ class HotKeysTest
             final int before = commits;
             final int first = host.random().nextInt(KEYS);
             final List<String> keys = List.of("" + first, "" + (first + 1 + host.random().nextInt(KEYS - 1)) % KEYS);
-            return store.transactAsync(tx -> tx.get(keys.get(0)).thenAcceptBoth(
-                tx.get(keys.get(1)), (left, right) -> keys.forEach(key -> tx.put(key, "")))).thenApply(done ->
+            return store.transactAsync(tx -> tx.get(keys.get(0))
+                .thenAcceptBoth(tx.get(keys.get(1)), (left, right) -> keys.forEach(key -> tx.put(key, "")))
+                .thenCompose(written -> host.after(thinking))).thenApply(done ->
                 {
                     final long nowNs = host.clock().nanoTime();
                     longestPauseNs = commits == 0 ? 0 : Math.max(longestPauseNs, nowNs - lastCommitNs);
@@ -76,6 +79,20 @@ class HotKeysTest
         simulation().programs(CLIENTS, host -> open(host).thenCompose(store -> work(host, store)))
             .run(Seeds.of(1));
         checkProgress();
+    }
+
+    /** The commands of those that wait compete with the transaction that they wait for. */
+    @Test
+    void aSlowQueueAppendsFewCommands()
+    {
+        thinking = Duration.ofMillis(40);
+        final long[] commands = new long[1];
+        simulation().programs(CLIENTS, host -> open(host).thenCompose(store -> work(host, store)))
+            .atEnd(host -> host.logs().list("")
+                .thenAccept(logs -> logs.forEach(log -> commands[0] += host.lastSequence(log.name()))))
+            .run(Seeds.of(1));
+        checkProgress();
+        assertTrue(commands[0] < 14L * commits, commands[0] + " commands for " + commits + " commits");
     }
 
     @Test
