@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.synod.MachineContext;
@@ -15,20 +14,26 @@ import io.synod.MachineContext;
  * Carries a replica's outbox to the targets while the replica leads, as an ordinary client. Safety does not depend on
  * it: the outbox holds only decided messages and the targets drop duplicates, so two couriers may send at once.
  * <p>
- * It runs on the context's executor, and has no timer while the outbox is empty.
+ * It runs on a {@link CourierExecutor}, and has no timer while the outbox is empty.
  */
 final class Courier
 {
-    /** How often it checks for leadership, retries, and reports deliveries to its own log. */
+    /** How often it checks for leadership, retries, and may report deliveries to its own log. */
     static final long TICK_MS = 25;
+    /** A report is a command on all replicas, so a few deliveries wait for this many ticks. */
+    private static final int TICKS_PER_REPORT = 8;
+    /** Sending visits each link. With more, the background thread does it once for many commands. */
+    private static final int MAX_LINKS_AT_ONCE = 64;
 
     private final MachineContext context;
+    private final CourierExecutor executor;
     private final OutboxState outbox;
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final AtomicBoolean isTicking = new AtomicBoolean();
     private final Map<OutboxQueue, CourierLink> links = new LinkedHashMap<>();
     private List<OutboxQueue> linked = List.of();
     private boolean isAcknowledging;
+    private long ticks;
     private volatile boolean isClosed;
     private volatile String alarm;
 
@@ -36,6 +41,7 @@ final class Courier
     {
         this.context = context;
         this.outbox = outbox;
+        executor = new CourierExecutor(context);
     }
 
     /** Called by the state machine's thread when the outbox has changed. */
@@ -43,7 +49,14 @@ final class Courier
     {
         if (!isWoken.get() && context.isLeader() && isWoken.compareAndSet(false, true))
         {
-            context.executor().execute(this::send);
+            if (outbox.queues().size() <= MAX_LINKS_AT_ONCE)
+            {
+                executor.execute(this::send);
+            }
+            else
+            {
+                executor.schedule(this::send, 0);
+            }
         }
         keepTicking();
     }
@@ -58,12 +71,11 @@ final class Courier
         return alarm;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored")
     private void keepTicking()
     {
         if (!isTicking.get() && isTicking.compareAndSet(false, true))
         {
-            context.executor().schedule(this::tick, TICK_MS, TimeUnit.MILLISECONDS);
+            executor.schedule(this::tick, TICK_MS);
         }
     }
 
@@ -87,7 +99,7 @@ final class Courier
             for (final OutboxQueue queue : queues)
             {
                 final CourierLink link = old.remove(queue);
-                links.put(queue, link == null ? new CourierLink(context, queue) : link);
+                links.put(queue, link == null ? new CourierLink(context, executor, queue) : link);
             }
             old.values().forEach(CourierLink::close);
         }
@@ -109,7 +121,10 @@ final class Courier
         updateLinks();
         links.values().forEach(CourierLink::tick);
         alarm = links.values().stream().map(CourierLink::alarm).filter(Objects::nonNull).findFirst().orElse(null);
-        acknowledge();
+        if (++ticks % TICKS_PER_REPORT == 0 || links.values().stream().anyMatch(CourierLink::hasSentMuch))
+        {
+            acknowledge();
+        }
     }
 
     /** During a hold the command has no effect, except that it advances replicated time, so that the hold expires. */
@@ -127,6 +142,6 @@ final class Courier
         CompletableFuture.completedFuture(context.logName())
             .thenCompose(context.logs()::logAsync)
             .thenCompose(log -> log.submitAsync(command))
-            .whenCompleteAsync((reply, failure) -> isAcknowledging = false, context.executor());
+            .whenCompleteAsync((reply, failure) -> isAcknowledging = false, executor);
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -28,6 +29,7 @@ final class CourierLink
     private static final int MAX_PAUSE_TICKS = 40;
 
     private final MachineContext context;
+    private final Executor executor;
     private final OutboxQueue queue;
     private final int batchLength;
     private final int maxInFlight;
@@ -36,6 +38,8 @@ final class CourierLink
     /** The last message that was sent; null if there is no target. */
     private OutboxQueue.Item sent;
     private long delivered;
+    /** What was sent since the last acknowledgement. */
+    private long sentBytes;
     private int inFlight;
     /** Increases with each failure, so that the responses to earlier requests are ignored. */
     private int round;
@@ -44,9 +48,10 @@ final class CourierLink
     private long stalledTicks;
     private String lastFailure;
 
-    CourierLink(final MachineContext context, final OutboxQueue queue)
+    CourierLink(final MachineContext context, final Executor executor, final OutboxQueue queue)
     {
         this.context = context;
+        this.executor = executor;
         this.queue = queue;
         final boolean isSingly = context.options().machine().orElse("").equals(AppenderMachine.KIND);
         batchLength = isSingly ? 0 : BATCH_LENGTH;
@@ -84,7 +89,9 @@ final class CourierLink
     private void connect()
     {
         final byte[] query = Envelope.begin(Envelope.RECEIVED).putInt(context.logId()).toBytes();
-        request(() -> context.logs().logAsync(queue.target).thenCompose(log -> log
+        // Opening a log may start the client, which must not hold up a state machine.
+        request(() -> CompletableFuture.completedFuture(queue.target)
+            .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(log -> log
             .queryAsync(query, Consistency.LINEARIZABLE).thenApply(reply -> Map.entry(log, Envelope.resultOf(reply)))),
             found ->
             {
@@ -108,6 +115,7 @@ final class CourierLink
         }
         final byte[] command = out.putAll(messages, (message, to) -> to.putBytes(message)).toBytes();
         final long last = sent.number;
+        sentBytes += length;
         request(() -> target.submitAsync(command).thenApply(Envelope::resultOf), received ->
         {
             if (received < last)
@@ -142,7 +150,7 @@ final class CourierLink
             {
                 startOver((failure.getCause() == null ? failure : failure.getCause()).getMessage());
             }
-        }, context.executor());
+        }, executor);
     }
 
     private void onDelivered(final long number)
@@ -182,8 +190,15 @@ final class CourierLink
         return Math.min(delivered, queue.releasedThrough()) > queue.head().number;
     }
 
+    /** Returns whether the outbox might fill up unless it is acknowledged soon. */
+    boolean hasSentMuch()
+    {
+        return sentBytes >= BATCH_LENGTH;
+    }
+
     void writeDelivered(final FieldWriter out)
     {
+        sentBytes = 0;
         out.putText(queue.target).putLong(delivered);
     }
 

@@ -23,6 +23,8 @@ import io.synod.messaging.codec.PrefixedSnapshot;
 final class MessagingHost implements ReplicatedStateMachine
 {
     private static final int FORMAT = 1;
+    private static final int MAX_SHORT_LENGTH = 2048;
+    private static final int MAX_SHORT_MESSAGES = 8;
 
     private final int logId;
     private final OutboxState outbox = new OutboxState();
@@ -85,8 +87,7 @@ final class MessagingHost implements ReplicatedStateMachine
         final int kind = in.getByte();
         if (kind == Envelope.DELIVER)
         {
-            final Batch batch =
-                new Batch(in.getInt(), in.getText(), in.getLong(), in.getLong(), in.getAll(FieldReader::getBytes));
+            final Batch batch = Batch.read(in);
             return () -> deliver(batch, timeNs);
         }
         if (kind == Envelope.ACKNOWLEDGE)
@@ -111,6 +112,10 @@ final class MessagingHost implements ReplicatedStateMachine
 
     private record Batch(int senderId, String sender, long acknowledged, long firstNumber, List<byte[]> messages)
     {
+        static Batch read(final FieldReader in)
+        {
+            return new Batch(in.getInt(), in.getText(), in.getLong(), in.getLong(), in.getAll(FieldReader::getBytes));
+        }
     }
 
     private long deliver(final Batch batch, final long timeNs)
@@ -152,7 +157,17 @@ final class MessagingHost implements ReplicatedStateMachine
     @Override
     public boolean isShort(final Command command)
     {
-        return !Envelope.isOne(command.buffer(), command.offset(), command.length()) && machine.isShort(command);
+        if (!Envelope.isOne(command.buffer(), command.offset(), command.length()))
+        {
+            return machine.isShort(command);
+        }
+        final FieldReader in = Envelope.open(command.buffer(), command.offset(), command.length());
+        if (command.length() > MAX_SHORT_LENGTH || in.getByte() != Envelope.DELIVER)
+        {
+            return false;
+        }
+        final List<byte[]> messages = Batch.read(in).messages;
+        return messages.size() <= MAX_SHORT_MESSAGES && messages.stream().allMatch(machine::isShortMessage);
     }
 
     @Override

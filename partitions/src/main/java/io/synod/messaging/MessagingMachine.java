@@ -19,4 +19,15 @@ public interface MessagingMachine extends ReplicatedStateMachine
      * @param timeNs  this log's replicated time in nanoseconds since the Unix epoch.
      */
     void onMessage(String sender, byte[] message, long timeNs);
+
+    /**
+     * Like {@link #isShort}, for {@link #onMessage}.
+     *
+     * @param message the bytes that the sender passed to its outbox.
+     * @return false by default.
+     */
+    default boolean isShortMessage(final byte[] message)
+    {
+        return false;
+    }
 }

@@ -11,8 +11,6 @@ import io.synod.transactions.protocol.Wire;
 /** The command {@link Wire#COMMIT}. */
 record CommitRequest(Stamp id, Stamp ticket, List<Stamp> seen, List<TxnPart> parts)
 {
-    private static final int MAX_SHORT_STEPS = 8;
-
     static CommitRequest read(final FieldReader in, final Siblings siblings)
     {
         final CommitRequest request =
@@ -38,12 +36,5 @@ record CommitRequest(Stamp id, Stamp ticket, List<Stamp> seen, List<TxnPart> par
     List<TxnPart> others()
     {
         return parts.subList(1, parts.size());
-    }
-
-    /** Returns whether it touches only a few single keys of the coordinator. */
-    boolean isShort()
-    {
-        return own().reads().size() + own().writes().size() + parts.size() <= MAX_SHORT_STEPS &&
-            own().reads().stream().allMatch(mark -> mark.span().isSingleKey());
     }
 }

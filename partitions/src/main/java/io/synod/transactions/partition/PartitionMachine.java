@@ -33,7 +33,7 @@ final class PartitionMachine implements MessagingMachine
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
     /** Of locks and claims, each of which a command visits. */
-    private static final int MAX_SHORT_SEARCH = 32;
+    private static final int MAX_SHORT_SEARCH = 128;
 
     /** Holds the keys, and serves watches. It never gets a command. */
     private final StoreMachine store = new StoreMachine();
@@ -231,12 +231,36 @@ final class PartitionMachine implements MessagingMachine
     @Override
     public boolean isShort(final Command command)
     {
-        if (command.length() > MAX_SHORT_LENGTH || locks.all().size() + claims.size() > MAX_SHORT_SEARCH)
+        if (command.length() > MAX_SHORT_LENGTH || !isSearchShort())
         {
             return false;
         }
         final FieldReader in = new FieldReader(command.buffer(), command.offset(), command.length());
-        return in.getByte() == Wire.COMMIT && CommitRequest.read(in, siblings).isShort();
+        final int kind = in.getByte();
+        return kind == Wire.CLAIM || kind == Wire.UNCLAIM ||
+            kind == Wire.COMMIT && CommitRequest.read(in, siblings).own().isShort();
+    }
+
+    private boolean isSearchShort()
+    {
+        return locks.all().size() + claims.size() <= MAX_SHORT_SEARCH;
+    }
+
+    /** During a split, releasing a lock may start the copy. */
+    @Override
+    public boolean isShortMessage(final byte[] message)
+    {
+        final FieldReader in = new FieldReader(message);
+        final int kind = in.getByte();
+        if (kind == Wire.PREPARE)
+        {
+            Stamp.read(in);
+            Stamp.read(in);
+            return isSearchShort() && TxnPart.read(in).isShort();
+        }
+        final Prepared txn = kind == Wire.VOTE || kind == Wire.DECISION ? locks.get(Stamp.read(in)) : null;
+        return txn != null && txn.part.isShort() && txn.participants.size() <= MAX_SHORT_SEARCH &&
+            splitter.target() == Wire.NOBODY;
     }
 
     @Override

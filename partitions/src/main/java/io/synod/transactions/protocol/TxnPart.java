@@ -10,6 +10,8 @@ import io.synod.messaging.codec.FieldWriter;
 /** What a transaction has read from one partition, and what it writes there. */
 public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes)
 {
+    private static final int MAX_SHORT_KEYS = 8;
+
     public Footprint footprint()
     {
         final List<Span> read = new ArrayList<>(reads.size());
@@ -17,6 +19,13 @@ public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes
         final List<Span> written = new ArrayList<>(writes.size());
         writes.forEach(write -> written.add(Span.of(write.key())));
         return new Footprint(read, written);
+    }
+
+    /** Returns whether it touches only a few single keys. */
+    public boolean isShort()
+    {
+        return reads.size() + writes.size() <= MAX_SHORT_KEYS &&
+            reads.stream().allMatch(mark -> mark.span().isSingleKey());
     }
 
     public boolean isWithin(final Span span)

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.synod.MachineContext;
+
+/**
+ * Runs a courier's tasks one at a time. A task runs on the calling thread if no other is running, which saves a thread
+ * handoff for each message and each response. A caller never waits: only the background thread does.
+ */
+final class CourierExecutor implements Executor
+{
+    private final ReentrantLock lock = new ReentrantLock();
+    private final MachineContext context;
+
+    CourierExecutor(final MachineContext context)
+    {
+        this.context = context;
+    }
+
+    @Override
+    public void execute(final Runnable task)
+    {
+        if (!lock.isHeldByCurrentThread() && lock.tryLock())
+        {
+            runAndUnlock(task);
+        }
+        else
+        {
+            schedule(task, 0);
+        }
+    }
+
+    /** Runs a task on the background thread. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    void schedule(final Runnable task, final long delayMs)
+    {
+        context.executor().schedule(() ->
+        {
+            lock.lock();
+            runAndUnlock(task);
+        }, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void runAndUnlock(final Runnable task)
+    {
+        try
+        {
+            task.run();
+        }
+        finally
+        {
+            lock.unlock();
+        }
+    }
+}
