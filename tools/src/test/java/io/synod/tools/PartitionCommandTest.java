@@ -9,11 +9,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
+import io.synod.MachineKind;
+import io.synod.NamedLogs;
+import io.synod.messaging.MessageOutbox;
+import io.synod.messaging.Messaging;
+import io.synod.messaging.MessagingMachine;
+import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
 import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.protocol.KeyWrite;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,6 +73,45 @@ final class PartitionCommandTest
             assertFinds("two hexadecimal digits", synod(2, "split bank --hex m"));
             assertFinds("must have from 1 to", synod(2, "split bank --timeout 100s " + "k".repeat(100_000)));
             assertFinds("KEY", synod(2, "split bank"));
+        }
+    }
+
+    /** Prepares a transaction in partition 0 and never decides, like a coordinator that has lost its quorum. */
+    private record SilentCoordinator(MessageOutbox outbox) implements MessagingMachine
+    {
+        @Override
+        public void onCommand(final Command command, final Reply reply)
+        {
+            final FieldWriter prepare = Wire.begin(Wire.PREPARE, new Stamp(1, 2, 3));
+            Stamp.LAST.write(prepare);
+            new TxnPart(0, List.of(), List.of(new KeyWrite(new byte[]{'a'}, null))).write(prepare);
+            outbox.send("bank/partition-0", prepare.toBytes());
+        }
+
+        @Override
+        public void onMessage(final String sender, final byte[] vote, final long timeNs)
+        {
+            // The vote stays unanswered.
+        }
+    }
+
+    @Test
+    void doctorAndListNameATransactionThatWaitsAndItsCoordinator() throws InterruptedException
+    {
+        final MachineKind silent = Messaging.kind("silent", (context, outbox) -> new SilentCoordinator(outbox));
+        try (LocalCluster cluster = LocalCluster.builder(1).namedLogs().machineKind(silent).start())
+        {
+            members = cluster.members();
+            final NamedLogs logs = cluster.newClient().logs();
+            PartitionedStore.create(logs, "bank", LogOptions.defaults()).join();
+            logs.create("bank/partition-7", Messaging.options("silent")).join();
+            logs.log("bank/partition-7").submit(new byte[1]).join();
+
+            final Pattern finding = Pattern.compile("bank/partition-0.*wait for bank/partition-7.*1-2-3@7");
+            Processes.await("doctor names the transaction",
+                () -> finding.matcher(Processes.synod("doctor", "--members", members).out()).find());
+            assertFinds("transaction 1-2-3@7 has held locks in bank/partition-0 for .*waits for bank/partition-7",
+                synod(0, "list bank --timeout 100s"));
         }
     }
 }
