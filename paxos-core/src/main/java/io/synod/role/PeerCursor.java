@@ -11,8 +11,8 @@ import io.synod.protocol.Verify;
 
 /**
  * A leader's position in its own journal for one peer: what was sent to it, and what it has accepted. If the outbox has
- * no room, the position stays. A peer that is more than a window behind gets the newest slots at once, so that its
- * votes count again; it fetches the older ones itself ({@link CatchUp}).
+ * no room, the position stays. A peer that is more than a window behind, or back from an outage, gets the newest
+ * slots at once, so that its votes count again; it fetches the older ones itself ({@link CatchUp}).
  * <p>
  * A silence may only mean that the link is slow. So unless little is in flight, the leader sends no entry again until
  * the peer reports it missing in response to a probe: a {@code reAccept}, which has no body and arrives after the rest.
@@ -54,7 +54,7 @@ public final class PeerCursor
     private boolean isProbeOpen;
     /** Much was in flight at the last silence. If it is lost, more would only queue ahead of its repair. */
     private boolean isInDoubt;
-    /** The link was down at a silence: the peer's next progress may be a restart's report of what it had before. */
+    /** The link was down: the peer may acknowledge what it had before, or has fetched, and still lack the rest. */
     private boolean wasDown;
     /** The peer marks its reports of staged slots, so its response to a probe of such a slot shows no loss. */
     private boolean isReporting;
@@ -152,7 +152,8 @@ public final class PeerCursor
         {
             onSilence(pipeline, nowNs);
         }
-        if (nextSlot <= decidedThrough - windowSlots || nextSlot < journal.firstSlotKept())
+        final boolean isBack = nextSlot <= decidedThrough && checkReturn(pipeline, nowNs);
+        if (isBack || nextSlot <= decidedThrough - windowSlots || nextSlot < journal.firstSlotKept())
         {
             startStream(decidedThrough + 1, nowNs);
         }
@@ -213,6 +214,17 @@ public final class PeerCursor
         return sendingLength;
     }
 
+    /**
+     * Whether the peer is back from an outage, and an undecided entry can show it its hole. It may have begun to fetch
+     * the decided slots before it heard this leader, so the stream leaves them out.
+     */
+    private boolean checkReturn(final Pipeline pipeline, final long nowNs)
+    {
+        final boolean isDown = times.isDown(peer, nowNs);
+        wasDown |= isDown;
+        return wasDown && !isDown && pipeline.decidedThrough() < pipeline.proposedThrough();
+    }
+
     private void startStream(final long fromSlot, final long nowNs)
     {
         chainFrom = fromSlot;
@@ -232,8 +244,8 @@ public final class PeerCursor
         {
             expectedSlot = slot;
             nextSlot = Math.max(nextSlot, slot);
-            isInDoubt = wasDown && slot < nextSlot;
-            wasDown = false;
+            isInDoubt &= wasDown && slot < nextSlot;
+            wasDown = isInDoubt;
             // If in doubt, the next probe is due at once.
             progressNs = isInDoubt ? nowNs - times.retransmitNs(peer) : nowNs;
             gapCount = 0;

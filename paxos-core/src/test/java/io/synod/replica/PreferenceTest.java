@@ -125,6 +125,18 @@ final class PreferenceTest
         assertEquals(0, cluster.leader());
     }
 
+    @Test
+    void anAutomaticHandOverPassesOverNobody()
+    {
+        start(0, 1, 2);
+        cluster.replica(1).inbox().onHandOver(0, leaderBallot(), true);
+        cluster.run(SECOND);
+        assertEquals(1, cluster.leader());
+
+        cluster.run(4 * SECOND);
+        assertEquals(0, cluster.leader());
+    }
+
     private void start(final int... priorities)
     {
         final Membership membership = Membership.ofVoters(priorities.length);

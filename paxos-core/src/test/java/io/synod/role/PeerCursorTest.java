@@ -158,6 +158,46 @@ final class PeerCursorTest
         assertEquals(List.of("reAccept -> 1 3.0 slot 2 chain from 1 fence 0 decided 0"), outbox.take());
     }
 
+    /** The peer may have fetched the slots that it acknowledges, and lack the next ones. */
+    @Test
+    void afterAnOutageNothingNewIsSentUntilAllThatWasInFlightIsAcknowledged()
+    {
+        links.hear(1, 1, 0, 0);
+        proposeLong();
+        proposeLong();
+        proposeLong();
+        send(0);
+        send(6 * LATE);
+        proposeLong();
+
+        links.hear(1, 1, 0, 7 * LATE);
+        cursor.onAccepted(1, 7 * LATE);
+        cursor.onAccepted(2, 7 * LATE);
+        assertEquals(0, send(7 * LATE));
+
+        cursor.onAccepted(3, 7 * LATE);
+        assertEquals(1, send(7 * LATE));
+    }
+
+    /** A peer that returns fetches from the first member that it hears, so the stream would bring a second copy. */
+    @Test
+    void afterAnOutageTheStreamLeavesOutWhatWasDecidedMeanwhile()
+    {
+        links.hear(1, 1, 0, 0);
+        proposeLong();
+        send(0);
+        send(6 * LATE);
+        propose(3);
+        pipeline.onDecided(3, 0);
+        assertEquals(0, send(6 * LATE));
+        outbox.take();
+
+        links.hear(1, 1, 0, 6 * LATE + 1);
+        send(6 * LATE + 1);
+
+        assertEquals(List.of("accept -> 1 3.0 slot 4 chain from 4 fence 0 decided 3"), outbox.take());
+    }
+
     @Test
     void probesBackOffWhileTheLinkIsGood()
     {

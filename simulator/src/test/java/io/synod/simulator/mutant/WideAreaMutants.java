@@ -3,7 +3,12 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes that only show on slow or long links: {@code docs/internals/protocol-timers.md}. */
+/**
+ * Mistakes that only show on slow or long links: {@code docs/internals/protocol-timers.md}.
+ * <p>
+ * Not here, because seeds reach it too seldom: an automatic handover that counts as an operator's
+ * ({@code PreferenceTest}).
+ */
 final class WideAreaMutants
 {
     private static final String TIMES = "role/LinkTimes.java";
@@ -44,9 +49,6 @@ final class WideAreaMutants
 
     /** Chance needs thousands of seeds for these: {@link RareSeeds} has seeds that show them. */
     static final List<Mutant> RARE = List.of(
-        Mutant.of("An automatic handover counts as an operator's", "13, V8", "replica/MemberRole.java",
-            " && !isAutomatic;",
-            ";"),
         Mutant.of("A follower campaigns against its leader's distant successor", "13, V8", "replica/PeerInputs.java",
             "follower.deferToSuccessor(from, heartbeat);",
             ""),
@@ -59,7 +61,12 @@ final class WideAreaMutants
             ", false))"),
         Mutant.of("A fetch does not wait behind a former leader's accepts", "13, B4", "replica/PeerInputs.java",
             "follower.onAnyAccept(from);",
-            "if (ballot >= log.acceptor.promisedBallot()) follower.onAnyAccept(from);"));
+            "if (ballot >= log.acceptor.promisedBallot()) follower.onAnyAccept(from);"),
+        Mutant.of("Slots that a returning peer has fetched count as proof of its stream", "13, B4",
+            "role/PeerCursor.java",
+            "wasDown = isInDoubt;",
+            "wasDown = false;")
+            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "));
 
     private WideAreaMutants()
     {
