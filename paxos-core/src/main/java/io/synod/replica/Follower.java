@@ -78,7 +78,12 @@ final class Follower extends ReplicaPart
         {
             return;
         }
-        switch (acceptor.fit(ballot, entry.slot(), streamFrom))
+        final Acceptor.Fit fit = acceptor.fit(ballot, entry.slot(), streamFrom);
+        if (fit != Acceptor.Fit.GAP)
+        {
+            catchUp.onStreamed(Ballot.memberId(ballot), step.nowNs());
+        }
+        switch (fit)
         {
             case DUPLICATE -> onDuplicate(ballot);
             case GAP -> onGap(ballot);

@@ -102,6 +102,18 @@ public final class CatchUp
         timer.onAccept(from, nowNs);
     }
 
+    /**
+     * The leader's stream has brought an entry that leaves no gap. So it is not late, even if that decides nothing
+     * here: the entry may be staged, or one that a fetch has overtaken.
+     */
+    public void onStreamed(final int leader, final long nowNs)
+    {
+        if (behindSinceNs != NEVER && times.isMeasured(leader) && !times.isDown(leader, nowNs))
+        {
+            behindSinceNs = nowNs;
+        }
+    }
+
     /** The next slot has come, but this member could not store it. */
     public void onDropped()
     {

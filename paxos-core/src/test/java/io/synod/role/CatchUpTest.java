@@ -136,6 +136,20 @@ final class CatchUpTest
     }
 
     @Test
+    void doesNotFetchWhileTheStreamBringsEntriesThatDecideNothingYet()
+    {
+        final MeasuredLinks measured = new MeasuredLinks(TIMING);
+        final CatchUp distant = new CatchUp(outbox, LIMITS, measured.times);
+        measured.decided(100);
+        measured.hear(1, 2, 0, 1000);
+        distant.work(4, false, 0, 0b110, 0b010, 1000);
+        distant.onStreamed(1, 1000 + PATIENCE);
+
+        assertEquals(0, distant.work(4, false, 0, 0b110, 0b010, 1000 + 2 * PATIENCE));
+        assertEquals(1, distant.work(4, false, 0, 0b110, 0b010, 1000 + 3 * PATIENCE));
+    }
+
+    @Test
     void stopsTheResponseOfAPeerWhenItAsksAnotherForTheSameSlots()
     {
         final MeasuredLinks measured = new MeasuredLinks(TIMING);

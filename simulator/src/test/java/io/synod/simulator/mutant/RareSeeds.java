@@ -6,16 +6,12 @@ import java.util.List;
 import io.synod.simulator.SimReport;
 import io.synod.simulator.WideAreaRun;
 
-/**
- * Wide-area seeds with a coincidence: a handover and a nearer member's campaign, a lost packet with a fetch, a new
- * leader's probes in a long queue, a fill behind a former leader's accepts, and a restarted member that hears a near
- * peer long before its leader.
- */
+/** Wide-area seeds with rare coincidences: one for each of {@link WideAreaMutants#RARE}, in the same order. */
 public final class RareSeeds
 {
     static final List<Long> SEEDS =
         List.of(1_798_288_660_595_069L, 1_798_299_541_329_285L, 1_798_302_565_981_100L,
-            1_798_302_565_981_252L, 1_798_303_597_064_113L);
+            1_798_302_565_981_252L, 1_798_303_597_064_113L, 1_798_305_225_112_775L);
 
     private RareSeeds()
     {

@@ -66,7 +66,10 @@ final class WideAreaMutants
             "role/PeerCursor.java",
             "wasDown = isInDoubt;",
             "wasDown = false;")
-            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "));
+            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
+        Mutant.of("A stream of recovered slots counts as late", "13, B4", "replica/Follower.java",
+            "catchUp.onStreamed(Ballot.memberId(ballot), step.nowNs());",
+            ""));
 
     private WideAreaMutants()
     {
