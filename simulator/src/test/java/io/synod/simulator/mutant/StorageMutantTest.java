@@ -41,6 +41,16 @@ class StorageMutantTest
         assertFound(WriteAheadMutants.GROWING, DiskTorture.Small.class);
     }
 
+    @Test
+    @Tag("once")
+    void everyMutantCompiles()
+    {
+        final MutantRunner runner = new MutantRunner(DiskTorture.class);
+
+        List.of(StorageMutants.ALL, WriteAheadMutants.ALL, WriteAheadMutants.GROWING)
+            .forEach(mutants -> mutants.forEach(runner::compile));
+    }
+
     private static void assertFound(final List<Mutant> all, final Class<?> torture) throws InterruptedException
     {
         final List<Mutant> mutants =
