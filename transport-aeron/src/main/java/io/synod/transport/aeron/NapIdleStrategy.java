@@ -4,6 +4,8 @@ package io.synod.transport.aeron;
 import java.util.concurrent.TimeUnit;
 
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.annotation.Internal;
@@ -22,10 +24,19 @@ public final class NapIdleStrategy implements IdleStrategy
     private static final int MANY_TURNS = 70;
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /**
+     * A yield to a thread that never blocks, such as a JIT compiler, lasts a whole time slice, and new work does not
+     * end it. A sleeping thread gets the CPU back when it is woken. So after a slow yield there are none for a while.
+     */
+    private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final int maxTurns =
         Runtime.getRuntime().availableProcessors() < MANY_PROCESSORS ? FEW_TURNS : MANY_TURNS;
     private final Sleeper sleeper;
     private final long maxSleepNs;
+    private final NanoClock clock;
+    private long crowdedUntilNs;
     private int turns;
     private long sleepNs;
 
@@ -35,6 +46,13 @@ public final class NapIdleStrategy implements IdleStrategy
      */
     public NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs)
     {
+        this(sleeper, maxSleepNs, SystemNanoClock.INSTANCE);
+    }
+
+    NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs, final NanoClock clock)
+    {
+        this.clock = clock;
+        crowdedUntilNs = clock.nanoTime();
         this.sleeper = sleeper;
         this.maxSleepNs = maxSleepNs;
         sleepNs = Math.min(FIRST_SLEEP_NS, maxSleepNs);
@@ -61,15 +79,24 @@ public final class NapIdleStrategy implements IdleStrategy
             sleeper.sleep(sleepNs);
             sleepNs = Math.min(2 * sleepNs, maxSleepNs);
         }
-        else if (turns < maxTurns)
-        {
-            turns++;
-            YieldingIdleStrategy.INSTANCE.idle();
-        }
-        else
+        else if (turns >= maxTurns || !tryYield())
         {
             sleeper.prepare();
         }
+    }
+
+    private boolean tryYield()
+    {
+        final long startNs = clock.nanoTime();
+        if (startNs - crowdedUntilNs < 0)
+        {
+            return false;
+        }
+        turns++;
+        YieldingIdleStrategy.INSTANCE.idle();
+        final long endNs = clock.nanoTime();
+        crowdedUntilNs = endNs + (endNs - startNs >= SLOW_YIELD_NS ? CROWDED_NS : 0);
+        return true;
     }
 
     @Override

@@ -14,7 +14,11 @@ final class NapIdleStrategyTest
     private static final long MAX_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     private final Counting sleeper = new Counting();
-    private final NapIdleStrategy strategy = new NapIdleStrategy(sleeper, MAX_NS);
+
+    /** The clock advances by this much each time that it is read. */
+    private long stepNs;
+    private long nowNs;
+    private final NapIdleStrategy strategy = new NapIdleStrategy(sleeper, MAX_NS, () -> nowNs += stepNs);
 
     /** Counts sleeps instead of sleeping. */
     private static final class Counting extends Sleeper
@@ -64,6 +68,23 @@ final class NapIdleStrategyTest
         assertFalse(sleeper.isPrepared());
         strategy.idle(0);
         assertEquals(0, sleeper.sleeps);
+    }
+
+    @Test
+    void sleepsInsteadOfYieldingForAWhileAfterASlowYield()
+    {
+        stepNs = TimeUnit.MILLISECONDS.toNanos(3);
+        strategy.idle(0);
+        stepNs = 0;
+        strategy.idle(1);
+        strategy.idle(0);
+        assertTrue(sleeper.isPrepared());
+
+        nowNs += TimeUnit.MILLISECONDS.toNanos(50);
+        strategy.idle(1);
+        strategy.idle(0);
+        strategy.idle(0);
+        assertFalse(sleeper.isPrepared());
     }
 
     @Test
