@@ -4,6 +4,7 @@ package io.synod.transport.aeron;
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.PulseDecoder;
@@ -23,6 +24,8 @@ final class PeerStreams implements AutoCloseable
     private static final String OPTION = "peerTermLength";
 
     private final OutgoingPair ordered;
+    private final NanoClock clock;
+    private final HeartbeatFlood flood;
     /** Never connects to 0.0.3 and earlier, which get heartbeats on the idle stream of the pair instead. */
     private final OutgoingStream heartbeats;
     /** Null until a stream has connected. */
@@ -32,6 +35,8 @@ final class PeerStreams implements AutoCloseable
     PeerStreams(final Aeron aeron, final HostNames names, final MemberAddress peer, final TransportConfig config)
     {
         final StreamTarget target = Channels.publication(peer.host(), peer.port(), config.peerTermLength(), config);
+        clock = aeron.context().nanoClock();
+        flood = new HeartbeatFlood(clock.nanoTime());
         ordered = new OutgoingPair(aeron, names, target, Channels.PEERS_STREAM_ID, config, OPTION);
         final StreamTarget heartbeatsTarget = target
             .withTermLength(Math.min(HEARTBEATS_TERM_LENGTH, target.termLength()))
@@ -46,7 +51,7 @@ final class PeerStreams implements AutoCloseable
         final int bodyOffset,
         final int bodyLength)
     {
-        if (!isSignOfLife(PeerAdapter.templateId(head, 0, headLength)))
+        if (!isUrgent(PeerAdapter.templateId(head, 0, headLength)))
         {
             return ordered.offer(head, headLength, body, bodyOffset, bodyLength);
         }
@@ -59,10 +64,11 @@ final class PeerStreams implements AutoCloseable
             ordered.overtake(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    private static boolean isSignOfLife(final int templateId)
+    /** During a flood, the pulses keep the named logs alive. */
+    private boolean isUrgent(final int templateId)
     {
-        return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == StandingHeartbeatDecoder.TEMPLATE_ID ||
-            templateId == PulseDecoder.TEMPLATE_ID;
+        return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == PulseDecoder.TEMPLATE_ID ||
+            (templateId == StandingHeartbeatDecoder.TEMPLATE_ID && !flood.add(clock.nanoTime()));
     }
 
     /** Continues to open the streams if they are not connected. Cheap if they are. */

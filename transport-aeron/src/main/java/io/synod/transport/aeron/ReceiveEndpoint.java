@@ -36,8 +36,12 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
     /** After a read of this length, more is probably waiting. After a shorter one, trying would only add latency. */
     private static final int LONG_READ = 1024;
+    /** If this many cycles in a row find a datagram, the socket has a backlog, and short reads continue too. */
+    private static final int BACKLOG_CYCLES = 8;
+
     /** Per cycle, so that the member's own work gets its turn. */
     private static final int MAX_BYTES = 256 << 10;
+    private static final int MAX_READS = MAX_BYTES / LONG_READ;
     /** More than Linux coalesces, so that a forged datagram cannot cause much more work than a real read. */
     private static final int MAX_PIECES = 128;
 
@@ -63,6 +67,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private Session session;
     /** Whether one read may return several datagrams. */
     private boolean isCoalescing;
+    private int fruitfulCycles;
 
     /** A socket that is not open yet. */
     public ReceiveEndpoint(
@@ -111,6 +116,9 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
         final InetSocketAddress first = ear == null || ear.takeReady() ? super.receive(buffer) : null;
+        fruitfulCycles = first == null ? 0 : Math.min(BACKLOG_CYCLES, fruitfulCycles + 1);
+        final int leastLength = fruitfulCycles == BACKLOG_CYCLES ? 0 : LONG_READ;
+        int reads = 0;
         int bytes = 0;
         InetSocketAddress source = first;
         while (source != null)
@@ -118,7 +126,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             final int length = buffer.position();
             bytes += length;
             onRead(buffer, length, source);
-            source = length >= LONG_READ && bytes < MAX_BYTES ? super.receive(buffer) : null;
+            source = length >= leastLength && bytes < MAX_BYTES && ++reads < MAX_READS ? super.receive(buffer) : null;
         }
         buffer.clear().position(Math.min(bytes, buffer.capacity()));
         return first;

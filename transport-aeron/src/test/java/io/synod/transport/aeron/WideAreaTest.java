@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.codecs.peer.HeartbeatEncoder;
+import io.synod.codecs.peer.StandingHeartbeatEncoder;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.client.LinkStatus;
 
@@ -134,11 +135,12 @@ class WideAreaTest
 
     private boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (PeerAdapter.templateId(buffer, offset, length) == HeartbeatEncoder.TEMPLATE_ID)
+        final int templateId = PeerAdapter.templateId(buffer, offset, length);
+        if (templateId == HeartbeatEncoder.TEMPLATE_ID)
         {
             heardNs = clock.nanoTime();
         }
-        else
+        else if (templateId != StandingHeartbeatEncoder.TEMPLATE_ID)
         {
             numbers.add(buffer.getInt(offset + NUMBER_OFFSET));
             receivedBytes += length;
@@ -237,6 +239,29 @@ class WideAreaTest
         assertAliveAndInOrder();
         assertTrue(rate >= minMegabytesPerSecond, rate + " MB/s");
         assertTrue(overhead <= maxOverhead, overhead + " bytes on the link for each byte delivered");
+    }
+
+    /** As after a restart of a node with many logs, which have more heartbeats to send than the link can carry. */
+    @Test
+    void aFloodOfStandingHeartbeatsLeavesRoomForOtherFramesAndHeartbeats()
+    {
+        final UnsafeBuffer standing = new UnsafeBuffer(new byte[HEARTBEAT_LENGTH]);
+        new FrameHeaderEncoder().wrap(standing, 0)
+            .schemaId(FrameHeaderEncoder.SCHEMA_ID).templateId(StandingHeartbeatEncoder.TEMPLATE_ID);
+        link.queueMs = 200;
+        shape(20, 0, 4);
+        for (int tick = 0; tick < 8000; tick++)
+        {
+            if (tick % 20 == 0)
+            {
+                offer(1000);
+            }
+            sender.offer(1, standing, HEARTBEAT_LENGTH, standing, 0, 0);
+            sender.offer(1, standing, HEARTBEAT_LENGTH, standing, 0, 0);
+            tick();
+        }
+        assertTrue(numbers.size() >= 150, numbers.size() + " of 400 frames");
+        assertAliveAndInOrder();
     }
 
     @Test
