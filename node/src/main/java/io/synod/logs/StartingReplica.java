@@ -23,8 +23,7 @@ final class StartingReplica
     /** Further frames are lost, as on a network. */
     private static final int MAX_FRAMES = 32;
 
-    /** Members that miss a founder answer each other's hellos without end, so later steps are paced. */
-    private static final int QUICK_STEPS = 64;
+    /** The interval of the steps that no frame causes. */
     private static final long PACE_NS = 25_000_000L;
 
     private record Outgoing(int to, DirectBuffer frame)
@@ -37,7 +36,7 @@ final class StartingReplica
     private final Sleeper replica;
     private final Consumer<Throwable> faults;
     private volatile boolean isStepping;
-    private int steps;
+    private boolean hasStepped;
     private long steppedNs;
 
     StartingReplica(final Executor disk, final Sleeper replica, final Consumer<Throwable> faults)
@@ -94,9 +93,9 @@ final class StartingReplica
     /** Starts a step if one is due. Call this only between steps. */
     void stepIfDue(final MemberDuty duty, final long nowNs)
     {
-        if (steps == 0 || steps < QUICK_STEPS && !incoming.isEmpty() || nowNs - steppedNs >= PACE_NS)
+        if (!hasStepped || !incoming.isEmpty() || nowNs - steppedNs >= PACE_NS)
         {
-            steps = Math.min(QUICK_STEPS, steps + 1);
+            hasStepped = true;
             steppedNs = nowNs;
             isStepping = true;
             disk.execute(() -> step(duty, nowNs));

@@ -161,7 +161,8 @@ final class Formation implements Beginning
         final long itsOrigin,
         final long[] known)
     {
-        if (wantsAnswer)
+        // Two members that wait for a third would otherwise answer each other's answers without pause.
+        if (wantsAnswer && (isFormed || known[memberId] != digests[memberId]))
         {
             repliesDue = MemberSet.with(repliesDue, from);
         }

@@ -131,6 +131,22 @@ final class FormationTest
     }
 
     @Test
+    void membersThatWaitForAnotherDoNotAnswerEachOtherWithoutEnd() throws IOException
+    {
+        begin(3, "waiting");
+        start(0, ALL);
+        start(1, ALL);
+        run(4, new Random(1), 0);
+        // Time stands still, so only answers are sent.
+        for (int i = 0; i < 4; i++)
+        {
+            nowNs -= STEP_NS;
+            run(1, new Random(1), 0);
+        }
+        assertEquals(0, members[0].work(nowNs) + members[1].work(nowNs));
+    }
+
+    @Test
     void majorityWaitsSomeSecondsForTheOthers() throws IOException
     {
         begin(3, "late");
