@@ -24,6 +24,7 @@ public final class ReplicaRouter
 
     final FrameSink peers;
     final SleepingReplicas replicas;
+    final StartQueue starts = new StartQueue();
     private final MemberMetrics nodes;
     private long timeNs;
     private long undecidedSlots;
@@ -61,7 +62,7 @@ public final class ReplicaRouter
     {
         timeNs = wallClockNs;
         undecidedSlots = 0;
-        return replicas.work(nodes.get(Metric.MEMBERS), nowNs);
+        return starts.work(nowNs) + replicas.work(nodes.get(Metric.MEMBERS), nowNs);
     }
 
     long timeNs()

@@ -8,11 +8,13 @@ import org.agrona.DirectBuffer;
 
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
+import io.synod.member.Metric;
+import io.synod.protocol.Ballot;
 import io.synod.replica.Replica;
 import io.synod.transport.FrameSink;
 
 /** The work of a named log's replica on the replica thread. Its first exception is a fault of that log. */
-final class ReplicaTask extends SleepingTask implements FrameSink
+final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.Entry
 {
     /** A command gets the time of the replica's last step, which must be as recent as for log 0. */
     private static final long MAX_CLOCK_AGE_NS = 1_000_000L;
@@ -28,6 +30,8 @@ final class ReplicaTask extends SleepingTask implements FrameSink
     /** Null until the log stops; then the other tasks, which must stop before the streams are closed. */
     private volatile CompletableFuture<Void> others;
     private volatile boolean hasFailed;
+    private boolean isQueued;
+    private boolean hasTurn;
     private long tailPosition;
 
     ReplicaTask(final LogThreads threads, final ReplicaRouter router, final int id, final Consumer<Throwable> faults)
@@ -69,9 +73,33 @@ final class ReplicaTask extends SleepingTask implements FrameSink
         return !hasFailed && others == null;
     }
 
+    /** Whether the replica waits for its files or for its turn to start. Either wakes it. */
+    private boolean isWaiting()
+    {
+        return duty == null || isQueued;
+    }
+
+    @Override
+    public void onTurn()
+    {
+        isQueued = false;
+        hasTurn = true;
+        schedule();
+    }
+
+    @Override
+    public boolean hasSettled()
+    {
+        return !isRunning() ||
+            (starting == null && (isAsleep() || member.metrics().get(Metric.LEADER_BALLOT) != Ballot.NONE));
+    }
+
     void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        beforeInput(Long.MAX_VALUE);
+        if (!isWaiting())
+        {
+            beforeInput(Long.MAX_VALUE);
+        }
         try
         {
             if (starting != null)
@@ -135,7 +163,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink
                 stop();
                 return 0;
             }
-            if (duty == null)
+            if (isWaiting())
             {
                 return 0;
             }
@@ -150,6 +178,12 @@ final class ReplicaTask extends SleepingTask implements FrameSink
 
     private int begin(final long nowNs)
     {
+        if (!hasTurn && !duty.isFirstStart())
+        {
+            isQueued = true;
+            router.starts.add(this);
+            return 0;
+        }
         final StartingReplica start = starting;
         if (start.isStepping() || hasFailed)
         {
@@ -208,7 +242,11 @@ final class ReplicaTask extends SleepingTask implements FrameSink
     {
         try
         {
-            return starting != null ? 0 : isRunning() ? duty.restNs() : Replica.UNTIL_WOKEN;
+            if (starting != null)
+            {
+                return isWaiting() ? Replica.UNTIL_WOKEN : 0;
+            }
+            return isRunning() ? duty.restNs() : Replica.UNTIL_WOKEN;
         }
         catch (final Throwable ex)
         {

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+
+import org.agrona.collections.ArrayListUtil;
+
+/**
+ * Lets the stored replicas of a node start a few at a time. If a thousand started together, their frames would queue up
+ * for longer than a heartbeat interval, and the repeats would leave little time for elections. For the replica thread.
+ */
+final class StartQueue
+{
+    static final int MAX_STARTING = 32;
+
+    /** A replica that has not settled by then no longer holds up the others. */
+    static final long PATIENCE_NS = 10_000_000_000L;
+
+    interface Entry
+    {
+        void onTurn();
+
+        /** Whether it knows a leader, sleeps, or has stopped. */
+        boolean hasSettled();
+    }
+
+    private record Start(Entry replica, long timeNs)
+    {
+    }
+
+    private final ArrayDeque<Entry> waiting = new ArrayDeque<>();
+    private final ArrayList<Start> starting = new ArrayList<>();
+
+    void add(final Entry replica)
+    {
+        waiting.add(replica);
+    }
+
+    /** Returns the number of replicas that got their turn. */
+    int work(final long nowNs)
+    {
+        for (int i = starting.size() - 1; i >= 0; i--)
+        {
+            if (starting.get(i).replica.hasSettled() || nowNs - starting.get(i).timeNs >= PATIENCE_NS)
+            {
+                ArrayListUtil.fastUnorderedRemove(starting, i);
+            }
+        }
+        final int turns = Math.min(waiting.size(), MAX_STARTING - starting.size());
+        for (int i = 0; i < turns; i++)
+        {
+            final Entry replica = waiting.remove();
+            starting.add(new Start(replica, nowNs));
+            replica.onTurn();
+        }
+        return turns;
+    }
+}
