@@ -57,7 +57,8 @@ final class SharedPace
      */
     long searchIntervalNs(final long soughtNs, final boolean hasLeader)
     {
-        return Math.min(Math.max(FIRST_SEARCH_INTERVAL_NS, soughtNs / 4),
+        final long firstNs = Math.max(FIRST_SEARCH_INTERVAL_NS, links.sharers() * SHARED_INTERVAL_NS);
+        return Math.min(Math.max(firstNs, soughtNs / 4),
             hasLeader ? memberTimeoutNs() : connectIntervalNs());
     }
 

@@ -61,6 +61,9 @@ public final class ClientConnection implements AutoCloseable
     private CommandsInbox commandsInbox;
     private long openings;
     private boolean isCarried;
+
+    /** For {@link SharedChannels#workInTurn}. */
+    long seenTurnNs;
     private volatile boolean sharesCommands;
     /** The thread that waits for shared commands; null if there is none. */
     private volatile Thread waiter;
@@ -277,7 +280,7 @@ public final class ClientConnection implements AutoCloseable
     public int work()
     {
         links.settle();
-        final int workCount = isCarried ? 0 : shared.work(this);
+        final int workCount = isCarried ? 0 : route == null ? shared.work(this) : shared.workInTurn(this);
         if (openings != shared.openings())
         {
             renew();

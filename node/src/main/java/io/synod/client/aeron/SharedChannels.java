@@ -40,6 +40,9 @@ public final class SharedChannels
     /** Longer than a thread takes to poll hundreds of idle subscriptions. */
     private static final long SUBSCRIBER_INTERVAL_NS = 30_000L;
 
+    /** Longer than a thread takes to poll dozens of busy appenders. */
+    private static final long TURN_NS = 200_000L;
+
     private final TransportConfig config;
     private final ClientIdentity identity;
     private final MemberAddresses configured;
@@ -62,6 +65,9 @@ public final class SharedChannels
     private volatile int connectionCount;
     /** When a subscription to a named log last did the shared work. */
     private volatile long subscriberWorkedNs = System.nanoTime();
+
+    /** When {@link #workInTurn} last did it. */
+    private volatile long turnWorkedNs = System.nanoTime() - TURN_NS;
     private volatile Runnable nodeSearch = () -> {};
     /** How often the channels were opened. Written after everything that connections must know of them. */
     private volatile long openings;
@@ -262,6 +268,24 @@ public final class SharedChannels
             working.unlock();
             Interrupts.restore(wasInterrupted);
         }
+    }
+
+    /**
+     * As {@link #work}, unless another connection has done it since this one's last call, and only just now. A thread
+     * that polls many connections in turn then does it once per round, and their requests share datagrams.
+     */
+    int workInTurn(final ClientConnection connection)
+    {
+        final long nowNs = System.nanoTime();
+        final long lastNs = turnWorkedNs;
+        if (lastNs != connection.seenTurnNs && nowNs - lastNs < TURN_NS)
+        {
+            connection.seenTurnNs = lastNs;
+            return 0;
+        }
+        turnWorkedNs = nowNs;
+        connection.seenTurnNs = nowNs;
+        return work(connection);
     }
 
     /** As {@link #work}, unless another subscription to a named log has just done it. */
