@@ -80,7 +80,7 @@ final class DiskFile implements Storage.NewFile
                 channel = make();
             }
             fillTo((int)Math.min(length, (long)filled + fillLength));
-            if (!isBegun)
+            if (!isBegun && length > zeros.capacity())
             {
                 // Force after each piece. One force of the whole segment at the end would delay the journal's forces
                 // too long.

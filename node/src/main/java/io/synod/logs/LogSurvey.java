@@ -19,12 +19,16 @@ import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * Sums up the named logs twice a second, for the status, the status page and the metrics. It reads only what the
- * replicas have published, so it wakes no log. For the observer's thread.
+ * Sums up the named logs up to twice a second, for the status, the status page and the metrics. It reads only what
+ * the replicas have published, so it wakes no log. For the observer's thread.
  */
 public final class LogSurvey implements Runnable
 {
     private static final long INTERVAL_NS = 500_000_000L;
+
+    /** With many logs the interval grows by this much for each, up to a limit, so that an idle node stays idle. */
+    private static final long INTERVAL_PER_LOG_NS = 2_000_000L;
+    private static final long MAX_INTERVAL_NS = 5_000_000_000L;
 
     /** An election that ends within this time is not reported. */
     private static final long LEADERLESS_NS = 2_000_000_000L;
@@ -41,6 +45,7 @@ public final class LogSurvey implements Runnable
     private final LogHost host;
     private final Supplier<List<Listed>> catalog;
     private Map<Integer, Long> leaderlessSinceNs = Map.of();
+    private long intervalNs = INTERVAL_NS;
     private long surveyedNs = System.nanoTime() - INTERVAL_NS;
     /** Never decreases, also when a replica is deleted. */
     private long commands;
@@ -56,10 +61,12 @@ public final class LogSurvey implements Runnable
     public void run()
     {
         final long nowNs = System.nanoTime();
-        if (nowNs - surveyedNs >= INTERVAL_NS)
+        if (nowNs - surveyedNs >= intervalNs)
         {
             surveyedNs = nowNs;
-            host.nodes().namedLogs(survey(nowNs));
+            final NamedLogsStatus status = survey(nowNs);
+            host.nodes().namedLogs(status);
+            intervalNs = Math.max(INTERVAL_NS, Math.min(MAX_INTERVAL_NS, status.logs() * INTERVAL_PER_LOG_NS));
         }
     }
 

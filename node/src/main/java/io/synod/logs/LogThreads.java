@@ -22,6 +22,7 @@ public final class LogThreads
 {
     private static final long AGENT_TICK_NS = 4_000_000L;
     private static final long SWEEP_NS = 1_000_000_000L;
+    private static final long LONG_SLEEP_NS = SWEEP_NS / 10;
     private static final int VISITS = 64;
 
     /** Opening a log mostly waits for fsync, and the file system can commit several at once. */
@@ -61,8 +62,8 @@ public final class LogThreads
     /** {@code afterVisits} completes the work of the tasks that were just visited. */
     private Scheduler addThread(final String role, final IntSupplier afterVisits)
     {
-        final Sleeper sleeper = new Sleeper();
-        final Scheduler scheduler = new Scheduler(sleeper, AGENT_TICK_NS, SWEEP_NS, VISITS);
+        final SharedSleeper sleeper = new SharedSleeper();
+        final Scheduler scheduler = sleeper.scheduler;
         agents.add(new SharedAgent(new Agent()
         {
             @Override
@@ -84,6 +85,18 @@ public final class LogThreads
             }
         }, sleeper));
         return scheduler;
+    }
+
+    /** Lets a thread sleep longer while all its logs are idle. */
+    private static final class SharedSleeper extends Sleeper
+    {
+        private final Scheduler scheduler = new Scheduler(this, AGENT_TICK_NS, SWEEP_NS, VISITS);
+
+        @Override
+        public void sleep(final long mostNs)
+        {
+            super.sleep(scheduler.hasTimers() ? mostNs : LONG_SLEEP_NS);
+        }
     }
 
     /** The agents, each for a thread of its own, in the order in which they must be closed. */

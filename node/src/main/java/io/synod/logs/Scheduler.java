@@ -127,6 +127,12 @@ final class Scheduler
         return ready.size();
     }
 
+    /** Whether a task waits for a tick or an alarm. Otherwise only a wake-up or the sweep brings work. */
+    boolean hasTimers()
+    {
+        return !ticking.isEmpty() || !alarms.isEmpty();
+    }
+
     /** The number of tasks that the last call of {@link #work} has visited. */
     int visits()
     {

@@ -18,6 +18,9 @@ public final class BufferCrc
     /** Up to this length bytes outside the heap are copied, which is faster than finding a view. */
     private static final int CHUNK_LENGTH = 2048;
 
+    /** Enough for the heads of frames, which is all that most instances see. A node has a dozen for each log. */
+    private static final int SHORT_CHUNK_LENGTH = 256;
+
     /** Number of cached views of memory outside the heap, such as segments of a journal and terms of a stream. */
     private static final int VIEWS = 8;
 
@@ -64,9 +67,9 @@ public final class BufferCrc
 
     private void copy(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (chunk == null)
+        if (chunk == null || chunk.length < Math.min(length, CHUNK_LENGTH))
         {
-            chunk = new byte[CHUNK_LENGTH];
+            chunk = new byte[length <= SHORT_CHUNK_LENGTH ? SHORT_CHUNK_LENGTH : CHUNK_LENGTH];
         }
         for (int done = 0; done < length; done += CHUNK_LENGTH)
         {
