@@ -55,21 +55,26 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         {
             load.pace(PACED_RATE);
             load.run(warmUp);
-            final long[] beforeNs = members.stream().mapToLong(BusyLogs::cpuNs).toArray();
+            final long[] startNs = members.stream().mapToLong(BusyLogs::cpuNs).toArray();
             final long commands = load.run(time);
+            final long[] busyNs = members.stream().mapToLong(BusyLogs::cpuNs).toArray();
+            members.get(0).letRun(time);
+            final double idleMicros = IntStream.range(0, members.size())
+                .mapToDouble(id -> (cpuNs(members.get(id)) - busyNs[id]) / 1e3 / commands).average().orElse(0);
             final double[] micros = IntStream.range(0, members.size())
-                .mapToDouble(id -> (cpuNs(members.get(id)) - beforeNs[id]) / 1e3 / commands).toArray();
+                .mapToDouble(id -> (busyNs[id] - startNs[id]) / 1e3 / commands).toArray();
             final int[] leaders = new int[members.size()];
             load.leaders().forEach(leader -> leaders[leader]++);
             rows.accept(format("CPU per command and member, %d logs with 3 replicas on %d members, %,d/s",
                 SPREAD, members.size(), commands / time.toSeconds()),
-                format("mean %.0f us, from %.0f to %.0f; leaders %s", Arrays.stream(micros).average().orElse(0),
-                    Arrays.stream(micros).min().orElse(0), Arrays.stream(micros).max().orElse(0),
-                    Arrays.toString(leaders)));
+                format("mean %.0f us, from %.0f to %.0f; %.0f of it also without commands; leaders %s",
+                    Arrays.stream(micros).average().orElse(0), Arrays.stream(micros).min().orElse(0),
+                    Arrays.stream(micros).max().orElse(0), idleMicros, Arrays.toString(leaders)));
         }
     }
 
-    private static long cpuNs(final Child member)
+    /** The CPU time of a member without its JIT compilers. */
+    static long cpuNs(final Child member)
     {
         return member.userAndSystemTime().totalNs() - member.compilersNs();
     }

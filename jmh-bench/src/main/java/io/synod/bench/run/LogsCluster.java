@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +45,7 @@ final class LogsCluster implements AutoCloseable
     {
         final Map<String, String> options = new LinkedHashMap<>(Profile.DEFAULT.settings());
         options.put("namedLogs", "true");
+        options.put(SynodContender.HTTP, "true");
         options.putAll(settings);
         RunDirectory.create(directory);
         setup = new ClusterSetup(members, FreePorts.find(members * ClusterSetup.PORTS), directory, true,
@@ -68,6 +74,21 @@ final class LogsCluster implements AutoCloseable
     Path directoryOf(final int memberId)
     {
         return setup.directoryOf(memberId);
+    }
+
+    /** Waits until a member that runs reports that all its replicas have caught up. */
+    void awaitReady(final int memberId) throws IOException
+    {
+        final URL probe = URI.create("http://127.0.0.1:" + (setup.port(memberId) + 1) + "/readyz").toURL();
+        final long startNs = System.nanoTime();
+        while (((HttpURLConnection)probe.openConnection()).getResponseCode() != HttpURLConnection.HTTP_OK)
+        {
+            if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(LIMIT_S))
+            {
+                throw new RunFailure("member " + memberId + " is not ready after " + LIMIT_S + " s");
+            }
+            processes.members().get(memberId).letRun(Duration.ofMillis(100));
+        }
     }
 
     SynodClient client()

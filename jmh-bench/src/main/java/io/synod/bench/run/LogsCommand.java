@@ -137,7 +137,7 @@ final class LogsCommand implements Callable<Integer>
             }
             if (sections.contains(Section.KILL))
             {
-                many.measureKill();
+                many.measureKill(Duration.ofSeconds(warmUpSeconds));
             }
             if (sections.contains(Section.RESTART))
             {

@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
@@ -22,12 +21,15 @@ import io.synod.OrderedLog;
 final class LogsLoad implements AutoCloseable
 {
     private static final long CONNECT_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** A client that spins would take a quarter of the CPU time from the members. */
+    private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long PACED_NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[CompareCommand.SHORT]);
     private final List<Writer> writers = new ArrayList<>();
     private final int windowEach;
-    private IdleStrategy idle = new YieldingIdleStrategy();
+    private IdleStrategy idle = new SleepingIdleStrategy(NAP_NS);
     private long intervalNs;
     private long nowNs;
     private long acks;

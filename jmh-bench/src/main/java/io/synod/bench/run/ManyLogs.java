@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.synod.LogOptions;
-import io.synod.bench.pause.CpuTime;
 import io.synod.testkit.JavaProcess;
 
 import static io.synod.bench.run.LogsCluster.await;
@@ -77,23 +76,25 @@ final class ManyLogs
         cluster.closeClient();
         final List<Child> members = cluster.processes().members();
         members.get(0).letRun(settling);
-        final List<CpuTime> cpuBefore = members.stream().map(Child::userAndSystemTime).toList();
+        final long[] beforeNs = members.stream().mapToLong(BusyLogs::cpuNs).toArray();
         members.get(0).letRun(time);
         final long cpuNs = IntStream.range(0, members.size())
-            .mapToLong(id -> members.get(id).userAndSystemTime().minus(cpuBefore.get(id)).totalNs()).max().orElse(0);
+            .mapToLong(id -> BusyLogs.cpuNs(members.get(id)) - beforeNs[id]).max().orElse(0);
         final Use after = use();
-        rows.accept("idle: CPU of the busiest member", format("%.1f %% of a core", 100.0 * cpuNs / time.toNanos()));
+        rows.accept("idle: CPU of the busiest member, without the JIT",
+            format("%.1f %% of a core", 100.0 * cpuNs / time.toNanos()));
         rows.accept("idle: resident memory", format("%.0f MiB, of which %.0f anonymous; with one log %.0f and %.0f",
             after.residentMib, after.anonymousMib, before.residentMib, before.anonymousMib));
         rows.accept("idle: disk", format("%.0f MiB; with one log %.0f", after.diskMib, before.diskMib));
         rows.accept("idle: threads", format("%d; with one log %d", after.threads, before.threads));
     }
 
-    void measureKill() throws InterruptedException
+    void measureKill(final Duration warmUp) throws InterruptedException, IOException
     {
         final int victim;
         try (LogsLoad load = cluster.load(names.subList(0, Math.min(BUSY, count)), 1))
         {
+            load.run(warmUp);
             await(cluster.appendToAll(names));
             load.run(Duration.ofSeconds(3));
             victim = load.leaders().findFirst().orElseThrow();
@@ -106,9 +107,13 @@ final class ManyLogs
             rows.accept("member killed: all logs commit again", format("%.2f s", await(all)));
         }
 
+        // A client that is connected to every log would keep them awake.
+        cluster.closeClient();
+        final long returnedNs = System.nanoTime();
         final Child returned = cluster.processes().startAgain(victim);
         returned.await("RUNNING", Processes.START_LIMIT);
-        final long returnedNs = System.nanoTime();
+        cluster.awaitReady(victim);
+        rows.accept("member restarted: all its replicas have caught up", format("%.1f s", secondsSince(returnedNs)));
         int[] leaders;
         do
         {

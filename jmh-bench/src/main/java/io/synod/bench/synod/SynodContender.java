@@ -26,6 +26,9 @@ public final class SynodContender implements Contender
     /** An option of the setup: MiB of the state machine that each member hosts. */
     public static final String STATE = "bench.state";
 
+    /** An option of the setup: if it is present, each member serves HTTP on the port after its own. */
+    public static final String HTTP = "bench.http";
+
     private static final String TRANSPORT = "transport.";
 
     @Override
@@ -149,6 +152,10 @@ public final class SynodContender implements Contender
         else if (setup.failOver() == FailOver.EQUAL)
         {
             properties.putAll(Map.of("timing.heartbeatInterval", "60ms", "timing.leaderTimeout", "300ms"));
+        }
+        if (setup.options().containsKey(HTTP))
+        {
+            properties.setProperty("http", "127.0.0.1:" + (setup.port(memberId) + 1));
         }
         properties.putAll(setup.options());
         properties.remove(STATE);
