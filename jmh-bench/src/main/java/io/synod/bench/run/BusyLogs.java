@@ -26,14 +26,13 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     void measureRates(final LogsCluster cluster) throws InterruptedException
     {
         final List<String> names = cluster.create("log", MANY, LogOptions.defaults());
-        rate(cluster, names.subList(0, FEW), WINDOW / FEW, warmUp, Duration.ZERO);
+        rows.accept("64 logs, one command in flight each", format("%,.0f/s", rate(cluster, names, 1, warmUp, time)));
         final Duration later = warmUp.dividedBy(LATER_WARM_UP_DIVISOR);
         final double one = rate(cluster, names.subList(0, 1), WINDOW, later, time);
         rows.accept("1 named log, 1,024 commands in flight", format("%,.0f/s", one));
         final double few = rate(cluster, names.subList(0, FEW), WINDOW / FEW, later, time);
         rows.accept("16 logs, 1,024 commands in flight in total",
             format("%,.0f/s, %.0f %% of one log", few, 100 * few / one));
-        rows.accept("64 logs, one command in flight each", format("%,.0f/s", rate(cluster, names, 1, later, time)));
     }
 
     private static double rate(
