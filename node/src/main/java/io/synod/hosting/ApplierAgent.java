@@ -130,8 +130,15 @@ public final class ApplierAgent implements Agent
         }
         finally
         {
-            turn.unlock();
+            endTurn();
         }
+    }
+
+    /** An interrupt that the machine leaves behind would end this thread, which may be the replica's. */
+    private void endTurn()
+    {
+        Thread.interrupted();
+        turn.unlock();
     }
 
     /** Digests before the snapshot are not known, and are told by nobody. */
@@ -164,7 +171,7 @@ public final class ApplierAgent implements Agent
         }
         finally
         {
-            turn.unlock();
+            endTurn();
         }
     }
 
@@ -243,7 +250,7 @@ public final class ApplierAgent implements Agent
         }
         finally
         {
-            turn.unlock();
+            endTurn();
         }
     }
 

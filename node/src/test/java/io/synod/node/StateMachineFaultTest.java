@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.Appender;
 import io.synod.ReplicatedStateMachine;
@@ -23,6 +25,7 @@ import io.synod.StateMachineFault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,6 +80,38 @@ final class StateMachineFaultTest
             assertTrue(poison.handle((sequence, reason) -> reason == null ? sequence == 2 : reason.getCause() == fault)
                 .get());
             assertTrue(System.nanoTime() - endedNs < AT_ONCE_NS, "at once");
+        }
+    }
+
+    /** Code that catches an InterruptedException usually sets the interrupt again. */
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void anInterruptThatTheMachineLeavesBehindStopsNoThread(final boolean isShort) throws Exception
+    {
+        final AtomicLong applied = new AtomicLong();
+        final ReplicatedStateMachine machine = new ReplicatedStateMachine()
+        {
+            @Override
+            public void onCommand(final Command command, final Reply reply)
+            {
+                applied.incrementAndGet();
+                Thread.currentThread().interrupt();
+            }
+
+            @Override
+            public boolean isShort(final Command command)
+            {
+                return isShort;
+            }
+        };
+        try (TestCluster cluster = new TestCluster(directory, 1, i -> machine))
+        {
+            for (int i = 0; i < 20; i++)
+            {
+                cluster.node(0).submit(new byte[1]).get();
+            }
+            assertEquals(20, applied.get());
+            assertNull(cluster.node(0).fault());
         }
     }
 
