@@ -139,6 +139,11 @@ public final class MutantRunner
             throw new AssertionError("The mutant's classes do not link, so nothing was tested. Give the runner a " +
                 "class of the module that is missing. " + result.failure());
         }
+        if (result.isKilled() && result.failure().contains(OutOfMemoryError.class.getName()))
+        {
+            throw new AssertionError("The heap is exhausted, perhaps by another mutant that runs at the same time. " +
+                "A mutant must break a check instead. " + result.failure());
+        }
         return result;
     }
 

@@ -18,7 +18,8 @@ final class WriteAheadMutants
             "== checksum(frame, length) ? frame : frame;"),
         Mutant.of("A frame of an earlier round of the ring counts", "frames", "journal/WriteAheadFile.java",
             "buffer.getLong(offset + 8, LITTLE_ENDIAN) != position ||",
-            ""),
+            "buffer.getLong(offset + 8, LITTLE_ENDIAN) != position && " +
+            "buffer.getLong(offset + 8, LITTLE_ENDIAN) != position - ringLength ||"),
         Mutant.of("What was appended during a frame's force counts as durable", "frames", "journal/Syncer.java",
             "Math.max(durable.getPlain(), limit)",
             "tail.getAcquire()"),
