@@ -28,6 +28,9 @@ import io.synod.bench.system.TopicLoad;
 final class NatsLoad extends TopicLoad
 {
     private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** More than a partition gets between two acknowledgements. At the limit, the consumer would wait forever. */
+    private static final long MAX_ACK_PENDING = 10_000_000;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETRY_MS = 100;
 
@@ -47,7 +50,7 @@ final class NatsLoad extends TopicLoad
                 .subjects(subject).storageType(StorageType.File).replicas(setup.members()).build()));
             // A redelivery would count as a second acknowledgement.
             final ConsumerConfiguration consumer = ConsumerConfiguration.builder().durable(NAME)
-                .ackPolicy(AckPolicy.All).maxAckPending(-1).ackWait(Duration.ofHours(1)).build();
+                .ackPolicy(AckPolicy.All).maxAckPending(MAX_ACK_PENDING).ackWait(Duration.ofHours(1)).build();
             retry(() -> streams.subscribe(subject, dispatcher, new Handler(), false,
                 PushSubscribeOptions.builder().stream(subject).configuration(consumer).build()));
         }
