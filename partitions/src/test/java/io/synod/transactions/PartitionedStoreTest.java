@@ -37,6 +37,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.ReadMark;
+import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -306,6 +307,30 @@ class PartitionedStoreTest
     private CompletableFuture<byte[]> submit(final byte[] command)
     {
         return host.logs().log("s/partition-0").submitAsync(command);
+    }
+
+    /** Another partition may have confirmed its part before the restore, when this key had another value. */
+    @Test
+    void aCheckWithoutLocksDoesNotTrustAKeyThatARestoreHasTakenBack()
+    {
+        final FieldWriter read = Wire.begin(Wire.READ);
+        Span.of(new byte[]{'a'}).write(read);
+        script(() -> ask(read.putInt(1)).thenCompose(page ->
+        {
+            Ruling.read(page);
+            page.getLong();
+            final FieldWriter check = Wire.begin(Wire.CHECK).putBoolean(false);
+            new TxnPart(0, List.of(ReadMark.read(page)), List.of()).write(check);
+            final Map<String, Long> cut = Map.of("s/partition-0", host.lastSequence("s/partition-0"));
+            return put(store, "a").thenRun(() -> host.restore(cut)).thenCompose(restored -> host.after(SECOND))
+                .thenCompose(due -> ask(check));
+        }).thenAccept(reply -> assertEquals(Verdict.UNSURE, Verdict.read(reply))));
+    }
+
+    private CompletableFuture<FieldReader> ask(final FieldWriter query)
+    {
+        return host.logs().log("s/partition-0").queryAsync(query.toBytes(), Consistency.LINEARIZABLE)
+            .thenApply(FieldReader::new);
     }
 
     @Test

@@ -25,6 +25,8 @@ final class PartitionKeys
     int next = Wire.NOBODY;
     /** No key of the span was deleted after this revision. */
     private long lastDeletion;
+    /** The revision at which the last restore from a backup has continued. */
+    private long restoredAt;
     private int count;
     private long newest;
 
@@ -59,10 +61,11 @@ final class PartitionKeys
         return true;
     }
 
-    /** Returns whether a span that looks unchanged may have had another key in the meantime. */
+    /** Returns whether a span that looks unchanged may have been different in the meantime. */
     boolean mayHaveChangedBack(final ReadMark mark)
     {
-        return lastDeletion > mark.atRevision() && !(mark.count() == 1 && mark.span().isSingleKey());
+        return restoredAt > mark.atRevision() ||
+            lastDeletion > mark.atRevision() && !(mark.count() == 1 && mark.span().isSingleKey());
     }
 
     /** Applies all writes at one revision. */
@@ -87,17 +90,19 @@ final class PartitionKeys
     void skipPast(final long revision)
     {
         keyspace.skipTo(Math.max(revision, keyspace.revision()) + 2);
-        onHistoryLost();
+        lastDeletion = keyspace.revision();
     }
 
-    void onHistoryLost()
+    /** A restore can take any key back to a version that was read, and was overwritten afterwards. */
+    void onRestored()
     {
-        lastDeletion = keyspace.revision();
+        restoredAt = keyspace.revision();
     }
 
     void write(final FieldWriter out)
     {
-        out.putAll(Stream.ofNullable(span).toList(), Span::write).putInt(next).putLong(lastDeletion);
+        out.putAll(Stream.ofNullable(span).toList(), Span::write).putInt(next).putLong(lastDeletion)
+            .putLong(restoredAt);
     }
 
     void read(final FieldReader in)
@@ -105,5 +110,6 @@ final class PartitionKeys
         span = in.getAll(Span::read).stream().findFirst().orElse(null);
         next = in.getInt();
         lastDeletion = in.getLong();
+        restoredAt = in.getLong();
     }
 }

@@ -225,7 +225,7 @@ final class PartitionMachine implements MessagingMachine
     public void onRestored(final long timeNs)
     {
         store.onRestored(timeNs);
-        keys.onHistoryLost();
+        keys.onRestored();
     }
 
     @Override

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class TransactionSeedsTest
 {
-    /** A split's target disappears under a client, or a coordinator forgets a read-only transaction. */
+    /** A split's target disappears, or a read-only transaction is forgotten by its coordinator or meets a restore. */
     @Test
     void seedsThatOnceFailedDoNotFailAgain()
     {
@@ -26,6 +26,7 @@ class TransactionSeedsTest
         assertNull(TransactionSeeds.run(1_798_299_583_444_446L).failure());
         assertNull(TransactionSeeds.run(1_798_299_109_983_211L).failure());
         assertNull(TransactionSeeds.run(1_798_298_589_848_400L).failure());
+        assertNull(TransactionSeeds.run(1_798_306_023_171_885L).failure());
     }
 
     @Test
