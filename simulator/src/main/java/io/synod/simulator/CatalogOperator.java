@@ -12,7 +12,14 @@ final class CatalogOperator
 {
     private static final long STEP_NS = 100_000_000L;
 
+    /**
+     * Until a lost disk is noticed, a removal can leave two voters of which one is that disk. That is the same as
+     * losing it right after the removal, which no log survives.
+     */
+    private static final long NOTICE_NS = 1_000_000_000L;
+
     private final CatalogRun run;
+    private long failedNs = -NOTICE_NS;
     boolean isBusy;
 
     CatalogOperator(final CatalogRun run)
@@ -33,7 +40,7 @@ final class CatalogOperator
             return;
         }
         final int choice = run.random.between(0, 4);
-        if (choice < 2 && MemberSet.size(run.nodes.voters()) > 1)
+        if (choice < 2 && MemberSet.size(run.nodes.voters()) > 1 && run.events.nowNs() - failedNs >= NOTICE_NS)
         {
             isBusy = true;
             remove(node);
@@ -58,6 +65,7 @@ final class CatalogOperator
         node.crash();
         node.disk.keySet().removeIf(id -> choice != 2 || run.random.chance(0.5));
         run.hasLostDisks = true;
+        failedNs = run.events.nowNs();
         run.users.forEach(user -> user.isDoomed |= isDoomed(user.name, node.id));
         if (choice == 2)
         {
