@@ -64,8 +64,7 @@ final class Removals
                 drained = MemberSet.with(drained, node);
             }
         }
-        // Log 0 itself refuses to remove its last voter.
-        removable = drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : MemberSet.EMPTY);
+        removable = drained;
         renewing = asked.getAndSet(MemberSet.EMPTY) & nodes.members() & ~renewed & ~removable;
         for (int node = MemberSet.first(renewing); node != MemberSet.NOBODY; node = MemberSet.next(renewing, node))
         {

@@ -449,7 +449,9 @@ final class MembershipManager implements Admissions, Greetings
         }
         table.remove(id);
         // Clients of all releases repeat the request after this code.
-        return control.removable.test(id) ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
+        // The last voter has nowhere to move its replicas to, and the proposal is refused with that reason.
+        final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
+        return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }
 
     private long admit(final int id, final MemberTable table, final boolean isNextVoter)

@@ -23,6 +23,13 @@ final class CatalogMutantTest
 
     private final MutantRunner runner = new MutantRunner(CatalogRun.class);
 
+    /** A node that was the only voter a moment ago was removed before its replicas had moved. */
+    @Test
+    void seedThatOnceFailedDoesNotFailAgain()
+    {
+        assertNull(CatalogRun.run(1_798_310_330_771_661L).failure());
+    }
+
     @Test
     void seedsFindNothingAndRepeatExactly()
     {
