@@ -18,6 +18,8 @@ final class Removals
     private static final long RENEWAL_NS = 5_000_000_000L;
 
     private final AtomicLong asked = new AtomicLong();
+    /** The catalog's revision when the requests were last taken. All that are in {@code asked} came later. */
+    private long askedRevision;
     private volatile long removable;
     /** The nodes whose marks this node has renewed lately, and those whose renewal is in flight. */
     private long renewed;
@@ -69,8 +71,10 @@ final class Removals
         for (int node = MemberSet.first(renewing); node != MemberSet.NOBODY; node = MemberSet.next(renewing, node))
         {
             renewedNs[node] = nowNs;
-            updates.add(new Update.Drain(node, true, catalog.revision()));
+            // While this agent stalled, the node may have been removed, and a new one may have taken its id.
+            updates.add(new Update.Drain(node, true, askedRevision));
         }
+        askedRevision = catalog.revision();
     }
 
     /** The last updates may not have reached the catalog. */
