@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -113,5 +114,11 @@ public final class LogConnector
         {
             // The client is closing, and needs no nodes.
         }
+    }
+
+    /** Runs a request to any log on its client's I/O thread, as {@link NamedLog#call} does. */
+    public static CompletableFuture<Void> call(final FutureLog log, final AdminCall call)
+    {
+        return log.futures().call(call);
     }
 }

@@ -23,8 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.OrderedLog;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.store.KeyRange;
 import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
 import io.synod.transactions.PartitionedStore;
@@ -40,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class BackupSetTest
 {
     private static final int ACCOUNTS = 8;
+    private static final int CLIENTS = 3;
     private static final long OPENING_BALANCE = 1000;
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -84,6 +87,7 @@ final class BackupSetTest
         {
             tx.put("a" + from, Long.toString(balance(tx, from) - round));
             tx.put("a" + to, Long.toString(balance(tx, to) + round));
+            tx.put("receipt/" + round, "");
             return null;
         });
     }
@@ -115,7 +119,7 @@ final class BackupSetTest
         client.logs().create("empty", LogOptions.defaults()).join();
         client.logs().create("orders", LogOptions.defaults().withReplicas(1)).join();
         client.log("orders").append(new byte[]{ 2 }).join();
-        backUpUnderLoad(PartitionedStore.create(client.logs(), "bank", LogOptions.defaults(), "a3", "a6").join()
+        backUpUnderLoad(client, PartitionedStore.create(client.logs(), "bank", LogOptions.defaults(), "a3", "a6").join()
             .withTimeout(Duration.ofSeconds(100)), () -> assertHolds(synod(0, backUp + all), "main log and 5 named"));
 
         assertHolds(synod(2, backUp + all), "already exists");
@@ -128,10 +132,13 @@ final class BackupSetTest
         final SynodClient restored = restore(all, "all", 4);
         final PartitionedStore bank =
             PartitionedStore.open(restored.logs(), "bank").join().withTimeout(Duration.ofSeconds(100));
+        final int transfers = bank.transact(tx -> tx.list(KeyRange.prefix("receipt/")).size());
+        // Each client appends to the main log after a transfer, and the log had one command before.
+        final long reported = restored.append(new byte[1]).join() - 2;
+        assertTrue(reported <= transfers && reported >= transfers - CLIENTS, reported + " of " + transfers);
         IntStream.range(0, ACCOUNTS).forEach(round -> transfer(bank, round));
         final long total = bank.transact(tx -> IntStream.range(0, ACCOUNTS).mapToLong(i -> balance(tx, i)).sum());
         assertEquals(ACCOUNTS * OPENING_BALANCE, total);
-        assertEquals(2, restored.append(new byte[1]).join());
         assertEquals(2, restored.log("orders").append(new byte[1]).join());
         assertEquals(1, restored.log("empty").append(new byte[1]).join());
         assertTrue(restored.logs().create("new", LogOptions.defaults()).join().id() > 1_000_000);
@@ -143,7 +150,7 @@ final class BackupSetTest
         aSetWithAForeignFileIsRejected(all);
     }
 
-    private static void backUpUnderLoad(final PartitionedStore bank, final Runnable backup)
+    private static void backUpUnderLoad(final OrderedLog main, final PartitionedStore bank, final Runnable backup)
     {
         final AtomicBoolean isOver = new AtomicBoolean();
         final AtomicInteger rounds = new AtomicInteger();
@@ -152,8 +159,9 @@ final class BackupSetTest
             while (!isOver.get())
             {
                 transfer(bank, rounds.incrementAndGet());
+                main.appendAsync(new byte[1]).join();
             }
-        }, task -> new Thread(task).start())).limit(3).toArray(CompletableFuture<?>[]::new);
+        }, task -> new Thread(task).start())).limit(CLIENTS).toArray(CompletableFuture<?>[]::new);
         try
         {
             Processes.await("money moves", () -> rounds.get() > 20);

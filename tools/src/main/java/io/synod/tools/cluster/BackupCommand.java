@@ -26,7 +26,6 @@ import picocli.CommandLine.TypeConversionException;
 import io.synod.LogOptions;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
-import io.synod.backup.Restore;
 import io.synod.client.aeron.BackupClient;
 import io.synod.client.aeron.ClientConnection;
 import io.synod.diagnosis.StatusWords;
@@ -159,7 +158,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         {
             final Path partial = folder == null ? Path.of(target + ".partial") : folder.partialSet();
             final int exitCode = names.isEmpty() ? backUpAll(config, writer, target, partial, stop) :
-                backUpSet(config, null, target, partial, stop);
+                backUpSet(config, target, partial, stop);
             if (exitCode != Exit.OK)
             {
                 return exitCode;
@@ -207,7 +206,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             {
                 throw new ConfigException("named logs cannot go to standard output: name a FILE, or add --main-only");
             }
-            return backUpSet(present, answers, target, partial, stop);
+            return backUpSet(present, target, partial, stop);
         }
         if (!copy(present, answers, writer, stop))
         {
@@ -217,41 +216,33 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         return Exit.OK;
     }
 
-    /**
-     * Writes a directory. The writer of the single file stays empty, and its lock keeps a second backup away.
-     *
-     * @param answers the statuses of log 0; null to leave that log out.
-     */
-    private int backUpSet(
-        final ClientConfig config,
-        final List<ClusterAdmin.Answer> answers,
-        final Path target,
-        final Path partial,
-        final StopSignal stop) throws IOException, InterruptedException
+    /** Writes a directory. The writer of the single file stays empty, and its lock keeps a second backup away. */
+    private int backUpSet(final ClientConfig config, final Path target, final Path partial, final StopSignal stop)
+        throws IOException, InterruptedException
     {
         final long writtenMs = System.currentTimeMillis();
         try (SynodClient client = SynodClient.connect(config);
             PartialSet set = new PartialSet(target, partial, isReplacing))
         {
-            final NamedLogsBackup named = new NamedLogsBackup(client.logs(), rate, timeoutNs, stop::isAsked);
-            final List<BackupSet.Log> logs = new ArrayList<>(named.copy(names, set.directory()));
-            long length = named.length();
-            if (answers != null)
+            final NamedLogsBackup named = new NamedLogsBackup(client, rate, timeoutNs, stop::isAsked);
+            named.prepare(names);
+            final List<BackupSet.Log> logs = new ArrayList<>();
+            if (names.isEmpty())
             {
                 try (BackupWriter main = BackupWriter.create(BackupSet.fileOf(set.directory(), 0), false))
                 {
-                    if (!copy(config, answers, main, stop))
+                    // The statuses must be newer than the cut.
+                    if (!copy(config, ask(client.admin(), stop), main, stop))
                     {
                         return Exit.FINDING;
                     }
-                    final BackupSummary summary = main.finish();
-                    logs.add(0, new BackupSet.Log(0, Restore.ALL, summary.digest(), "(main)", LogOptions.defaults()));
-                    length += summary.length();
+                    logs.add(named.onCopied(0, "(main)", LogOptions.defaults(), main.finish()));
                 }
             }
+            logs.addAll(named.copy(set.directory()));
             final BackupSet whole = new BackupSet(writtenMs, logs);
             set.finish(whole);
-            out().println(target + ": " + whole.describe(length));
+            out().println(target + ": " + whole.describe(named.length()));
             out().flush();
             return Exit.OK;
         }

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 import io.synod.LogInfo;
+import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
@@ -30,12 +30,15 @@ import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.BackupClient;
 import io.synod.messaging.ConsistentCut;
 import io.synod.messaging.Messaging;
+import io.synod.node.FutureLog;
+import io.synod.node.LogConnector;
 import io.synod.node.NamedLog;
+import io.synod.node.SynodClient;
 import io.synod.transport.client.StartFound;
 
 /**
  * Copies named logs of a running cluster into the directory of a {@link BackupSet}. If any of them sends messages to
- * other logs, it first takes a {@link ConsistentCut}, at which a restore ends each log.
+ * other logs, it first takes a {@link ConsistentCut}, at which a restore ends each log, and also the main log.
  */
 final class NamedLogsBackup
 {
@@ -47,16 +50,21 @@ final class NamedLogsBackup
     {
     }
 
+    private final SynodClient client;
     private final NamedLogs logs;
     private final long bytesPerSecond;
     private final long timeoutNs;
     private final BooleanSupplier isStopped;
+    private Map<LogInfo, NamedLog> opened;
+    /** The last sequence to restore, by the id of the log. Empty if no log sends messages. */
+    private Map<Integer, Long> cut;
     private long length;
 
     NamedLogsBackup(
-        final NamedLogs logs, final long bytesPerSecond, final long timeoutNs, final BooleanSupplier isStopped)
+        final SynodClient client, final long bytesPerSecond, final long timeoutNs, final BooleanSupplier isStopped)
     {
-        this.logs = logs;
+        this.client = client;
+        logs = client.logs();
         this.bytesPerSecond = bytesPerSecond;
         this.timeoutNs = timeoutNs;
         this.isStopped = isStopped;
@@ -88,18 +96,17 @@ final class NamedLogsBackup
             .sorted(Comparator.comparing(log -> log.options().machine().isEmpty())).toList();
     }
 
-    /** Copies the logs that {@link #select} finds, and returns them in the order of their ids. */
-    List<BackupSet.Log> copy(final List<String> names, final Path directory) throws IOException, InterruptedException
+    /** Finds the logs that {@link #select} lists, and the point to which they will be restored. Call this first. */
+    void prepare(final List<String> names) throws IOException, InterruptedException
     {
         for (int attempt = 1; ; attempt++)
         {
-            final Map<LogInfo, NamedLog> opened = open(select(names));
-            final Map<LogInfo, End> cut = cut(opened);
+            opened = open(select(names));
+            cut = takeCut(names.isEmpty());
             // A log that was created before the cut may have received messages, so it must be part of the cut.
-            final Set<Integer> ids = opened.keySet().stream().map(LogInfo::id).collect(Collectors.toSet());
-            if (cut.isEmpty() || select(names).stream().allMatch(log -> ids.contains(log.id())))
+            if (cut.isEmpty() || select(names).stream().allMatch(log -> cut.containsKey(log.id())))
             {
-                return copy(opened, cut, directory);
+                return;
             }
             if (attempt == ATTEMPTS)
             {
@@ -110,7 +117,7 @@ final class NamedLogsBackup
 
     private Map<LogInfo, NamedLog> open(final List<LogInfo> selected) throws IOException, InterruptedException
     {
-        final Map<LogInfo, NamedLog> opened = new LinkedHashMap<>();
+        final Map<LogInfo, NamedLog> found = new LinkedHashMap<>();
         for (final LogInfo info : selected)
         {
             final NamedLog log = (NamedLog)await(logs.logAsync(info.name()), "the catalog");
@@ -118,37 +125,51 @@ final class NamedLogsBackup
             {
                 throw new IOException("the log '" + info.name() + "' was dropped meanwhile: try again");
             }
-            opened.put(info, log);
+            found.put(info, log);
         }
-        return opened;
+        return found;
     }
 
-    private List<BackupSet.Log> copy(
-        final Map<LogInfo, NamedLog> opened, final Map<LogInfo, End> cut, final Path directory)
-        throws IOException, InterruptedException
+    /** Copies the named logs, and returns them in the order of their ids. */
+    List<BackupSet.Log> copy(final Path directory) throws IOException, InterruptedException
     {
         final List<BackupSet.Log> copied = new ArrayList<>();
         for (final LogInfo info : opened.keySet())
         {
-            final long through = cut.isEmpty() ? Restore.ALL : cut.get(info).sequence;
             final BackupSummary summary = copy(opened.get(info), BackupSet.fileOf(directory, info.id()));
-            if (through != 0 && through < summary.lowestThrough())
-            {
-                throw new IOException(opened.get(info) + " was truncated before its turn came: use a higher --rate, " +
-                    "or retain more of it");
-            }
-            length += summary.length();
-            copied.add(new BackupSet.Log(info.id(), through, summary.digest(), info.name(), info.options()));
+            copied.add(onCopied(info.id(), info.name(), info.options(), summary));
         }
         copied.sort(Comparator.comparingInt(BackupSet.Log::id));
         return copied;
     }
 
-    /** Returns an empty map if no log sends messages. */
-    private Map<LogInfo, End> cut(final Map<LogInfo, NamedLog> opened) throws IOException, InterruptedException
+    /** Checks that the file of a log can be restored to the cut, and returns its line of the manifest. */
+    BackupSet.Log onCopied(final int id, final String name, final LogOptions options, final BackupSummary summary)
+        throws IOException
+    {
+        final long through = cut.getOrDefault(id, Restore.ALL);
+        if (through != 0 && through < summary.lowestThrough())
+        {
+            throw new IOException("log " + name + " was truncated before its turn came: use a higher --rate, or " +
+                "retain more of it");
+        }
+        if (through != Restore.ALL && through > summary.lastSequence())
+        {
+            throw new IOException("the copy of log " + name + " lacks its newest commands: try again");
+        }
+        length += summary.length();
+        return new BackupSet.Log(id, through, summary.digest(), name, options);
+    }
+
+    private Map<Integer, Long> takeCut(final boolean hasMainLog) throws IOException, InterruptedException
     {
         final List<NamedLog> senders = opened.keySet().stream()
             .filter(info -> Messaging.hasOutbox(info.options())).map(opened::get).toList();
+        // The main log is read first, so that it never refers to a transaction that commits after the cut.
+        final Map<Integer, FutureLog> main = hasMainLog ? Map.of(0, client) : Map.of();
+        final Map<Integer, FutureLog> machines = new HashMap<>();
+        final Map<Integer, FutureLog> plain = new HashMap<>();
+        opened.forEach((info, log) -> (info.options().machine().isPresent() ? machines : plain).put(info.id(), log));
         for (int attempt = 1; !senders.isEmpty(); attempt++)
         {
             // This connects to each log, so that the pause is short, and names a log that has no leader.
@@ -156,14 +177,17 @@ final class NamedLogsBackup
             {
                 await(endOf(log), log.toString());
             }
+            if (hasMainLog)
+            {
+                await(endOf(client), "the main log");
+            }
             try
             {
+                final Map<Integer, Long> ends = new ConcurrentHashMap<>();
                 return await(ConsistentCut.take(senders, ThreadLocalRandom.current().nextLong() | 1,
-                    () -> endsOf(opened, true).thenCompose(first -> endsOf(opened, false).thenApply(rest ->
-                    {
-                        first.putAll(rest);
-                        return first;
-                    }))), "a log that sends messages");
+                    () -> noteEnds(main, ends).thenCompose(noted -> noteEnds(machines, ends))
+                        .thenCompose(noted -> noteEnds(plain, ends)).thenApply(noted -> ends)),
+                    "a log that sends messages");
             }
             catch (final IOException ex)
             {
@@ -176,26 +200,23 @@ final class NamedLogsBackup
         return Map.of();
     }
 
-    private static CompletableFuture<Map<LogInfo, End>> endsOf(
-        final Map<LogInfo, NamedLog> opened, final boolean hasMachine)
+    private static CompletableFuture<Void> noteEnds(final Map<Integer, FutureLog> byId, final Map<Integer, Long> ends)
     {
-        final Map<LogInfo, End> ends = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(opened.keySet().stream()
-            .filter(info -> info.options().machine().isPresent() == hasMachine)
-            .map(info -> endOf(opened.get(info)).thenAccept(end -> ends.put(info, end)))
-            .toArray(CompletableFuture<?>[]::new)).thenApply(done -> ends);
+        return CompletableFuture.allOf(byId.entrySet().stream()
+            .map(log -> endOf(log.getValue()).thenAccept(end -> ends.put(log.getKey(), end.sequence)))
+            .toArray(CompletableFuture<?>[]::new));
     }
 
     /** A linearizable read. */
-    private static CompletableFuture<End> endOf(final NamedLog log)
+    private static CompletableFuture<End> endOf(final FutureLog log)
     {
         final AtomicReference<End> end = new AtomicReference<>();
-        return log.call(new AdminCall(
+        return LogConnector.call(log, new AdminCall(
             requests -> requests.ask(AdminRequests.LEADER, RETRY_NS,
                 (member, nonce) -> member.sendAskStart(nonce, StartFound.END_OF_LOG, ""), StartFound.class,
                 (memberId, found) -> found.sequence() != 0 &&
                     end.compareAndSet(null, new End(found.sequence() - 1, memberId))),
-            client -> end.get() != null)).thenApply(done -> end.get());
+            polled -> end.get() != null)).thenApply(done -> end.get());
     }
 
     /** Copies from the leader: it is running and up to date, and the leaders are spread over the members. */
@@ -205,10 +226,10 @@ final class NamedLogsBackup
         for (int attempt = 0; attempt < ATTEMPTS && !isStopped.getAsBoolean(); attempt++)
         {
             final End end = await(endOf(log), log.toString());
-            try (BackupClient client = log.newBackupClient(bytesPerSecond);
+            try (BackupClient copier = log.newBackupClient(bytesPerSecond);
                 BackupWriter writer = BackupWriter.create(file, true))
             {
-                refusal = client.copy(end.leader, 0, writer, isStopped);
+                refusal = copier.copy(end.leader, 0, writer, isStopped);
                 final BackupSummary summary = refusal == null ? writer.finish() : null;
                 if (summary != null && summary.lastSequence() >= end.sequence)
                 {

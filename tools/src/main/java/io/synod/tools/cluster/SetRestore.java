@@ -46,8 +46,10 @@ final class SetRestore
         {
             final SetRestore restore = new SetRestore(from, set, config, synthetic);
             // Even an empty log 0 is restored: members then refuse to form a cluster from different backups.
-            Restore.restore(set.hasMainLog() ? BackupSet.fileOf(from, 0) : restore.synthesize(List.of()),
-                config.dataDirectory(), config.journalConfig(), Restore.ALL, restore::restoreNamedLogs);
+            final long through = set.hasMainLog() ? set.logs().get(0).through() : 0;
+            Restore.restore(through == 0 ? restore.synthesize(List.of()) : BackupSet.fileOf(from, 0),
+                config.dataDirectory(), config.journalConfig(), through == 0 ? Restore.ALL : through,
+                restore::restoreNamedLogs);
             return restore.replicas;
         }
         finally
