@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.bank;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -11,14 +12,17 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.node.MemberChangeResult;
 import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
 import io.synod.processes.ProcessCluster;
 import io.synod.serializability.Access;
 import io.synod.serializability.Report;
@@ -26,6 +30,7 @@ import io.synod.serializability.Serializability;
 import io.synod.serializability.TransactionHistory;
 import io.synod.serializability.Workload;
 import io.synod.store.StoreMachine;
+import io.synod.testkit.LoopbackPorts;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transport.client.MemberChange;
 
@@ -45,9 +50,12 @@ class TransactionsOnProcessesTest
     private final TransactionHistory history = new TransactionHistory();
     private final Semaphore commits = new Semaphore(0);
     private volatile boolean isOver;
+    private SynodNode added;
+    @TempDir
+    private Path directory;
 
     @Test
-    void theHistoryIsStrictlySerializableDespitePausesPartitionsSplitsCrashesAndALostMember() throws Exception
+    void theHistoryIsStrictlySerializableDespitePausesPartitionsSplitsCrashesAndMemberChanges() throws Exception
     {
         final ExecutorService threads = Executors.newCachedThreadPool();
         try (ProcessCluster cluster =
@@ -75,6 +83,7 @@ class TransactionsOnProcessesTest
         finally
         {
             threads.shutdownNow();
+            CloseHelper.close(added);
         }
     }
 
@@ -97,15 +106,38 @@ class TransactionsOnProcessesTest
         cluster.start(2);
         cluster.awaitMembers();
         awaitReplicas(client);
+        addMember(cluster, client);
         cluster.kill(3);
-        final long startNs = System.nanoTime();
         // The removal succeeds once the member's replicas have moved to the others.
-        while (client.admin().change(MemberChange.REMOVE, 3, Duration.ofSeconds(10)) != MemberChangeResult.DONE)
+        change(client, MemberChange.REMOVE, 3);
+        awaitCommits();
+    }
+
+    /** The new member runs in this process. Replicas move to it while the clients work. */
+    private void addMember(final ProcessCluster cluster, final SynodClient client) throws Exception
+    {
+        added = SynodNode.builder(4, cluster.members() + ",4=127.0.0.1:" + LoopbackPorts.find(1)[0], directory)
+            .stateMachine(new StoreMachine()).option("durability", "WRITTEN").namedLogs().join().start();
+        change(client, MemberChange.ADMIT, 4);
+        change(client, MemberChange.PROMOTE, 4);
+        final long startNs = System.nanoTime();
+        while (client.logs().list("bank").get().stream().noneMatch(log -> log.replicas().contains(4)))
         {
-            assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), "member 3 is not removed");
+            assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), "no replica moves to the new member");
             awaitCommits();
         }
-        awaitCommits();
+        awaitReplicas(client);
+    }
+
+    private void change(final SynodClient client, final MemberChange change, final int memberId)
+        throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        while (client.admin().change(change, memberId, Duration.ofSeconds(10)) != MemberChangeResult.DONE)
+        {
+            assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), change + " of member " + memberId + " fails");
+            awaitCommits();
+        }
     }
 
     /** A log may start on a majority only, and gain its last replica later. */
