@@ -52,6 +52,7 @@ public final class CatalogRun
     private final CatalogOperator operator = new CatalogOperator(this);
     private final Consumer<String> lines;
     private final long[][] cutUntilNs = new long[MAX_NODES + 1][MAX_NODES + 1];
+    private final long[][] arrivesNs = new long[MAX_NODES][MAX_NODES];
     private long lastDigest;
     private long frames;
     private long crashes;
@@ -259,7 +260,10 @@ public final class CatalogRun
     void send(final int from, final int to, final int id, final DirectBuffer frame)
     {
         frames++;
-        events.after(random.exponential(DELAY_NS), () ->
+        // Healed links keep the order, as the transport does. Otherwise a learner may fetch slower than the log grows.
+        final long dueNs = events.nowNs() + random.exponential(DELAY_NS);
+        arrivesNs[from][to] = isHealed ? Math.max(arrivesNs[from][to] + 1, dueNs) : dueNs;
+        events.after(arrivesNs[from][to] - events.nowNs(), () ->
         {
             final CatalogReplica receiver = reach(from, to, id);
             if (receiver != null)

@@ -134,7 +134,7 @@ final class IdleChecks
     private boolean canSleep(final SimCluster log)
     {
         final long members = log.chosen.membership().members();
-        return !log.operator.isAdmitting() && log.members.stream().allMatch(member ->
+        return !log.operator.isAsking() && log.members.stream().allMatch(member ->
             !nodes.all.get(member.memberId).isAlive() ||
             (member.isAlive() ? log.isIn(members, member) : !MemberSet.contains(members, member.memberId)));
     }

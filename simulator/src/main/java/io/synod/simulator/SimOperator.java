@@ -37,10 +37,10 @@ final class SimOperator
         return isAtWork;
     }
 
-    /** Whether it keeps asking leaders to admit a machine. */
-    boolean isAdmitting()
+    /** Whether it keeps asking leaders to admit a machine, or for a promotion that the quorums may never allow. */
+    boolean isAsking()
     {
-        return waiting != MemberSet.EMPTY;
+        return (waiting | wanted & cluster.chosen.membership().learners()) != MemberSet.EMPTY;
     }
 
     /** All machines are new, and vote. */
