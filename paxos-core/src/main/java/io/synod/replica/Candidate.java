@@ -71,6 +71,7 @@ final class Candidate extends ReplicaPart
 
     void end()
     {
+        fetchTimer.cutShort(outbox, campaign.nextSlot(), fetchLimit, MemberSet.NOBODY, step.nowNs());
         campaign.end();
     }
 
@@ -271,10 +272,7 @@ final class Candidate extends ReplicaPart
         {
             return 0;
         }
-        if (campaign.nextSlot() + 1 < fetchLimit && fetchTimer.isLeftRunningBy(lastHolder, step.nowNs()))
-        {
-            outbox.sendFetch(fetchTimer.peer(), campaign.nextSlot(), campaign.nextSlot() + 1);
-        }
+        fetchTimer.cutShort(outbox, campaign.nextSlot(), fetchLimit, lastHolder, step.nowNs());
         fetchLimit = slotLimit;
         fetchTimer.onAsked(lastHolder, holders, !isAnswered, step.nowNs());
         return 1;

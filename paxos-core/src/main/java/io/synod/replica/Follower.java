@@ -208,6 +208,12 @@ final class Follower extends ReplicaPart
         return 1;
     }
 
+    /** This member becomes a candidate. */
+    void end()
+    {
+        catchUp.abandon(log.decidedThrough(), step.nowNs());
+    }
+
     /** Whether this member has a hole that another one could fill. */
     boolean hasFillableHole()
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import io.synod.protocol.Ballot;
 import io.synod.protocol.Role;
 import io.synod.role.Acceptor;
 import io.synod.role.Elector;
@@ -24,6 +25,7 @@ final class MemberRole extends ReplicaPart
     private RoleCause cause = RoleCause.NONE;
     /** Whether an operator asked for the last campaign. */
     private boolean isOperatorsChoice;
+    private long electedNs;
 
     MemberRole(
         final ReplicaPart replica,
@@ -70,6 +72,7 @@ final class MemberRole extends ReplicaPart
         {
             return false;
         }
+        follower.end();
         role = Role.CANDIDATE;
         cause = newCause;
         isOperatorsChoice = newCause == RoleCause.ORDERED;
@@ -115,7 +118,7 @@ final class MemberRole extends ReplicaPart
             stepDown(isWanted ? RoleCause.HANDED_OVER : RoleCause.HIGHER_BALLOT);
             if (!isWanted)
             {
-                elector.campaignAtOnce();
+                onDeposedBy(Ballot.memberId(promisedBallot));
             }
         }
         else if (role == Role.CANDIDATE && ballot == candidate.ballot())
@@ -125,6 +128,23 @@ final class MemberRole extends ReplicaPart
         else
         {
             step.ignore(Ignored.OTHER_BALLOT);
+        }
+    }
+
+    /**
+     * The rival of an established leader has usually failed. That of a new one has not, and if it is distant, the two
+     * would depose each other again and again before they hear of each other.
+     */
+    private void onDeposedBy(final int rival)
+    {
+        final long roundTripNs = times.roundTripNs(rival);
+        if (times.isMeasured(rival) && step.nowNs() - electedNs < config.timing().leaderTimeoutNs() + roundTripNs)
+        {
+            elector.deferToCandidate(step.nowNs() + roundTripNs);
+        }
+        else
+        {
+            elector.campaignAtOnce();
         }
     }
 
@@ -192,6 +212,7 @@ final class MemberRole extends ReplicaPart
     {
         candidate.end();
         role = Role.LEADER;
+        electedNs = step.nowNs();
         elector.follow(candidate.ballot());
         leader.start(isOperatorsChoice);
     }

@@ -133,6 +133,16 @@ public final class CatchUp
         }
     }
 
+    /** This member campaigns now, and would drop the rest of the response. */
+    public void abandon(final long decidedThrough, final long nowNs)
+    {
+        if (timer.cutShort(outbox, decidedThrough + 1, responseLimit, MemberSet.NOBODY, nowNs))
+        {
+            requestLimit = Slot.NONE;
+            responseLimit = Slot.NONE;
+        }
+    }
+
     private int ask(final long peers, final long fromSlot, final long chainFrom, final long nowNs)
     {
         final int peer = MemberSet.nextInTurn(peers, timer.peer());
@@ -141,10 +151,7 @@ public final class CatchUp
         {
             return 0;
         }
-        if (fromSlot + 1 < responseLimit && timer.isLeftRunningBy(peer, nowNs))
-        {
-            outbox.sendFetch(timer.peer(), fromSlot, fromSlot + 1);
-        }
+        timer.cutShort(outbox, fromSlot, responseLimit, peer, nowNs);
         timer.onAsked(peer, peers, fromSlot < requestLimit, nowNs);
         responseLimit = slotLimit;
         requestLimit = slotLimit;

@@ -2,6 +2,7 @@
 package io.synod.role;
 
 import io.synod.annotation.Internal;
+import io.synod.port.Outbox;
 import io.synod.protocol.MemberSet;
 
 /** Decides when a fetch of entries is considered lost. */
@@ -98,12 +99,15 @@ public final class FetchTimer
     }
 
     /**
-     * Whether the last fetch must be cut short if another peer is now asked for the rest of its slots. It may only be
-     * late, and both would send them all. A fetch of one slot does that, because it replaces the peer's last fetch.
+     * Ends the response to the last fetch, unless the {@code next} fetch goes to the same peer. It may only be late,
+     * and its entries would arrive twice. A fetch of one slot does that, because it replaces the peer's last fetch.
+     * Returns whether one was sent.
      */
-    public boolean isLeftRunningBy(final int next, final long nowNs)
+    public boolean cutShort(
+        final Outbox outbox, final long fromSlot, final long slotLimit, final int next, final long nowNs)
     {
-        return next != peer && times.isMeasured(peer) && !times.isDown(peer, nowNs);
+        return next != peer && fromSlot + 1 < slotLimit && times.isMeasured(peer) && !times.isDown(peer, nowNs) &&
+            outbox.sendFetch(peer, fromSlot, fromSlot + 1);
     }
 
     /** How many fetches from measured peers were lost since the last entry arrived. */

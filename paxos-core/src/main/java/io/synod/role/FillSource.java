@@ -91,7 +91,7 @@ public final class FillSource
         return peers;
     }
 
-    private void onSent(final int peer, final int length)
+    private void onSending(final int peer, final int length)
     {
         if (length > LinkTimes.SHORT_LENGTH && length / 2 > sentLengths[peer])
         {
@@ -111,11 +111,12 @@ public final class FillSource
             }
             if (journal.read(nextSlots[peer], scratch))
             {
+                // The peer must also wait for an entry that the outbox holds back.
+                onSending(peer, scratch.length());
                 if (!outbox.sendFill(peer, decidedThrough, scratch))
                 {
                     return sent;
                 }
-                onSent(peer, scratch.length());
                 sent++;
             }
             else

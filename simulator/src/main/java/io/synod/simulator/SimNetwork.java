@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.function.IntPredicate;
+
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -123,10 +125,10 @@ public final class SimNetwork extends SimPart
     }
 
     /** Replaces all links by ordered streams of limited bandwidth. To be called before the first frame is sent. */
-    SimPipes usePipes()
+    SimPipes usePipes(final IntPredicate isCandidate)
     {
         measure();
-        pipes = new SimPipes(options, events, receiver);
+        pipes = new SimPipes(options, events, receiver, isCandidate);
         return pipes;
     }
 

@@ -4,6 +4,7 @@ package io.synod.simulator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -11,6 +12,9 @@ import io.synod.codecs.peer.AcceptDecoder;
 import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.codecs.peer.PrepareDecoder;
+import io.synod.simulator.check.Violation;
+import io.synod.transport.BulkPacer;
 import io.synod.transport.PeerAdapter;
 
 /**
@@ -26,10 +30,12 @@ final class SimPipes extends SimPart
     private static final long MS = 1_000_000L;
     private static final int PACKET_LENGTH = 1400;
     private static final int QUEUE_LENGTH = 1 << 20;
+    private static final int MAX_BULK_BACKLOG = 64 << 10;
     /** Even a batch of such commands passes the slowest link within a fraction of the leader timeout. */
     private static final int MAX_LENGTH_WITHOUT_BYPASS = 8192;
 
     private final SimNetwork.Receiver receiver;
+    private final IntPredicate isCandidate;
     private final Pipe[][] pipes;
     private final int[] lives;
     private final boolean[] isDown;
@@ -52,11 +58,13 @@ final class SimPipes extends SimPart
     /** One direction of a link. */
     private static final class Pipe
     {
+        private final BulkPacer pacer = new BulkPacer();
         private final long oneWayNs;
         private final long nsPerByte;
         /** When the last frame in the stream has left the sender, and when it arrives. */
         private long sentNs;
         private long arrivesNs;
+        private boolean hasCarriedAccepts;
 
         Pipe(final long oneWayNs, final long nsPerByte)
         {
@@ -65,10 +73,15 @@ final class SimPipes extends SimPart
         }
     }
 
-    SimPipes(final SimOptions options, final EventQueue events, final SimNetwork.Receiver receiver)
+    SimPipes(
+        final SimOptions options,
+        final EventQueue events,
+        final SimNetwork.Receiver receiver,
+        final IntPredicate isCandidate)
     {
         super(options, events, new SimRandom(options.seed(), "pipes"));
         this.receiver = receiver;
+        this.isCandidate = isCandidate;
         final int n = options.memberCount();
         pipes = new Pipe[n][n];
         lives = new int[n];
@@ -99,30 +112,38 @@ final class SimPipes extends SimPart
     {
         final Pipe pipe = pipes[from][to];
         final long nowNs = events.nowNs();
-        final boolean isHeartbeat =
-            PeerAdapter.templateId(new UnsafeBuffer(frame), 0, frame.length) == HeartbeatDecoder.TEMPLATE_ID;
-        final boolean isBypassing = isHeartbeat && hasBypass;
-        if (isDown[to] || !isBypassing && pipe.sentNs - nowNs > QUEUE_LENGTH * pipe.nsPerByte)
+        final int templateId = PeerAdapter.templateId(new UnsafeBuffer(frame), 0, frame.length);
+        final boolean isBypassing = templateId == HeartbeatDecoder.TEMPLATE_ID && hasBypass;
+        final long unsentBytes = (pipe.sentNs - nowNs) / pipe.nsPerByte;
+        if (isDown[to] || !isBypassing && unsentBytes > QUEUE_LENGTH ||
+            BulkPacer.isBulk(templateId) && !pipe.pacer.allows(unsentBytes, 1e9 / pipe.nsPerByte))
         {
             return false;
         }
+        pipe.pacer.onOffered(templateId, frame.length);
+        pipe.hasCarriedAccepts |= templateId == AcceptDecoder.TEMPLATE_ID;
+        Violation.check(templateId != PrepareDecoder.TEMPLATE_ID || pipe.hasCarriedAccepts ||
+            unsentBytes <= options.limits().maxBatchLength() + MAX_BULK_BACKLOG,
+            "V13", "bytes that a prepare waits behind", unsentBytes);
         final boolean isLost = random.chance(1 - Math.pow(1 - loss, Math.ceil((double)frame.length / PACKET_LENGTH)));
         final boolean isBusy = pipe.sentNs > nowNs;
         pipe.sentNs = Math.max(pipe.sentNs, nowNs) + frame.length * pipe.nsPerByte;
         if (!isBypassing)
         {
             pipe.arrivesNs = Math.max(pipe.arrivesNs, pipe.sentNs + (isLost ? 4 : 1) * pipe.oneWayNs);
-            count(to, new UnsafeBuffer(frame), new Sent(from, frame.length, pipe.arrivesNs));
-            deliver(from, to, frame, pipe.arrivesNs);
+            final Copy copy = count(to, new UnsafeBuffer(frame), new Sent(from, frame.length, pipe.arrivesNs));
+            deliver(from, to, frame, copy, pipe.arrivesNs);
         }
         else if (!isLost)
         {
-            deliver(from, to, frame, nowNs + (isBusy ? PACKET_LENGTH : frame.length) * pipe.nsPerByte + pipe.oneWayNs);
+            final int length = isBusy ? PACKET_LENGTH : frame.length;
+            deliver(from, to, frame, null, nowNs + length * pipe.nsPerByte + pipe.oneWayNs);
         }
         return true;
     }
 
-    private void count(final int to, final UnsafeBuffer frame, final Sent sent)
+    /** Returns null if the frame has no entry. */
+    private Copy count(final int to, final UnsafeBuffer frame, final Sent sent)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
         final int block = FrameHeaderDecoder.ENCODED_LENGTH;
@@ -140,15 +161,21 @@ final class SimPipes extends SimPart
         }
         repeatedBytes[to] += copy == null || copies.putIfAbsent(copy, sent) == null ? 0 : frame.capacity();
         streamBytes[to] += templateId == HeartbeatDecoder.TEMPLATE_ID ? 0 : frame.capacity();
+        return copy;
     }
 
-    private void deliver(final int from, final int to, final byte[] frame, final long arrivesNs)
+    private void deliver(final int from, final int to, final byte[] frame, final Copy copy, final long arrivesNs)
     {
         final int life = lives[from] + lives[to];
         events.after(arrivesNs - events.nowNs(), () ->
         {
             if (lives[from] + lives[to] == life)
             {
+                if (copy != null && copy.ballot == 0 && isCandidate.test(to))
+                {
+                    // If the campaign fails, the member must fetch the entry again to learn that it is decided.
+                    copies.remove(copy);
+                }
                 receiver.onFrame(to, new UnsafeBuffer(frame), frame.length);
             }
         });

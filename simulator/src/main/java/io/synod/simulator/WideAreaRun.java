@@ -10,6 +10,7 @@ import io.synod.journal.Durability;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
 import io.synod.quorum.Membership;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
@@ -23,6 +24,8 @@ import io.synod.simulator.check.Violation;
  * <li>V7: a leader on working links stays leader under any load, unless it hands over to a better priority.
  * <li>V8: leadership returns to the best priority, but not against an operator's transfer.
  * <li>V9: a member catches up in little more time than the links need.
+ * <li>V13: a prepare does not wait behind the response to a fetch.
+ * <li>V14: new leaders do not keep deposing each other.
  * <li>B4: members and clients send little more than the bytes of the commands.
  * </ul>
  */
@@ -34,6 +37,7 @@ public final class WideAreaRun
     private static final Timing TIMING = Timing.defaults();
     /** The headers of an accept and a probe, and the responses that reach a leader from four peers. */
     private static final int BYTES_PER_SLOT = 512;
+    private static final int MAX_ELECTIONS = 8;
     private static final double MAX_MEMBER_RATIO = 1.2;
     private static final double MAX_CLIENT_RATIO = 1.5;
     /** Twice the time per byte of the slowest link. */
@@ -57,7 +61,7 @@ public final class WideAreaRun
     {
         options = options(seed);
         cluster = new SimCluster(options, lines);
-        pipes = cluster.network.usePipes();
+        pipes = cluster.network.usePipes(id -> cluster.member(id).replica().role() == Role.CANDIDATE);
         random = new SimRandom(seed, "wide area");
         everybody = options.membership().members();
     }
@@ -148,8 +152,10 @@ public final class WideAreaRun
     private void awaitLeader()
     {
         final long limitNs = cluster.events.nowNs() + 20 * SECOND;
+        final long maxElections = cluster.trace.elections() + MAX_ELECTIONS;
         do
         {
+            Violation.check(cluster.trace.elections() <= maxElections, "V14", "leaders keep deposing each other");
             Violation.check(cluster.events.nowNs() < limitNs, "V1", cluster.describe(everybody));
             pass(TIMING.heartbeatIntervalNs());
             ballot = cluster.leader().map(member -> member.replica().leaderBallot()).orElse(Ballot.NONE);

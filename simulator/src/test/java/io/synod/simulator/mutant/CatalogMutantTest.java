@@ -23,11 +23,12 @@ final class CatalogMutantTest
 
     private final MutantRunner runner = new MutantRunner(CatalogRun.class);
 
-    /** A node that was the only voter a moment ago was removed before its replicas had moved. */
     @Test
-    void seedThatOnceFailedDoesNotFailAgain()
+    void seedsThatOnceFailedDoNotFailAgain()
     {
         assertNull(CatalogRun.run(1_798_310_330_771_661L).failure());
+        assertNull(CatalogRun.run(1_798_311_661_271_207L).failure());
+        assertNull(CatalogRun.run(1_798_314_223_991_977L).failure());
     }
 
     @Test

@@ -16,6 +16,7 @@ final class CatalogMutants
     private static final String KEEPER = "catalog/ReplicaKeeper.java";
     private static final String MOVER = "catalog/Mover.java";
     private static final String PLANNER = "catalog/Planner.java";
+    private static final String REMOVALS = "catalog/Removals.java";
     private static final String START = "catalog/CatalogStart.java";
 
     static final List<Mutant> ALL = List.of(
@@ -78,6 +79,13 @@ final class CatalogMutants
         Mutant.of("A new node inherits the mark of a removed one", "V2", CATALOG,
             "            drainRevisions[apply.node()] = -revision;\n",
             ""),
+        Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
+            "true, askedRevision)",
+            "true, catalog.revision())").shownBy(1_798_311_661_271_207L),
+        Mutant.of("A node is removable because it was the only voter a moment ago", "C2", REMOVALS,
+            "removable = drained;",
+            "removable = drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : 0);")
+            .shownBy(1_798_310_330_771_661L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));

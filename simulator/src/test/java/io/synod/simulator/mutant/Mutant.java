@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param rule  what it breaks: a section of {@code docs/internals/protocol.md} and its name there, or an invariant of
  *              its section 9; "history" with a number is a bug of other systems that was like it, in
  *              {@code docs/internals/known-bugs.md}.
+ * @param seed  the first seed to try.
  */
-record Mutant(String name, String rule, List<Edit> edits)
+record Mutant(String name, String rule, List<Edit> edits, long seed)
 {
     /** A replacement of text in a file, whose path is relative to the core's {@code io/synod}. */
     record Edit(String source, String original, String replacement)
@@ -26,7 +27,13 @@ record Mutant(String name, String rule, List<Edit> edits)
     static Mutant of(
         final String name, final String rule, final String source, final String original, final String replacement)
     {
-        return new Mutant(name, rule, List.of(new Edit(source, original, replacement)));
+        return new Mutant(name, rule, List.of(new Edit(source, original, replacement)), 1);
+    }
+
+    /** The same mistake with a seed that shows it, because chance would need thousands. */
+    Mutant shownBy(final long rareSeed)
+    {
+        return new Mutant(name, rule, edits, rareSeed);
     }
 
     /** The same mistake with one more edit, of the file that the last one was of. */
@@ -38,8 +45,8 @@ record Mutant(String name, String rule, List<Edit> edits)
     /** The same mistake with one more edit, of any file. */
     Mutant and(final String source, final String original, final String replacement)
     {
-        return new Mutant(
-            name, rule, Stream.concat(edits.stream(), Stream.of(new Edit(source, original, replacement))).toList());
+        final Edit edit = new Edit(source, original, replacement);
+        return new Mutant(name, rule, Stream.concat(edits.stream(), Stream.of(edit)).toList(), seed);
     }
 
     /** The text of each file that has the mistake, with all edits made. The reader gives a file's original text. */

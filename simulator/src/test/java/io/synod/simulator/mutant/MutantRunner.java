@@ -44,6 +44,7 @@ public final class MutantRunner
     private static final Path STATE_MACHINES = Path.of("state-machines", "src", "main", "java", "io", "synod");
     private static final Path ZOOKEEPER = Path.of("gateways", "zookeeper", "src", "main", "java", "io", "synod");
     private static final Path PARTITIONS = Path.of("partitions", "src", "main", "java", "io", "synod");
+    private static final Path TRANSPORT = Path.of("transport-aeron", "src", "main", "java", "io", "synod");
     private static final Path LOG_STORE = Path.of("log-store", "src", "main", "java", "io", "synod");
 
     /** A run may report such an error as text, like a failure of the code that it tests. */
@@ -167,7 +168,7 @@ public final class MutantRunner
     {
         try
         {
-            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER)
+            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, TRANSPORT)
                 .map(place -> root.resolve(place).resolve(source))
                 .filter(Files::exists)
                 .findFirst()

@@ -135,8 +135,7 @@ class MutantTest
     void findsRareMistakes() throws InterruptedException
     {
         Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "a change of timing may need other seeds");
-        final MutantTrial trial =
-            MutantTrial.run(new MutantRunner(RareSeeds.class), WideAreaMutants.RARE, RareSeeds.SEEDS.size());
+        final MutantTrial trial = MutantTrial.run(new MutantRunner(WideAreaRun.class), WideAreaMutants.RARE, 1);
 
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors());

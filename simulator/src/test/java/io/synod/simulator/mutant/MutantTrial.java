@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 final class MutantTrial
 {
     private static final int MUTANTS_AT_ONCE = 2;
-    private static final long FIRST_SEED = 1;
 
     private final List<Mutant> mutants;
     private final List<MutantRunner.Result> results;
@@ -32,7 +31,7 @@ final class MutantTrial
         try
         {
             final List<Future<MutantRunner.Result>> futures = new ArrayList<>();
-            mutants.forEach(mutant -> futures.add(executor.submit(() -> runner.run(mutant, FIRST_SEED, seeds))));
+            mutants.forEach(mutant -> futures.add(executor.submit(() -> runner.run(mutant, mutant.seed(), seeds))));
             final List<MutantRunner.Result> results = new ArrayList<>();
             for (final Future<MutantRunner.Result> future : futures)
             {

@@ -6,8 +6,10 @@ import java.util.List;
 /**
  * Mistakes that only show on slow or long links: {@code docs/internals/protocol-timers.md}.
  * <p>
- * Not here, because seeds reach it too seldom: an automatic handover that counts as an operator's
- * ({@code PreferenceTest}).
+ * Not here, because seeds reach them too seldom: an automatic handover that counts as an operator's
+ * ({@code PreferenceTest}), and mistakes that only send some entries twice. These are a report that counts as a loss
+ * ({@code PeerCursorTest}), a stream of recovered slots that counts as late ({@code CatchUpTest}), and a fetch that
+ * outlives its role or does not wait behind a former leader's accepts ({@code DistantElectionTest}).
  */
 final class WideAreaMutants
 {
@@ -34,6 +36,9 @@ final class WideAreaMutants
             "client/RequestSender.java",
             "members.isJournalFull() ? 0 : bytesInFlight();",
             "0;"),
+        Mutant.of("The whole response to a fetch enters the stream at once", "13, V13", "transport/BulkPacer.java",
+            "return credit > 0;",
+            "return true;"),
         Mutant.of("Leadership never returns to a preferred member", "13, V8", PREFERENCE,
             "keepsUp ? goodReviews + 1 : 0;",
             "0;"),
@@ -47,29 +52,24 @@ final class WideAreaMutants
             "passedOver = MemberSet.with(passedOver, peer);",
             ""));
 
-    /** Chance needs thousands of seeds for these: {@link RareSeeds} has seeds that show them. */
+    /** Chance needs thousands of seeds for these. */
     static final List<Mutant> RARE = List.of(
         Mutant.of("A follower campaigns against its leader's distant successor", "13, V8", "replica/PeerInputs.java",
             "follower.deferToSuccessor(from, heartbeat);",
-            ""),
+            "").shownBy(1_798_288_660_595_069L),
         Mutant.of("Two peers respond in full to a fetch whose request was delayed", "13, B4", "role/FetchTimer.java",
             "ROUND_TRIPS_TO_RESPOND = 3;",
             "ROUND_TRIPS_TO_RESPOND = 2;")
-            .and("return next != peer && ", "return next < 0 && "),
-        Mutant.of("A repeated report of staged slots counts as a loss", "13, B4", "replica/Follower.java",
-            ", !hasMissed))",
-            ", false))"),
-        Mutant.of("A fetch does not wait behind a former leader's accepts", "13, B4", "replica/PeerInputs.java",
-            "follower.onAnyAccept(from);",
-            "if (ballot >= log.acceptor.promisedBallot()) follower.onAnyAccept(from);"),
+            .and("return next != peer && ", "return next < 0 && ").shownBy(1_002_541),
         Mutant.of("Slots that a returning peer has fetched count as proof of its stream", "13, B4",
             "role/PeerCursor.java",
             "wasDown = isInDoubt;",
             "wasDown = false;")
-            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
-        Mutant.of("A stream of recovered slots counts as late", "13, B4", "replica/Follower.java",
-            "catchUp.onStreamed(Ballot.memberId(ballot), step.nowNs());",
-            ""));
+            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && ")
+            .shownBy(1_798_303_597_064_113L),
+        Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
+            "times.isMeasured(rival) && ",
+            "rival < 0 && ").shownBy(1_798_314_595_385_580L));
 
     private WideAreaMutants()
     {

@@ -8,6 +8,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.transport.BulkPacer;
+
 /**
  * Two streams to one target: one with short terms for most frames, and one with long terms. Each term is written from
  * its beginning to its end before it is used again, so a stream soon needs memory for all of its terms, whatever the
@@ -116,6 +118,11 @@ final class OutgoingPair implements AutoCloseable
     boolean isClear()
     {
         return !isDraining && current().isClear();
+    }
+
+    boolean allowsBulk(final BulkPacer pacer)
+    {
+        return current().allowsBulk(pacer);
     }
 
     /** The traffic to the target; null if it is not known. */

@@ -10,6 +10,8 @@ import io.aeron.ExclusivePublication;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.transport.BulkPacer;
+
 /**
  * A stream to one target. It is opened without waiting, and opened again if that failed (for example because a name is
  * still unknown), if the stream was lost, if nobody receives it, or if its host has another address.
@@ -156,6 +158,12 @@ final class OutgoingStream implements AutoCloseable
         final StreamFlow flow = publications.flow();
         return flow == null || !flow.path.isFar() && !flow.path.isLossy() &&
             position() - flow.sentPosition() <= flow.path.window.length();
+    }
+
+    boolean allowsBulk(final BulkPacer pacer)
+    {
+        final StreamFlow flow = publications.flow();
+        return flow == null || pacer.allows(position() - flow.sentPosition(), flow.path.bytesPerSecond());
     }
 
     /** Whether every frame has been sent, and is unlikely to need a retransmission. */

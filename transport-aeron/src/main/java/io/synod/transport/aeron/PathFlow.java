@@ -171,6 +171,13 @@ final class PathFlow
         return window.roundTrip.baseNs() >= FAR_NS;
     }
 
+    /** For any thread: the rate that the window allows; 0 until a round trip has been measured. */
+    double bytesPerSecond()
+    {
+        final long roundTripNs = window.roundTrip.averageNs();
+        return roundTripNs == 0 ? 0 : window.length() * 1e9 / roundTripNs;
+    }
+
     /** For any thread: whether a datagram was lost in the last seconds. */
     boolean isLossy()
     {

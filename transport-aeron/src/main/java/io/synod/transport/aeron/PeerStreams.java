@@ -9,6 +9,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.PulseDecoder;
 import io.synod.codecs.peer.StandingHeartbeatDecoder;
+import io.synod.transport.BulkPacer;
 import io.synod.transport.PeerAdapter;
 
 /**
@@ -24,6 +25,7 @@ final class PeerStreams implements AutoCloseable
     private static final String OPTION = "peerTermLength";
 
     private final OutgoingPair ordered;
+    private final BulkPacer pacer = new BulkPacer();
     private final NanoClock clock;
     private final HeartbeatFlood flood;
     /** Never connects to 0.0.3 and earlier, which get heartbeats on the idle stream of the pair instead. */
@@ -51,9 +53,16 @@ final class PeerStreams implements AutoCloseable
         final int bodyOffset,
         final int bodyLength)
     {
-        if (!isUrgent(PeerAdapter.templateId(head, 0, headLength)))
+        final int templateId = PeerAdapter.templateId(head, 0, headLength);
+        if (!isUrgent(templateId))
         {
-            return ordered.offer(head, headLength, body, bodyOffset, bodyLength);
+            final boolean isTaken = (!BulkPacer.isBulk(templateId) || ordered.allowsBulk(pacer)) &&
+                ordered.offer(head, headLength, body, bodyOffset, bodyLength);
+            if (isTaken)
+            {
+                pacer.onOffered(templateId, headLength + bodyLength);
+            }
+            return isTaken;
         }
         if (ordered.isClear() && ordered.offer(head, headLength, body, bodyOffset, bodyLength))
         {

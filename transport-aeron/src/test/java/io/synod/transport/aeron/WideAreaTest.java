@@ -20,8 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.synod.codecs.peer.AcceptEncoder;
+import io.synod.codecs.peer.FillEncoder;
 import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.codecs.peer.HeartbeatEncoder;
+import io.synod.codecs.peer.PrepareEncoder;
 import io.synod.codecs.peer.StandingHeartbeatEncoder;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.client.LinkStatus;
@@ -239,6 +242,49 @@ class WideAreaTest
         assertAliveAndInOrder();
         assertTrue(rate >= minMegabytesPerSecond, rate + " MB/s");
         assertTrue(overhead <= maxOverhead, overhead + " bytes on the link for each byte delivered");
+    }
+
+    @ParameterizedTest(name = "{0} ms, {1} Mbit/s")
+    @CsvSource({ "20, 2, 0.19, 400", "80, 100, 9, 300" })
+    void fillsUseTheLinkButDoNotHoldUpOtherFrames(
+        final int roundTripMs, final double megabits, final double minMegabytesPerSecond, final int maxDelayMs)
+    {
+        link.queueMs = 50;
+        shape(roundTripMs, 0, megabits);
+        label(FillEncoder.TEMPLATE_ID);
+        run(2, 8000);
+        final double rate = run(2, 8000);
+
+        label(PrepareEncoder.TEMPLATE_ID);
+        assertTrue(offer(100));
+        final long sentNs = clock.nanoTime();
+        Await.until("the prepare", this::tick, () -> numbers.size() == offered);
+
+        final long delayMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - sentNs);
+        assertTrue(delayMs <= maxDelayMs, "a prepare took " + delayMs + " ms");
+        assertTrue(rate >= minMegabytesPerSecond, rate + " MB/s");
+        assertAliveAndInOrder();
+    }
+
+    @Test
+    void fillsShareALinkThatAcceptsSaturate()
+    {
+        shape(20, 0, 8);
+        int fills = 0;
+        for (int tick = 0; tick < 6000; tick++)
+        {
+            label(FillEncoder.TEMPLATE_ID);
+            fills += offer(8000) ? 1 : 0;
+            label(AcceptEncoder.TEMPLATE_ID);
+            offer(8000);
+            tick();
+        }
+        assertTrue(fills >= offered / 3, fills + " of " + offered + " frames were fills");
+    }
+
+    private void label(final int templateId)
+    {
+        new FrameHeaderEncoder().wrap(frame, 0).schemaId(FrameHeaderEncoder.SCHEMA_ID).templateId(templateId);
     }
 
     /** As after a restart of a node with many logs, which have more heartbeats to send than the link can carry. */

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport;
+
+import io.synod.annotation.Internal;
+import io.synod.codecs.peer.AcceptDecoder;
+import io.synod.codecs.peer.FillDecoder;
+import io.synod.codecs.peer.SnapshotPieceDecoder;
+
+/**
+ * Keeps fills and snapshot pieces out of a peer's stream until the link is about to need them, as
+ * {@code TCP_NOTSENT_LOWAT} does. Otherwise the messages of an election would wait for seconds behind them on a slow
+ * link, and an abandoned fetch could not be cut short. If accepts keep the stream full, bulk frames get as many bytes
+ * as they do.
+ */
+@Internal
+public final class BulkPacer
+{
+    /** The unsent bytes may last this long, which is several cycles of an idle sender. */
+    private static final double BACKLOG_SECONDS = 0.05;
+    private static final int MIN_BACKLOG = 16 << 10;
+    private static final int MAX_CREDIT = 1 << 20;
+
+    /** The bytes of accepts that bulk frames have not matched yet. */
+    private long credit;
+
+    public static boolean isBulk(final int templateId)
+    {
+        return templateId == FillDecoder.TEMPLATE_ID || templateId == SnapshotPieceDecoder.TEMPLATE_ID;
+    }
+
+    /** Whether a bulk frame may enter a stream now. */
+    public boolean allows(final long unsentBytes, final double bytesPerSecond)
+    {
+        if (unsentBytes <= Math.max(MIN_BACKLOG, bytesPerSecond * BACKLOG_SECONDS))
+        {
+            credit = 0;
+            return true;
+        }
+        return credit > 0;
+    }
+
+    /** Call this for each frame that has entered the stream. */
+    public void onOffered(final int templateId, final int length)
+    {
+        if (templateId == AcceptDecoder.TEMPLATE_ID)
+        {
+            credit = Math.min(MAX_CREDIT, credit + length);
+        }
+        else if (isBulk(templateId))
+        {
+            credit -= length;
+        }
+    }
+}
