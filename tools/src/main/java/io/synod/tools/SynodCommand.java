@@ -45,6 +45,7 @@ import io.synod.tools.demo.DemoCommand;
     })
 public final class SynodCommand extends CommandGroup
 {
+    private static final String LOG_FORMAT = "java.util.logging.SimpleFormatter.format";
     private static final List<String> NAMES = List.of(
         "demo", "node", "append", "tail", "log", "topic", "group", "partition", "status", "doctor", "top",
         "subscriptions", "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "xa", "simulate",
@@ -56,6 +57,11 @@ public final class SynodCommand extends CommandGroup
         if (args.length > 0 && "node".equals(args[0]))
         {
             Hangup.defer();
+        }
+        else if (System.getProperty(LOG_FORMAT) == null)
+        {
+            // The library's warnings then take one line, like the command's own messages.
+            System.setProperty(LOG_FORMAT, "synod: %5$s%6$s%n");
         }
         System.exit(StandardOutput.execute(() -> commandLine(args), args));
     }
