@@ -64,7 +64,7 @@ final class MemberDiagnosis
                 who + " rejects frames: " + (now.refusedFrames - before.refusedFrames) + " during this check",
                 "they are damaged, or come from an incompatible release, another cluster, or a member whose data " +
                     "directory was replaced",
-                "compare the release, --cluster-name and --members on all members"));
+                "compare the release, --cluster-name, --members and namedLogs on all members"));
         }
     }
 

@@ -49,8 +49,8 @@ final class NodeLog
         new RefusalCount(Metric.REFUSED_CLIENTS, "clients", "maxConnections or the limit of open files has been " +
             "reached"),
         new RefusalCount(Metric.REFUSED_FRAMES, "frames", "they are damaged, or come from another cluster, an " +
-            "incompatible release, or a member whose data directory was replaced. Compare clusterName, members and " +
-            "the release"),
+            "incompatible release, or a member whose data directory was replaced. Compare clusterName, members, " +
+            "namedLogs and the release"),
         new RefusalCount(Metric.REFUSED_DATAGRAMS, "datagrams", "they are not encrypted with valid credentials of " +
             "this cluster, or were altered or replayed. Compare the key files of members and clients"),
     };
