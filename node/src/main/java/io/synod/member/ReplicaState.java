@@ -233,9 +233,11 @@ final class ReplicaState
         return workCount;
     }
 
+    /** Makes this the replica of a named log. */
     void stand(final StandingLinks standing)
     {
         replica.stand(standing);
+        replica.treatDemotionsAsRemovals();
     }
 
     /** After a step without work: for how long no step is needed, as in {@link Replica#restNs}. */

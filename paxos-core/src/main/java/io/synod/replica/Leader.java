@@ -29,6 +29,7 @@ final class Leader extends ReplicaPart
     private final HandOver handOver;
     private final Successor successor;
     final Preference preference;
+    boolean isDemotionFinal;
     /** The first slot behind the backup that the cluster was restored from. */
     private final long restoredSlot;
     /** Whether this ballot still lacks its first own entry. */
@@ -189,7 +190,7 @@ final class Leader extends ReplicaPart
     long changeMembership(final DirectBuffer description)
     {
         final long refusal = pipeline.hasDecidedOwn() ? refusal(0) : Proposal.WINDOW_FULL;
-        final long judgement = refusal != 0 ? refusal : rules.judge(description, pipeline);
+        final long judgement = refusal != 0 ? refusal : rules.judge(description, pipeline, isDemotionFinal);
         return judgement != 0 ? judgement : propose(proposer.makeMembership(
             pipeline.nextSlot(), description, 0, description.capacity(), step.timeNs()));
     }

@@ -18,9 +18,9 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
 {
     /**
      * Returns 0 if a well-formed {@link io.synod.protocol.MembershipDescriptor} may be proposed, else a code of
-     * {@link Proposal}.
+     * {@link Proposal}. If {@code isDemotionFinal}, a voter that becomes a learner counts as gone.
      */
-    long judge(final DirectBuffer description, final Pipeline pipeline)
+    long judge(final DirectBuffer description, final Pipeline pipeline, final boolean isDemotionFinal)
     {
         final Membership next = Group.membershipIn(description);
         if (next.epoch() != group.epoch() + 1)
@@ -35,7 +35,7 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
         {
             return Proposal.QUORUMS_APART;
         }
-        if (isLeftBehind(next, Group.digestsIn(description)))
+        if (isLeftBehind(next, Group.digestsIn(description), isDemotionFinal))
         {
             return Proposal.LEFT_BEHIND;
         }
@@ -51,13 +51,14 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
      * Whether a member goes that could still tell another voter of the last change. That one knows only older members:
      * if all of them go, it finds nobody, and its vote is lost.
      */
-    private boolean isLeftBehind(final Membership next, final long[] digests)
+    private boolean isLeftBehind(final Membership next, final long[] digests, final boolean isDemotionFinal)
     {
         boolean isTellerGoing = false;
         boolean isAnyBehind = false;
         for (int id = MemberSet.first(group.voters()); id != MemberSet.NOBODY; id = MemberSet.next(group.voters(), id))
         {
-            final boolean isStaying = next.isMember(id) && group.digest(id) == digests[id];
+            final boolean isStaying =
+                (isDemotionFinal ? next.isVoter(id) : next.isMember(id)) && group.digest(id) == digests[id];
             final boolean isInformed = id == config.memberId() || links.decidedThrough(id) >= group.fromSlot();
             isTellerGoing |= !isStaying && isInformed && links.isHeard(id, step.nowNs());
             isAnyBehind |= isStaying && next.isVoter(id) && !isInformed;

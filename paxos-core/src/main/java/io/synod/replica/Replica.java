@@ -126,6 +126,15 @@ public final class Replica extends ReplicaPart
         heartbeats.hostReady(isReady);
     }
 
+    /**
+     * Applies the checks for a removal to each demotion, because the host may shut a learner down without asking this
+     * log.
+     */
+    public void treatDemotionsAsRemovals()
+    {
+        leader.isDemotionFinal = true;
+    }
+
     /** Lets pulses stand in for unchanged heartbeats. All members must do so. Call this before the first input. */
     public void stand(final StandingLinks standing)
     {

@@ -179,6 +179,22 @@ final class ChangeMembershipTest
     }
 
     @Test
+    void aDemotionWaitsForThatVoterTooIfLearnersMayBeShutDown()
+    {
+        final int away = other();
+        final long third = 1L << 3 - away - cluster.leader();
+        cluster.replica(cluster.leader()).treatDemotionsAsRemovals();
+        cluster.cut(away);
+        assertTrue(change(2, ALL, 0) > 0);
+        cluster.run(SECOND_NS);
+        assertEquals(Proposal.LEFT_BEHIND, change(3, ALL & ~third, third));
+
+        cluster.mend(away);
+        cluster.run(SECOND_NS);
+        assertTrue(change(3, ALL & ~third, third) > 0);
+    }
+
+    @Test
     void aLeaderThatRecoversItsOwnRemovalStepsDown()
     {
         // given: the entry that removes a member reaches that one alone

@@ -202,6 +202,7 @@ final class CatalogReplica
         replica = new Replica(
             ReplicaConfig.defaults(node.id, group.membership()).withLimits(LIMITS).withSeed(run.random.nextLong()),
             group, journal, encoder, LogState.EMPTY);
+        replica.treatDemotionsAsRemovals();
         view = replica.view();
         adapter = new PeerAdapter(identity, replica.inbox());
         if (leadsFirst)

@@ -29,6 +29,7 @@ final class CatalogMutantTest
         assertNull(CatalogRun.run(1_798_310_330_771_661L).failure());
         assertNull(CatalogRun.run(1_798_311_661_271_207L).failure());
         assertNull(CatalogRun.run(1_798_314_223_991_977L).failure());
+        assertNull(CatalogRun.run(1_798_316_735_955_423L).failure());
     }
 
     @Test

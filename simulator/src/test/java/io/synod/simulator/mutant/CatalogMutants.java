@@ -86,6 +86,9 @@ final class CatalogMutants
             "removable = drained;",
             "removable = drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : 0);")
             .shownBy(1_798_310_330_771_661L),
+        Mutant.of("A node leaves although a lagging voter of the catalog knows no other", "V2", "replica/Replica.java",
+            "leader.isDemotionFinal = true;",
+            "").shownBy(1_798_316_735_955_423L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));
