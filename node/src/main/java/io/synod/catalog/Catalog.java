@@ -43,6 +43,8 @@ public final class Catalog
     private final Map<String, String> failures = new LinkedHashMap<>();
     /** For each node, the revision at which its mark last changed: positive while it drains, else negated. */
     private final long[] drainRevisions = new long[Long.SIZE];
+    /** The last epoch of the catalog's membership in which a learner's promotion was called off. */
+    private int unsafeEpoch;
     private int nextId = ID + 1;
     private long revision;
     private long digest;
@@ -116,6 +118,12 @@ public final class Catalog
         return drainRevisions[node];
     }
 
+    /** Until the membership has passed this epoch, an earlier order may still promote a learner that is not wanted. */
+    synchronized int unsafeEpoch()
+    {
+        return unsafeEpoch;
+    }
+
     synchronized long draining()
     {
         long draining = MemberSet.EMPTY;
@@ -136,7 +144,7 @@ public final class Catalog
 
     synchronized long digest()
     {
-        return digest + nextId + Arrays.hashCode(drainRevisions);
+        return digest + nextId + unsafeEpoch + Arrays.hashCode(drainRevisions);
     }
 
     /** Applies a command as one atomic change. */
@@ -226,6 +234,10 @@ public final class Catalog
         if (place.revision() != entry.revision() || placement.voters() == MemberSet.EMPTY || (added & draining()) != 0)
         {
             return;
+        }
+        if (entry.id() == ID && (entry.wanted().voters() & ~placement.voters() & entry.actual().learners()) != 0)
+        {
+            unsafeEpoch = entry.actual().epoch();
         }
         if (entry.id() == ID || !entry.isCreating() || entry.wanted().voters() == MemberSet.EMPTY)
         {
@@ -319,6 +331,7 @@ public final class Catalog
         out.writeInt(FORMAT);
         out.writeLong(revision);
         out.writeInt(nextId);
+        out.writeInt(unsafeEpoch);
         CatalogCodec.writeList(out, entries.values(), CatalogCodec::writeEntry);
         dropped.writeTo(out);
         out.writeInt(failures.size());
@@ -344,6 +357,7 @@ public final class Catalog
         revision = 0;
         final long snapshotRevision = in.readLong();
         nextId = in.readInt();
+        unsafeEpoch = in.readInt();
         changed.addAll(entries.keySet());
         entries.clear();
         ids.clear();

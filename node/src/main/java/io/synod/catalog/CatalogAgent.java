@@ -91,7 +91,7 @@ public final class CatalogAgent
     {
         // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
         final Replicas.Local own = replicas.replica(Catalog.ID);
-        return (isWaiting(own) && !own.isJoining()) || removals.mayRemove(node);
+        return (isWaiting(own) && !own.isJoining()) || removals.mayRemove(node, replicas.nodes().roll().epoch());
     }
 
     private static boolean isWaiting(final Replicas.Local replica)
@@ -180,7 +180,7 @@ public final class CatalogAgent
         final List<Update> updates = new ArrayList<>();
         if (maySend)
         {
-            removals.work(catalog, own.roll(), nodes.roll(), updates, nowNs);
+            removals.work(catalog, nodes.roll(), updates, nowNs);
         }
         if (maySend && own.isLeader() && isPlanDue)
         {
@@ -214,10 +214,15 @@ public final class CatalogAgent
             }
             return false;
         }
+        final boolean isUnsafe = id == Catalog.ID && entry.actual().epoch() == catalog.unsafeEpoch();
+        if (isUnsafe && !entry.isCreating())
+        {
+            replicas.change(id, entry.actual().epoch(), null);
+        }
         final boolean isKeeping = keeper.keep(entry, replica, updates, nowNs);
         final boolean isMoving = replica != null &&
             (replica.isLeader() ? mover.move(entry, replica, presence.steady(), updates, nowNs) : !entry.isSettled());
-        return isKeeping || isMoving;
+        return isUnsafe || isKeeping || isMoving;
     }
 
     private boolean maySend(final long nowNs)

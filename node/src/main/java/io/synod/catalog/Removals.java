@@ -17,10 +17,15 @@ final class Removals
 
     private static final long RENEWAL_NS = 5_000_000_000L;
 
+    /** The nodes that may be removed from one membership of log 0. In a later one, their ids may belong to others. */
+    private record Removable(int epoch, long nodes)
+    {
+    }
+
     private final AtomicLong asked = new AtomicLong();
     /** The catalog's revision when the requests were last taken. All that are in {@code asked} came later. */
     private long askedRevision;
-    private volatile long removable;
+    private volatile Removable removable = new Removable(0, MemberSet.EMPTY);
     /** The nodes whose marks this node has renewed lately, and those whose renewal is in flight. */
     private long renewed;
     private long renewing;
@@ -28,10 +33,11 @@ final class Removals
     private final long[] seenRevisions = new long[Long.SIZE];
     private final long[] seenNs = new long[Long.SIZE];
 
-    /** For any thread; does not block. */
-    boolean mayRemove(final int node)
+    /** For any thread; does not block. The epoch is that of log 0's membership. */
+    boolean mayRemove(final int node, final int epoch)
     {
-        if (MemberSet.contains(removable, node))
+        final Removable known = removable;
+        if (known.epoch == epoch && MemberSet.contains(known.nodes, node))
         {
             return true;
         }
@@ -42,18 +48,14 @@ final class Removals
     /** Holds back all removals while this node does not know the catalog's state. */
     void suspend()
     {
-        removable = MemberSet.EMPTY;
+        removable = new Removable(removable.epoch, MemberSet.EMPTY);
     }
 
-    /**
-     * Call this only when the local catalog has applied all updates that succeeded.
-     *
-     * @param own the membership of this node's replica of the catalog.
-     */
-    void work(final Catalog catalog, final Roll own, final Roll nodes, final List<Update> updates, final long nowNs)
+    /** Call this only when the local catalog has applied all updates that succeeded. */
+    void work(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
     {
         final long draining = catalog.draining();
-        renewed = (renewed | renewing) & draining;
+        renewed = nodes.epoch() == removable.epoch ? (renewed | renewing) & draining : MemberSet.EMPTY;
         long drained = MemberSet.EMPTY;
         for (int node = MemberSet.first(renewed); node != MemberSet.NOBODY; node = MemberSet.next(renewed, node))
         {
@@ -61,13 +63,13 @@ final class Removals
             {
                 renewed = MemberSet.without(renewed, node);
             }
-            else if (own.equals(catalog.entry(Catalog.ID).actual()) && isDrained(catalog, node))
+            else if (isDrained(catalog, node))
             {
                 drained = MemberSet.with(drained, node);
             }
         }
-        removable = drained;
-        renewing = asked.getAndSet(MemberSet.EMPTY) & nodes.members() & ~renewed & ~removable;
+        removable = new Removable(nodes.epoch(), drained);
+        renewing = asked.getAndSet(MemberSet.EMPTY) & nodes.members() & ~renewed;
         for (int node = MemberSet.first(renewing); node != MemberSet.NOBODY; node = MemberSet.next(renewing, node))
         {
             renewedNs[node] = nowNs;
@@ -83,10 +85,12 @@ final class Removals
         renewing = MemberSet.EMPTY;
     }
 
-    /** A learner of the catalog can go at any time. */
+    /** A learner of the catalog can go, once it can no longer be promoted. */
     private static boolean isDrained(final Catalog catalog, final int node)
     {
-        return catalog.entries().stream().noneMatch(entry -> MemberSet.contains(
+        final List<CatalogEntry> entries = catalog.entries();
+        final boolean isSafe = entries.get(0).actual().epoch() > catalog.unsafeEpoch();
+        return isSafe && entries.stream().noneMatch(entry -> MemberSet.contains(
             entry.id() == Catalog.ID ? entry.wanted().voters() | entry.actual().voters() : entry.nodes(), node));
     }
 

@@ -60,6 +60,8 @@ public interface Replicas
     /**
      * Proposes a change if the replica leads and its membership still has the given epoch. Leadership goes only to a
      * voter that has caught up. There is no result: the caller repeats the change until it sees its effect.
+     *
+     * @param order null to propose the same members again, which ends the epoch.
      */
     void change(int id, int epoch, MemberOrder order);
 }

@@ -11,7 +11,7 @@ import io.synod.transport.client.MemberOrder;
 /** Lets other threads of the node read and change a replica's membership. No method blocks. */
 public final class MemberControl
 {
-    /** A change that is valid only for one membership. */
+    /** A change that is valid only for one membership. Null keeps the members, and only ends the epoch. */
     record Order(int epoch, MemberOrder change)
     {
     }

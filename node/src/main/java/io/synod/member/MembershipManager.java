@@ -193,14 +193,24 @@ final class MembershipManager implements Admissions, Greetings
     /** A transfer holds up commands until the successor has the log, so it is not tried with one that lags. */
     private void carryOut(final MemberControl.Order order)
     {
-        final int id = order.change().memberId();
-        final boolean isReady = order.change().change() != MemberChange.TRANSFER ||
-            (view.priorityOf(id) != Heartbeat.NOT_READY &&
-                view.decidedThroughOf(id) >= replica.decidedThrough() - windowSlots);
-        if (replica.role() == Role.LEADER && order.epoch() == group.epoch() && isReady)
+        if (replica.role() != Role.LEADER || order.epoch() != group.epoch())
+        {
+            return;
+        }
+        if (order.change() == null)
+        {
+            propose(table(), MemberSet.NOBODY);
+        }
+        else if (order.change().change() != MemberChange.TRANSFER || hasCaughtUp(order.change().memberId()))
         {
             change(order.change());
         }
+    }
+
+    private boolean hasCaughtUp(final int id)
+    {
+        return view.priorityOf(id) != Heartbeat.NOT_READY &&
+            view.decidedThroughOf(id) >= replica.decidedThrough() - windowSlots;
     }
 
     /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */

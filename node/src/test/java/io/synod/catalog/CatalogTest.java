@@ -293,25 +293,48 @@ final class CatalogTest
     }
 
     @Test
+    void aLearnerWhosePromotionIsCalledOffStaysUntilTheEpochHasEnded()
+    {
+        settle();
+        final int epoch = catalog.entry(Catalog.ID).actual().epoch() + 1;
+        update(new Update.Report(Catalog.ID, new Roll(epoch, 0b011, 0b100)));
+        final Removals removals = new Removals();
+        final List<Update> updates = new ArrayList<>();
+        assertFalse(removals.mayRemove(2, nodes.epoch()));
+        removals.work(catalog, nodes, updates, 0);
+        update(updates.remove(0));
+        update(new Update.Place(
+            Catalog.ID, catalog.entry(Catalog.ID).revision(), new Placement(0b011, 0b100, MemberSet.NOBODY)));
+        removals.work(catalog, nodes, updates, 0);
+        assertFalse(removals.mayRemove(2, nodes.epoch()));
+
+        update(new Update.Report(Catalog.ID, new Roll(epoch + 1, 0b011, 0b100)));
+        removals.work(catalog, nodes, updates, 0);
+        assertTrue(removals.mayRemove(2, nodes.epoch()));
+    }
+
+    @Test
     void aNodeGetsReplicasAgainWhenNobodyAsksToRemoveItAnyMore()
     {
         createMany(3);
         final Removals removals = new Removals();
         final List<Update> updates = new ArrayList<>();
-        assertFalse(removals.mayRemove(2));
-        removals.work(catalog, catalog.entry(Catalog.ID).actual(), nodes, updates, 0);
+        assertFalse(removals.mayRemove(2, nodes.epoch()));
+        removals.work(catalog, nodes, updates, 0);
         update(updates.remove(0));
-        removals.work(catalog, catalog.entry(Catalog.ID).actual(), nodes, updates, 0);
-        assertFalse(removals.mayRemove(2));
+        removals.work(catalog, nodes, updates, 0);
+        assertFalse(removals.mayRemove(2, nodes.epoch()));
         settle();
-        removals.work(catalog, catalog.entry(Catalog.ID).actual(), nodes, updates, 0);
-        assertTrue(removals.mayRemove(2));
+        removals.work(catalog, nodes, updates, 0);
+        assertTrue(removals.mayRemove(2, nodes.epoch()));
+        assertFalse(removals.mayRemove(2, nodes.epoch() + 3), "by then another node may have this id");
+        removals.work(catalog, nodes, updates, 0);
 
         removals.expire(catalog, nodes, updates, 0);
         assertEquals(List.of(), updates);
-        removals.work(catalog, catalog.entry(Catalog.ID).actual(), nodes, updates, Removals.EXPIRY_NS);
+        removals.work(catalog, nodes, updates, Removals.EXPIRY_NS);
         removals.expire(catalog, nodes, updates, Removals.EXPIRY_NS);
-        assertFalse(removals.mayRemove(2));
+        assertFalse(removals.mayRemove(2, nodes.epoch()));
         update(updates.remove(0));
         settle();
         assertEquals(3, replicas(2));

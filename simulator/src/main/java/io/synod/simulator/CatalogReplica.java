@@ -317,10 +317,16 @@ final class CatalogReplica
         {
             return;
         }
-        final long member = MemberSet.of(order.memberId());
         final long voters = view.membership().voters();
         final long learners = view.membership().learners();
         final long[] digests = Group.digestsIn(view.group().description());
+        if (order == null)
+        {
+            change(voters, learners, digests);
+            work();
+            return;
+        }
+        final long member = MemberSet.of(order.memberId());
         switch (order.change())
         {
             case ADMIT_LEARNER ->

@@ -30,6 +30,8 @@ final class CatalogMutantTest
         assertNull(CatalogRun.run(1_798_311_661_271_207L).failure());
         assertNull(CatalogRun.run(1_798_314_223_991_977L).failure());
         assertNull(CatalogRun.run(1_798_316_735_955_423L).failure());
+        assertNull(CatalogRun.run(1_798_317_724_788_005L).failure());
+        assertNull(CatalogRun.run(1_798_318_148_494_830L).failure());
     }
 
     @Test
