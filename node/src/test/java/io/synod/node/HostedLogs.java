@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -110,6 +111,13 @@ final class HostedLogs implements AutoCloseable
     void delete(final int node, final int id)
     {
         nodes[node].logHost().delete(id).join();
+    }
+
+    /** Asks all replicas to end an epoch without a change, and returns the newest one that the first node knows. */
+    int endEpoch(final int id, final int epoch)
+    {
+        Arrays.stream(nodes).forEach(node -> node.logHost().log(id).change(epoch, null));
+        return nodes[0].logHost().log(id).metrics().control().membership().epoch();
     }
 
     long metric(final int node, final int id, final Metric metric)

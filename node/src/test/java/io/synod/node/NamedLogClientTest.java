@@ -111,6 +111,20 @@ final class NamedLogClientTest
     }
 
     @Test
+    void aLeaderEndsAnEpochWithoutChangingTheMembers() throws Exception
+    {
+        final NamedLog log = newLog(ALL);
+        assertEquals(1, resultOf(log.appendAsync(command(1, Long.BYTES))));
+        final int id = log.route().id();
+        await("all take part", () -> nodes.metric(0, id, Metric.DECIDED_THROUGH) > 0);
+
+        await("the epoch ends", () -> nodes.endEpoch(id, 1) == 2);
+
+        assertEquals(2, resultOf(log.appendAsync(command(2, Long.BYTES))));
+        assertEquals(2, nodes.endEpoch(id, 1));
+    }
+
+    @Test
     void aNamedLogIsAnOrdinaryLog() throws Exception
     {
         final NamedLog log = logs.open(
