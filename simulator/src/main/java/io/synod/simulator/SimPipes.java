@@ -210,6 +210,12 @@ final class SimPipes extends SimPart
         lost.forEach(copy -> streamBytes[copy.to] -= copies.remove(copy).length);
     }
 
+    /** Whether heartbeats overtake other frames. */
+    boolean hasBypass()
+    {
+        return hasBypass;
+    }
+
     /** The bytes of all frames but heartbeats that were sent to a member. */
     long bytesTo(final int memberId)
     {

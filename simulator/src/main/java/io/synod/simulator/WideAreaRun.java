@@ -218,7 +218,9 @@ public final class WideAreaRun
                 sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance + overtaken,
                 "B4", "bytes sent to a member, and bytes of commands", sent, offered);
             final long repeated = pipes.repeatedBytesTo(member.memberId);
-            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack,
+            // A heartbeat in the stream announces the response to a fetch too late, so the member may fetch again.
+            final long refetched = member.memberId == restarted && !pipes.hasBypass() ? allowance : 0;
+            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack + refetched,
                 "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
             requestBytes += member.clientSide.requestBytes;
         }
