@@ -43,6 +43,8 @@ public final class Catalog
     private final Map<String, String> failures = new LinkedHashMap<>();
     /** For each node, the revision at which its mark last changed: positive while it drains, else negated. */
     private final long[] drainRevisions = new long[Long.SIZE];
+    /** For each node, the epoch of log 0 in which it was marked; 0 if it does not drain. */
+    private final int[] drainEpochs = new int[Long.SIZE];
     /** The last epoch of the catalog's membership in which a learner's promotion was called off. */
     private int unsafeEpoch;
     private int nextId = ID + 1;
@@ -118,6 +120,11 @@ public final class Catalog
         return drainRevisions[node];
     }
 
+    synchronized int drainEpoch(final int node)
+    {
+        return drainEpochs[node];
+    }
+
     /** Until the membership has passed this epoch, an earlier order may still promote a learner that is not wanted. */
     synchronized int unsafeEpoch()
     {
@@ -191,9 +198,9 @@ public final class Catalog
 
     private void update(final Update update)
     {
-        if (update instanceof Update.Drain drain && drain.revision() >= Math.abs(drainRevisions[drain.node()]))
+        if (update instanceof Update.Drain drain)
         {
-            drainRevisions[drain.node()] = drain.isDraining() ? revision : -revision;
+            mark(drain);
         }
         else if (update instanceof Update.Place place && entries.containsKey(place.id()))
         {
@@ -214,6 +221,16 @@ public final class Catalog
         else if (update instanceof Update.Fail fail && fail.id() != ID && entries.containsKey(fail.id()))
         {
             fail(entries.get(fail.id()), fail.cause());
+        }
+    }
+
+    private void mark(final Update.Drain drain)
+    {
+        final int node = drain.node();
+        if (drain.revision() >= Math.abs(drainRevisions[node]) && drain.epoch() >= drainEpochs[node])
+        {
+            drainRevisions[node] = drain.isDraining() ? revision : -revision;
+            drainEpochs[node] = drain.isDraining() ? drain.epoch() : 0;
         }
     }
 
@@ -264,11 +281,6 @@ public final class Catalog
     private void note(final CatalogEntry entry, final Update.Apply apply)
     {
         final long node = MemberSet.of(apply.node());
-        if (entry.id() == ID && apply.isApplying())
-        {
-            // A new node has taken the id of one that was removed.
-            drainRevisions[apply.node()] = -revision;
-        }
         change(entry, entry.wanted(), entry.actual(), (entry.absent() & ~node) | (apply.isAbsent() ? node : 0),
             (entry.applicants() & ~node) | (apply.isApplying() ? node : 0));
     }
@@ -340,9 +352,10 @@ public final class Catalog
             out.writeUTF(failure.getKey());
             out.writeUTF(failure.getValue());
         }
-        for (final long drainRevision : drainRevisions)
+        for (int node = 0; node < drainRevisions.length; node++)
         {
-            out.writeLong(drainRevision);
+            out.writeLong(drainRevisions[node]);
+            out.writeInt(drainEpochs[node]);
         }
     }
 
@@ -372,6 +385,7 @@ public final class Catalog
         for (int node = 0; node < drainRevisions.length; node++)
         {
             drainRevisions[node] = in.readLong();
+            drainEpochs[node] = in.readInt();
         }
         revision = snapshotRevision;
     }

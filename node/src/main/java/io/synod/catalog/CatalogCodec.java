@@ -217,6 +217,7 @@ final class CatalogCodec
             out.writeByte(((Update.Drain)update).node());
             out.writeBoolean(((Update.Drain)update).isDraining());
             out.writeLong(((Update.Drain)update).revision());
+            out.writeInt(((Update.Drain)update).epoch());
         }
     }
 
@@ -230,7 +231,7 @@ final class CatalogCodec
             case RESTORED ->
                 new Update.Restored(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), readPlacement(in));
             case FAIL -> new Update.Fail(in.readInt(), in.readUTF());
-            case DRAIN -> new Update.Drain(readNode(in), in.readBoolean(), in.readLong());
+            case DRAIN -> new Update.Drain(readNode(in), in.readBoolean(), in.readLong(), in.readInt());
             default -> throw new IOException("unknown update");
         };
     }

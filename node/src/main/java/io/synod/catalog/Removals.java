@@ -8,7 +8,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Holds back the removal of a node from log 0 until its replicas have moved. Each request for the removal renews a
- * mark in the catalog, which expires if the operator gives up.
+ * mark in the catalog, which expires if the operator gives up. Requests, marks and answers hold for one epoch of log 0,
+ * because in a later one the id may belong to a new node.
  */
 final class Removals
 {
@@ -17,14 +18,12 @@ final class Removals
 
     private static final long RENEWAL_NS = 5_000_000_000L;
 
-    /** The nodes that may be removed from one membership of log 0. In a later one, their ids may belong to others. */
+    /** The nodes that may be removed in an epoch of log 0. */
     private record Removable(int epoch, long nodes)
     {
     }
 
     private final AtomicLong asked = new AtomicLong();
-    /** The catalog's revision when the requests were last taken. All that are in {@code asked} came later. */
-    private long askedRevision;
     private volatile Removable removable = new Removable(0, MemberSet.EMPTY);
     /** The nodes whose marks this node has renewed lately, and those whose renewal is in flight. */
     private long renewed;
@@ -54,12 +53,15 @@ final class Removals
     /** Call this only when the local catalog has applied all updates that succeeded. */
     void work(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
     {
-        final long draining = catalog.draining();
-        renewed = nodes.epoch() == removable.epoch ? (renewed | renewing) & draining : MemberSet.EMPTY;
+        if (nodes.epoch() != removable.epoch)
+        {
+            asked.set(MemberSet.EMPTY);
+        }
+        renewed |= renewing;
         long drained = MemberSet.EMPTY;
         for (int node = MemberSet.first(renewed); node != MemberSet.NOBODY; node = MemberSet.next(renewed, node))
         {
-            if (nowNs - renewedNs[node] >= RENEWAL_NS)
+            if (nowNs - renewedNs[node] >= RENEWAL_NS || catalog.drainEpoch(node) != nodes.epoch())
             {
                 renewed = MemberSet.without(renewed, node);
             }
@@ -73,10 +75,8 @@ final class Removals
         for (int node = MemberSet.first(renewing); node != MemberSet.NOBODY; node = MemberSet.next(renewing, node))
         {
             renewedNs[node] = nowNs;
-            // While this agent stalled, the node may have been removed, and a new one may have taken its id.
-            updates.add(new Update.Drain(node, true, askedRevision));
+            updates.add(new Update.Drain(node, true, catalog.revision(), nodes.epoch()));
         }
-        askedRevision = catalog.revision();
     }
 
     /** The last updates may not have reached the catalog. */
@@ -94,7 +94,7 @@ final class Removals
             entry.id() == Catalog.ID ? entry.wanted().voters() | entry.actual().voters() : entry.nodes(), node));
     }
 
-    /** On the catalog's leader: clears the marks of nodes that are gone, or that are no longer being removed. */
+    /** On the catalog's leader: clears the marks of earlier epochs, and those that nobody renews. */
     void expire(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
     {
         final long draining = catalog.draining();
@@ -105,10 +105,10 @@ final class Removals
                 seenRevisions[node] = catalog.drainRevision(node);
                 seenNs[node] = nowNs;
             }
-            final boolean isGone = !MemberSet.contains(nodes.members(), node) && isDrained(catalog, node);
-            if (isGone || nowNs - seenNs[node] >= EXPIRY_NS)
+            final int epoch = catalog.drainEpoch(node);
+            if (epoch < nodes.epoch() || nowNs - seenNs[node] >= EXPIRY_NS)
             {
-                updates.add(new Update.Drain(node, false, seenRevisions[node]));
+                updates.add(new Update.Drain(node, false, seenRevisions[node], epoch));
             }
         }
     }

@@ -33,9 +33,11 @@ sealed interface Update
 
     /**
      * A node is about to be removed and must give up its replicas, or that is no longer so. It has no effect if the
-     * node's mark has changed since the revision that the sender saw.
+     * node's mark has changed since the revision that the sender saw, or is from a later epoch.
+     *
+     * @param epoch the membership of log 0 from which the node is to be removed.
      */
-    record Drain(int node, boolean isDraining, long revision) implements Update
+    record Drain(int node, boolean isDraining, long revision, int epoch) implements Update
     {
     }
 }

@@ -188,7 +188,7 @@ final class CatalogTest
         final int other = (live.wanted().leader() + 1) % 3;
         final Placement elsewhere = new Placement(MemberSet.of(other), 0, other);
         update(new Update.Place(live.id(), live.revision() - 1, elsewhere), new Update.Fail(live.id(), "late"));
-        update(new Update.Drain(other, true, 0), new Update.Place(live.id(), live.revision(), elsewhere));
+        update(new Update.Drain(other, true, 0, 1), new Update.Place(live.id(), live.revision(), elsewhere));
         assertEquals(live, catalog.find("a"));
     }
 
@@ -198,7 +198,7 @@ final class CatalogTest
         createMany(5);
         client.drop("log/1002").join();
         apply(new Request.Create("failed", DEFAULTS.withProperty("k", "v"), 7));
-        update(new Update.Fail(catalog.find("failed").id(), "no room"), new Update.Drain(2, true, 0));
+        update(new Update.Fail(catalog.find("failed").id(), "no room"), new Update.Drain(2, true, 0, 1));
         final Catalog copy = new Catalog();
         final CatalogMachine restored = new CatalogMachine(copy, () -> {});
         restored.apply(1, new Request.Create("other", DEFAULTS, 1));
@@ -224,11 +224,11 @@ final class CatalogTest
         final List<byte[]> commands = List.of(new Request.Create("a", DEFAULTS, 1), new Request.Drop("a", 1),
             new Request.Updates(List.of(new Update.Place(2, 3, new Placement(7, 0, 1)),
                 new Update.Report(2, new Roll(4, 7, 8)), new Update.Apply(2, 1, true, false), new Update.Fail(3, "x"),
-                new Update.Drain(5, true, 6)))).stream().map(CatalogCodec::encode).toList();
+                new Update.Drain(5, true, 6, 7)))).stream().map(CatalogCodec::encode).toList();
         assertEquals(List.of("01000161000a7265706c696361733d330000000000000001", "020001610000000000000001",
             "0300000005" + "010000000200000000000000030000000000000007000000000000000001" +
             "02000000020000000400000000000000070000000000000008" + "0300000002010100" + "0400000003000178" +
-            "0505010000000000000006"),
+            "050501000000000000000600000007"),
             commands.stream().map(HexFormat.of()::formatHex).toList());
         for (int i = 0; i < 20_000; i++)
         {
@@ -274,7 +274,7 @@ final class CatalogTest
         running = ~MemberSet.of(5);
         assertEquals(0, settle());
         assertFalse(MemberSet.contains(client.create("new", DEFAULTS, false).join().nodes(), 5));
-        update(new Update.Drain(5, true, 0));
+        update(new Update.Drain(5, true, 0, 1));
         settle();
         assertEquals(0, replicas(5));
         nodes = new Roll(3, 0b11111, 0);
@@ -300,6 +300,7 @@ final class CatalogTest
         update(new Update.Report(Catalog.ID, new Roll(epoch, 0b011, 0b100)));
         final Removals removals = new Removals();
         final List<Update> updates = new ArrayList<>();
+        removals.work(catalog, nodes, updates, 0);
         assertFalse(removals.mayRemove(2, nodes.epoch()));
         removals.work(catalog, nodes, updates, 0);
         update(updates.remove(0));
@@ -319,6 +320,7 @@ final class CatalogTest
         createMany(3);
         final Removals removals = new Removals();
         final List<Update> updates = new ArrayList<>();
+        removals.work(catalog, nodes, updates, 0);
         assertFalse(removals.mayRemove(2, nodes.epoch()));
         removals.work(catalog, nodes, updates, 0);
         update(updates.remove(0));

@@ -32,6 +32,7 @@ final class CatalogMutantTest
         assertNull(CatalogRun.run(1_798_316_735_955_423L).failure());
         assertNull(CatalogRun.run(1_798_317_724_788_005L).failure());
         assertNull(CatalogRun.run(1_798_318_148_494_830L).failure());
+        assertNull(CatalogRun.run(1_798_318_746_983_247L).failure());
     }
 
     @Test

@@ -7,7 +7,8 @@ import java.util.List;
  * Mistakes in the rules of {@code docs/internals/catalog.md}. For {@link io.synod.simulator.CatalogRun}.
  * <p>
  * Not here, because seeds reach them too seldom: a founder that has missed the formation and never joins
- * ({@code ReplicaKeeperTest}), a repeated drop that hits a later log, and an outdated placement ({@code CatalogTest}).
+ * ({@code ReplicaKeeperTest}), a repeated drop that hits a later log, an outdated placement ({@code CatalogTest}), and
+ * a demotion that strands a lagging voter ({@code ChangeMembershipTest}).
  */
 final class CatalogMutants
 {
@@ -79,12 +80,12 @@ final class CatalogMutants
         Mutant.of("A new node gets no replicas", "V2", PLANNER,
             "replicas[from] - replicas[to] > 1",
             "replicas[from] - replicas[to] > 100"),
-        Mutant.of("A new node inherits the mark of a removed one", "V2", CATALOG,
-            "            drainRevisions[apply.node()] = -revision;\n",
+        Mutant.of("A new node inherits the mark of a removed one", "V2", REMOVALS,
+            "epoch < nodes.epoch() || ",
             ""),
         Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
-            "true, askedRevision)",
-            "true, catalog.revision())").shownBy(1_798_311_661_271_207L),
+            "            asked.set(MemberSet.EMPTY);\n",
+            "").shownBy(1_798_311_661_271_207L),
         Mutant.of("A node is removable because it was the only voter a moment ago", "C2", REMOVALS,
             "nodes.epoch(), drained);",
             "nodes.epoch(), drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : 0));")
@@ -92,10 +93,8 @@ final class CatalogMutants
         Mutant.of("A new node is removable because its predecessor was", "C2", REMOVALS,
             "known.epoch == epoch && ",
             "")
-            .and("nodes.epoch() == removable.epoch ?", "nodes != null ?").shownBy(1_798_318_148_494_830L),
-        Mutant.of("A node leaves although a lagging voter of the catalog knows no other", "V2", "replica/Replica.java",
-            "leader.isDemotionFinal = true;",
-            "").shownBy(1_798_316_735_955_423L),
+            .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0")
+            .shownBy(1_798_318_148_494_830L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));
