@@ -170,6 +170,11 @@ public final class ManyLogsRun
         for (int i = 0; i < ROUNDS; i++)
         {
             final SimCluster log = nodes.logs.get(random.between(0, nodes.logs.size() - 1));
+            if (log.leader().isEmpty())
+            {
+                // A log that cannot sleep may be in the middle of a handover.
+                checks.awaitLeader(log, everybody);
+            }
             final SimMember leader = log.leader().orElseThrow();
             strike(log, random.chance(0.7) ? leader : log.member(random.between(0, options.memberCount() - 1)));
             checks.awaitLeaders(everybody);

@@ -22,11 +22,10 @@ final class ManyLogsTest
         assertEquals(List.of(), failures(LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("synod.seeds", 40))));
     }
 
-    /** In this seed the operator keeps asking for a promotion that the quorums do not allow. */
     @Test
-    void aLogThatAnOperatorKeepsAskingNeedNotSleep()
+    void seedsThatOnceFailedDoNotFailAgain()
     {
-        assertEquals(List.of(), failures(LongStream.of(1_798_310_330_755_974L)));
+        assertEquals(List.of(), failures(LongStream.of(1_798_310_330_755_974L, 1_798_319_580_775_828L)));
     }
 
     @Test
