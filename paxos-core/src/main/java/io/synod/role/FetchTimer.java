@@ -95,7 +95,10 @@ public final class FetchTimer
         final long patientNs = Math.max(timeoutNs + deliveryNs, ROUND_TRIPS_TO_RESPOND * times.roundTripNs(peer));
         final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < patientNs &&
             nowNs - progressNs < MAX_TIMEOUTS_BEHIND_ACCEPTS * patientNs;
-        return !isQueued && nowNs - progressNs >= times.backedOffNs(peer, patientNs, expiries, nowNs);
+        // Backoff is for a slow link. It must not multiply the time for a repair, because an election may be waiting.
+        final long repairNs = deliveryNs > 0 ? times.repairNs() : 0;
+        return !isQueued &&
+            nowNs - progressNs >= repairNs + times.backedOffNs(peer, patientNs - repairNs, expiries, nowNs);
     }
 
     /**

@@ -158,6 +158,12 @@ public final class LinkTimes
         return timing.leaderTimeoutNs() + 2 * roundTripsNs[peer] + sendingLengths[peer] * NS_PER_BYTE;
     }
 
+    /** The part of {@link #deliveryNs} that does not depend on the link. */
+    long repairNs()
+    {
+        return timing.leaderTimeoutNs();
+    }
+
     /** How many times {@link Limits#fetchSlots} to fetch at once, so that distance does not limit the rate. */
     public int fetchFactor(final int peer)
     {

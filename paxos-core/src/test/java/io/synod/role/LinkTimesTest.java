@@ -2,6 +2,7 @@
 package io.synod.role;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -158,6 +159,18 @@ final class LinkTimesTest
 
         timer.onStored(1, START);
         assertTrue(timer.isLost(START + 60 * MS));
+    }
+
+    @Test
+    void backoffDoesNotMultiplyTheTimeForARepair()
+    {
+        links.hear(1, MS, 1, START);
+        timer.onAsked(1, 0b10, false, START);
+        IntStream.range(0, 3).forEach(loss -> timer.onAsked(1, 0b10, true, START));
+
+        links.hear(1, MS, 1, START + 790 * MS);
+        assertFalse(timer.isLost(START + 790 * MS));
+        assertTrue(timer.isLost(START + 800 * MS));
     }
 
     @Test

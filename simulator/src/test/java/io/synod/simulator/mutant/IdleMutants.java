@@ -95,7 +95,10 @@ final class IdleMutants
             ", Slot.NONE);"),
         Mutant.of("Alarms do not ring", "V11", "logs/Scheduler.java",
             "            ringAlarms(nowNs);\n",
-            ""));
+            ""),
+        Mutant.of("Backoff multiplies a candidate's whole wait for an entry", "V1", "role/LinkTimes.java",
+            "return timing.leaderTimeoutNs();",
+            "return 0;").shownBy(1_798_319_820_875_794L));
 
     private IdleMutants()
     {
