@@ -158,7 +158,7 @@ final class SimOperator
         cluster.leader().ifPresent(this::promote);
     }
 
-    /** A member finds nobody if all that it knows were replaced while it was away: then it has to be replaced too. */
+    /** A member finds nobody if all that it knows are gone or were replaced: then it has to be replaced too. */
     private void replaceStranded(final SimMember leader)
     {
         cluster.members.stream()
@@ -174,7 +174,8 @@ final class SimOperator
         int known = 0;
         for (int id = MemberSet.first(peers); id != MemberSet.NOBODY; id = MemberSet.next(peers, id))
         {
-            known += group.digest(id) == cluster.member(id).birth.digest() ? 1 : 0;
+            final boolean hasLeft = cluster.member(id).isDeadForGood() && !cluster.chosen.membership().isMember(id);
+            known += group.digest(id) == cluster.member(id).birth.digest() && !hasLeft ? 1 : 0;
         }
         return known == 0 && peers != MemberSet.EMPTY;
     }
