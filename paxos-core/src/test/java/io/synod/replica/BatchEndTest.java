@@ -39,7 +39,7 @@ final class BatchEndTest
     private static final Set<String> READS = Set.of("inbox", "memberId", "role", "leaderBallot", "decidedThrough",
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "hostReady", "stand", "restNs",
-        "campaignSoon");
+        "campaignSoon", "treatDemotionsAsRemovals");
 
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))
