@@ -327,7 +327,8 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             .map(answer -> answer.address().memberId()).filter(id -> memberId == null || memberId.equals(id)).toList();
         if (order.isEmpty())
         {
-            complain("member " + memberId + " does not respond; run 'synod doctor' to find the cause");
+            complain((memberId == null ? "no member responds" : "member " + memberId + " does not respond") +
+                "; run 'synod doctor' to find the cause");
         }
         KeyFile.partyOf(config.transport().keys()).require(Right.ADMINISTER);
         KeyFile.partyOf(config.transport().keys()).require(Right.READ);
