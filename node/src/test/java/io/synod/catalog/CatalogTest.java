@@ -95,6 +95,17 @@ final class CatalogTest
         return updates.isEmpty() ? 0 : updates.size() + settle();
     }
 
+    private Removals markForRemoval(final int node)
+    {
+        final Removals removals = new Removals();
+        final List<Update> updates = new ArrayList<>();
+        removals.work(catalog, nodes, updates, 0);
+        assertFalse(removals.mayRemove(node, nodes.epoch()));
+        removals.work(catalog, nodes, updates, 0);
+        update(updates.remove(0));
+        return removals;
+    }
+
     private void createMany(final int count)
     {
         IntStream.range(0, count).forEach(i -> client.create("log/" + (1000 + i), DEFAULTS, false).join());
@@ -298,12 +309,8 @@ final class CatalogTest
         settle();
         final int epoch = catalog.entry(Catalog.ID).actual().epoch() + 1;
         update(new Update.Report(Catalog.ID, new Roll(epoch, 0b011, 0b100)));
-        final Removals removals = new Removals();
         final List<Update> updates = new ArrayList<>();
-        removals.work(catalog, nodes, updates, 0);
-        assertFalse(removals.mayRemove(2, nodes.epoch()));
-        removals.work(catalog, nodes, updates, 0);
-        update(updates.remove(0));
+        final Removals removals = markForRemoval(2);
         update(new Update.Place(
             Catalog.ID, catalog.entry(Catalog.ID).revision(), new Placement(0b011, 0b100, MemberSet.NOBODY)));
         removals.work(catalog, nodes, updates, 0);
@@ -318,12 +325,8 @@ final class CatalogTest
     void aNodeGetsReplicasAgainWhenNobodyAsksToRemoveItAnyMore()
     {
         createMany(3);
-        final Removals removals = new Removals();
         final List<Update> updates = new ArrayList<>();
-        removals.work(catalog, nodes, updates, 0);
-        assertFalse(removals.mayRemove(2, nodes.epoch()));
-        removals.work(catalog, nodes, updates, 0);
-        update(updates.remove(0));
+        final Removals removals = markForRemoval(2);
         removals.work(catalog, nodes, updates, 0);
         assertFalse(removals.mayRemove(2, nodes.epoch()));
         settle();
