@@ -16,9 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Followers stand still, or are dead, and the rest goes on as fast as before: measured by turns in one run, healthy,
- * stopped, healthy, dead. On a machine with fewer cores than members those that stand still leave their share of the
- * processors to the others, so that the ratio may well be above one; what it can't be is small.
+ * The cluster keeps its throughput while followers are paused or dead. Each turn compares that rate with the healthy
+ * rate just before. With fewer cores than members the ratio may well be above one, because the others get more CPU.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
@@ -27,8 +26,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class StoppedFollowerTest
 {
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-    private static final int TURNS =
-        Integer.getInteger("synod.turns", IS_LONG ? 20 : 2);
+    private static final int MIN_TURNS = Integer.getInteger("synod.turns", IS_LONG ? 10 : 1);
+    private static final int MAX_TURNS = Math.max(MIN_TURNS, 7);
     private static final long TURN_NS = IS_LONG ? 5_000_000_000L : 1_000_000_000L;
     /** What a shared machine with two cores keeps in its worst hour. */
     private static final double MIN_RATIO = 0.7;
@@ -51,8 +50,6 @@ final class StoppedFollowerTest
 
     private void measure(final int count, final int stopped)
     {
-        final List<Double> healthy = new ArrayList<>();
-        final List<Double> without = new ArrayList<>();
         try (ProcessCluster cluster = ProcessCluster.start(directory, count);
             Load load = new Load(ClientConfig.defaults(cluster.members()))
                 .with(1024, 0, 64)
@@ -60,21 +57,31 @@ final class StoppedFollowerTest
                 .start())
         {
             warmUp(cluster, load);
-            for (int turn = 0; turn < TURNS; turn++)
-            {
-                healthy.add(load.rate(TURN_NS));
-                final boolean isDead = turn % 2 == 1;
-                final List<Integer> followers = take(cluster, stopped, isDead);
-                warmUp(cluster, load);
-                without.add(load.rate(TURN_NS));
-                giveBack(cluster, followers, isDead);
-                warmUp(cluster, load);
-            }
+            assertRateHolds(cluster, load, stopped, false);
+            assertRateHolds(cluster, load, stopped, true);
         }
-        final double ratio = median(without) / median(healthy);
-        System.out.printf("%d of %d stopped or dead: %.0f commands/s with all, %.0f without, ratio %.3f (%d turns)%n",
-            stopped, count, median(healthy), median(without), ratio, TURNS);
-        assertTrue(ratio > MIN_RATIO, () -> "ratio " + ratio + ": " + healthy + ", " + without);
+    }
+
+    /** The JIT or a busy neighbor spoils single turns. A follower that slows the cluster spoils most of them. */
+    private static void assertRateHolds(
+        final ProcessCluster cluster, final Load load, final int stopped, final boolean isDead)
+    {
+        final List<Double> ratios = new ArrayList<>();
+        do
+        {
+            final double healthy = load.rate(TURN_NS);
+            final List<Integer> followers = take(cluster, stopped, isDead);
+            warmUp(cluster, load);
+            ratios.add(load.rate(TURN_NS) / healthy);
+            giveBack(cluster, followers, isDead);
+            warmUp(cluster, load);
+        }
+        while (ratios.size() < MIN_TURNS || ratios.size() < MAX_TURNS && median(ratios) <= MIN_RATIO);
+
+        final String result = String.format("%d of %d %s: %.2f of the healthy rate, the median of %s",
+            stopped, cluster.size(), isDead ? "dead" : "paused", median(ratios), ratios);
+        System.out.println(result);
+        assertTrue(median(ratios) > MIN_RATIO, result);
     }
 
     private static List<Integer> take(final ProcessCluster cluster, final int stopped, final boolean isDead)
@@ -122,10 +129,11 @@ final class StoppedFollowerTest
         load.rate(TURN_NS / 4);
     }
 
-    private static double median(final List<Double> rates)
+    /** Returns the lower median, so that one good turn does not outweigh one bad turn. */
+    private static double median(final List<Double> ratios)
     {
-        final List<Double> sorted = new ArrayList<>(rates);
+        final List<Double> sorted = new ArrayList<>(ratios);
         Collections.sort(sorted);
-        return sorted.get(sorted.size() / 2);
+        return sorted.get((sorted.size() - 1) / 2);
     }
 }
