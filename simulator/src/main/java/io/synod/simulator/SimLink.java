@@ -87,7 +87,8 @@ final class SimLink extends SimPart
             member.requestBytes += length;
             noteAppends(head, headLength, body, bodyOffset, length);
         }
-        if (isConnected && random.chance(WAKES_MEMBER))
+        // A replica that sleeps does not poll by itself. Its node wakes it for each frame.
+        if (isConnected && (random.chance(WAKES_MEMBER) || isCalm && member.isNamedLog()))
         {
             events.after(arrivesNs - events.nowNs(), member::wake);
         }

@@ -26,7 +26,8 @@ final class ManyLogsTest
     void seedsThatOnceFailedDoNotFailAgain()
     {
         assertEquals(List.of(), failures(LongStream.of(
-            1_798_310_330_755_974L, 1_798_319_580_775_828L, 1_798_319_820_875_794L, 1_798_320_043_129_912L)));
+            1_798_310_330_755_974L, 1_798_319_580_775_828L, 1_798_319_820_875_794L, 1_798_320_043_129_912L,
+            1_798_330_355_906_129L)));
     }
 
     @Test
