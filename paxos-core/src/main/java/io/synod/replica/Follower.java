@@ -148,7 +148,7 @@ final class Follower extends ReplicaPart
             followed != Ballot.NONE && Ballot.memberId(followed) == from && links.leaderBallot(from) == followed;
         if (wasLeader && heartbeat.leaderBallot() != followed && heartbeat.leaderAlive() && times.isMeasured(from))
         {
-            elector.deferToCandidate(step.nowNs() + times.longestRoundTripNs(links.goodVoters(step.nowNs())));
+            elector.deferToCandidate(step.nowNs(), links.goodVoters(step.nowNs()));
         }
     }
 
@@ -189,10 +189,9 @@ final class Follower extends ReplicaPart
         }
     }
 
-    /** The candidate's next message cannot arrive before a round trip has passed. */
     private void deferTo(final int candidate)
     {
-        elector.deferToCandidate(step.nowNs() + times.roundTripNs(candidate));
+        elector.deferToCandidate(step.nowNs(), MemberSet.of(candidate));
     }
 
     /** Tells the leader which slot this member expects, if that is due. */

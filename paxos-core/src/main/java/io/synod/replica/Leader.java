@@ -81,7 +81,7 @@ final class Leader extends ReplicaPart
         if (handOver.isActive() && times.isMeasured(handOver.to()))
         {
             // A nack from a near peer may arrive long before the prepare of a distant successor.
-            elector.deferToCandidate(step.nowNs() + times.roundTripNs(handOver.to()));
+            elector.deferToCandidate(step.nowNs(), MemberSet.of(handOver.to()));
         }
         proposer.stop();
         handOver.end();

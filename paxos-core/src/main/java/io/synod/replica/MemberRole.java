@@ -2,6 +2,7 @@
 package io.synod.replica;
 
 import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.role.Acceptor;
 import io.synod.role.Elector;
@@ -140,7 +141,7 @@ final class MemberRole extends ReplicaPart
         final long roundTripNs = times.roundTripNs(rival);
         if (times.isMeasured(rival) && step.nowNs() - electedNs < config.timing().leaderTimeoutNs() + roundTripNs)
         {
-            elector.deferToCandidate(step.nowNs() + roundTripNs);
+            elector.deferToCandidate(step.nowNs(), MemberSet.of(rival));
         }
         else
         {

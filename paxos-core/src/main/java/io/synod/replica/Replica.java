@@ -302,6 +302,7 @@ public final class Replica extends ReplicaPart
         times.work(nowNs);
         step.time(nowNs, replicatedClock.timeNs(nowNs, wallNs, log.learner.lastTimeNs()));
         peerInputs.takePulses();
+        elector.reviewDeferral(nowNs);
         int workCount = log.sendDurable();
         workCount += follower.sendGap();
         fillSource.abandonLost(times, nowNs);

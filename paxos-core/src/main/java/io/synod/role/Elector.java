@@ -40,6 +40,10 @@ public final class Elector
     private long dueNs = NOT_DUE;
     private long lostSinceNs = NOT_DUE;
     private long deferredUntilNs = Long.MIN_VALUE / 2;
+    /** The peers whose longest round trip is part of {@link #deferredUntilNs}, and that part. */
+    private long deferredTo;
+    private long deferredRoundTripNs;
+    private int lag;
     private int failedCampaigns;
     private boolean isAtOnce;
 
@@ -95,11 +99,31 @@ public final class Elector
         dueNs = NOT_DUE;
     }
 
-    /** This member has helped a candidate: it does not campaign itself for a leader timeout. */
-    public void deferToCandidate(final long nowNs)
+    /**
+     * This member gives way to a candidate, which is one of a {@link MemberSet}. It does not campaign for a leader
+     * timeout and a round trip, because the candidate's next message cannot arrive sooner than that round trip.
+     */
+    public void deferToCandidate(final long nowNs, final long candidates)
     {
-        deferredUntilNs = nowNs + leaderTimeoutNs;
+        deferredTo = candidates;
+        deferredRoundTripNs = times.longestRoundTripNs(candidates);
+        deferredUntilNs = nowNs + leaderTimeoutNs + deferredRoundTripNs;
         dueNs = NOT_DUE;
+    }
+
+    /**
+     * Shortens a deferral if the round trip turns out shorter, or the candidate falls silent. One late heartbeat can
+     * make the estimate many timeouts long, and peers may be unable to elect anybody while this member defers.
+     */
+    public void reviewDeferral(final long nowNs)
+    {
+        if (nowNs < deferredUntilNs)
+        {
+            final long roundTripNs =
+                Math.min(deferredRoundTripNs, times.longestRoundTripNs(deferredTo & links.heard(nowNs)));
+            deferredUntilNs -= deferredRoundTripNs - roundTripNs;
+            deferredRoundTripNs = roundTripNs;
+        }
     }
 
     /**
@@ -244,12 +268,11 @@ public final class Elector
         }
         if (dueNs == NOT_DUE)
         {
-            final int lag = (hasHole ? 1 : 0) + (links.anyBetterLog(good, chainBallot, acceptedThrough) ? 1 : 0);
-            dueNs = nowNs + waitNs(lag) + (leavesItToOthers(nowNs) ? TIMEOUTS_WITHOUT_ROOM * leaderTimeoutNs : 0);
-            // Time for the prepare of a better candidate to arrive.
-            dueNs += lag * times.longestRoundTripNs(good);
+            lag = (hasHole ? 1 : 0) + (links.anyBetterLog(good, chainBallot, acceptedThrough) ? 1 : 0);
+            dueNs = nowNs + waitNs() + (leavesItToOthers(nowNs) ? TIMEOUTS_WITHOUT_ROOM * leaderTimeoutNs : 0);
         }
-        if (nowNs < dueNs)
+        // Time for the prepare of a better candidate to arrive, by the newest estimate.
+        if (nowNs < dueNs + lag * times.longestRoundTripNs(good))
         {
             return Advice.NOTHING;
         }
@@ -297,7 +320,7 @@ public final class Elector
         return count;
     }
 
-    private long waitNs(final int lag)
+    private long waitNs()
     {
         // Short at first: if two candidates meet, the higher ballot wins at once and little time is lost.
         final long rangeNs = (leaderTimeoutNs / 4) << failedCampaigns;

@@ -16,6 +16,7 @@ import io.synod.testkit.Entries;
 import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Member 0 of three changes its role, and its peers are 100 ms away. */
 final class DistantElectionTest
@@ -28,9 +29,11 @@ final class DistantElectionTest
     private final RecordingOutbox outbox = new RecordingOutbox();
     private final Replica replica = new Replica(ReplicaConfig.defaults(0, Membership.ofVoters(3)), journal, outbox);
     private long nowNs = 1000 * MS;
+    private long roundTripNs = 100 * MS;
     private long peersDecided;
     private int peersSendingLength;
     private boolean peersHaveLeader = true;
+    private boolean isRivalSilent;
 
     @Test
     void aFollowerThatCampaignsEndsTheResponseToItsFetch()
@@ -93,6 +96,55 @@ final class DistantElectionTest
         assertEquals(Role.CANDIDATE, replica.role());
     }
 
+    @Test
+    void aLateHeartbeatDoesNotProlongTheWaitForACandidate()
+    {
+        promiseAfterLateHeartbeats();
+        roundTripNs = 100 * MS;
+
+        assertCampaignsBetween(350, 460);
+    }
+
+    @Test
+    void aCandidateThatFallsSilentGetsNoTimeForItsRoundTrip()
+    {
+        promiseAfterLateHeartbeats();
+        isRivalSilent = true;
+
+        assertCampaignsBetween(250, 360);
+    }
+
+    @Test
+    void aLateHeartbeatDoesNotProlongTheWaitOfAMemberThatLags()
+    {
+        roundTripNs = 3000 * MS;
+        peersDecided = 50;
+        peersHaveLeader = false;
+        run(100);
+        roundTripNs = 100 * MS;
+
+        assertCampaignsBetween(140, 240);
+    }
+
+    private void promiseAfterLateHeartbeats()
+    {
+        roundTripNs = 3000 * MS;
+        run(100);
+        replica.inbox().onPrepare(2, RIVAL, 1);
+        peersHaveLeader = false;
+    }
+
+    private void assertCampaignsBetween(final int fromMillis, final int toMillis)
+    {
+        int millis = 0;
+        while (replica.role() == Role.FOLLOWER && millis <= toMillis)
+        {
+            run(20);
+            millis += 20;
+        }
+        assertTrue(millis >= fromMillis && millis <= toMillis, replica.role() + " after " + millis + " ms");
+    }
+
     private void leadAndBeDeposedAfter(final int millis)
     {
         campaignAndRecover(0);
@@ -124,9 +176,12 @@ final class DistantElectionTest
         {
             nowNs += 20 * MS;
             final Heartbeat heartbeat = new Heartbeat().links(Ballot.NONE, Ballot.NONE, 0b111, peersHaveLeader, true)
-                .log(Ballot.NONE, peersDecided, peersDecided).link(1, nowNs - 100 * MS, peersSendingLength);
+                .log(Ballot.NONE, peersDecided, peersDecided).link(1, nowNs - roundTripNs, peersSendingLength);
             replica.inbox().onHeartbeat(1, heartbeat);
-            replica.inbox().onHeartbeat(2, heartbeat);
+            if (!isRivalSilent)
+            {
+                replica.inbox().onHeartbeat(2, heartbeat);
+            }
             replica.onDurable(journal.tailPosition());
             replica.doWork(nowNs, nowNs);
         }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
@@ -284,7 +285,7 @@ final class ElectorTest
     void aCandidateThatWasHelpedGetsTheTimeOfATimeoutToGoOn()
     {
         final Rig rig = new Rig(Membership.ofVoters(3), 0);
-        rig.elector.deferToCandidate(nowNs);
+        rig.elector.deferToCandidate(nowNs, MemberSet.of(1));
         final long waited = rig.waitForCampaign();
         assertTrue(waited >= TIMEOUT && waited <= TIMEOUT + TIMEOUT / 4 + 10, "waited " + waited);
     }

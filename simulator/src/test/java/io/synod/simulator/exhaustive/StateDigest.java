@@ -40,7 +40,7 @@ final class StateDigest
         // Counters that nobody decides by.
         "Step.ignored",
         // When a follower would campaign by itself, or a leader find its disk stalled: never, while time stands still.
-        "Jitter.state", "Elector.dueNs", "DiskWatch.durablePosition",
+        "Jitter.state", "Elector.dueNs", "Elector.lag", "Elector.deferredTo", "DiskWatch.durablePosition",
         // Reusable records and buffers: filled anew before each use.
         "Acceptor.scratch", "Learner.scratch", "PromiseStream.scratch", "PromiseStream.part", "PeerCursor.scratch",
         "FillSource.scratch", "NeededSlots.probe", "Candidate.value", "Proposer.entry", "Heartbeats.heartbeat",

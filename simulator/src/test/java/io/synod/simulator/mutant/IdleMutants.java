@@ -98,7 +98,10 @@ final class IdleMutants
             ""),
         Mutant.of("Backoff multiplies a candidate's whole wait for an entry", "V1", "role/LinkTimes.java",
             "return timing.leaderTimeoutNs();",
-            "return 0;").shownBy(1_798_319_820_875_794L));
+            "return 0;").shownBy(1_798_319_820_875_794L),
+        Mutant.of("One late heartbeat fixes the length of a deferral", "V1", "replica/Replica.java",
+            "elector.reviewDeferral(nowNs);",
+            "").shownBy(1_798_331_018_702_182L));
 
     private IdleMutants()
     {

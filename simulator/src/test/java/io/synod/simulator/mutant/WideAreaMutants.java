@@ -46,7 +46,7 @@ final class WideAreaMutants
             "priority == bestPriority && isPassedOver",
             "priority == bestPriority"),
         Mutant.of("A leader campaigns against its distant successor", "13, V8", "replica/Leader.java",
-            "elector.deferToCandidate(step.nowNs() + times.roundTripNs(handOver.to()));",
+            "elector.deferToCandidate(step.nowNs(), MemberSet.of(handOver.to()));",
             ""),
         Mutant.of("Priorities undo an operator's transfer", "13, V8", PREFERENCE,
             "passedOver = MemberSet.with(passedOver, peer);",
