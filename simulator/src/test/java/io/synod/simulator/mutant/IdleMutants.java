@@ -8,6 +8,7 @@ import java.util.List;
  * <p>
  * Not here, because later heartbeats and steps mostly repair them: an overtaken heartbeat that stands
  * ({@code StandingLinkTest}), and an input that a sleeping replica takes with an old clock ({@code SleepingTaskTest}).
+ * Seeds too seldom reach a backoff that multiplies a candidate's whole wait for an entry ({@code LinkTimesTest}).
  */
 final class IdleMutants
 {
@@ -96,9 +97,6 @@ final class IdleMutants
         Mutant.of("Alarms do not ring", "V11", "logs/Scheduler.java",
             "            ringAlarms(nowNs);\n",
             ""),
-        Mutant.of("Backoff multiplies a candidate's whole wait for an entry", "V1", "role/LinkTimes.java",
-            "return timing.leaderTimeoutNs();",
-            "return 0;").shownBy(1_798_319_820_875_794L),
         Mutant.of("One late heartbeat fixes the length of a deferral", "V1", "replica/Replica.java",
             "elector.reviewDeferral(nowNs);",
             "").shownBy(1_798_331_018_702_182L));
