@@ -25,6 +25,8 @@ final class DecidedMarks
     private final AcceptorState state = new AcceptorState();
     private long markedThrough;
     private long markPosition;
+    /** End of the first mark that covers the entry of the membership in force. */
+    private long membershipPosition;
     /** The last time at which there was nothing to mark. */
     private long idleNs;
 
@@ -45,9 +47,13 @@ final class DecidedMarks
         markedThrough = learner.decidedThrough();
     }
 
-    /** Another record, which ends at a position, says that the log is decided up to a slot. */
+    /** A record, which ends at a position, says that the log is decided up to a slot. */
     void onDecided(final long slot, final long position)
     {
+        if (markedThrough < group.fromSlot() && slot >= group.fromSlot())
+        {
+            membershipPosition = position;
+        }
         markedThrough = Math.max(markedThrough, slot);
         markPosition = Math.max(markPosition, position);
     }
@@ -61,6 +67,12 @@ final class DecidedMarks
     long markPosition()
     {
         return markPosition;
+    }
+
+    /** Whether a restart would still find the membership in force decided. */
+    boolean isMembershipDurable(final long durablePosition)
+    {
+        return !isMembershipUnmarked() && durablePosition >= membershipPosition;
     }
 
     int work()
@@ -92,8 +104,7 @@ final class DecidedMarks
         {
             return 0;
         }
-        markedThrough = decidedThrough;
-        markPosition = position;
+        onDecided(decidedThrough, position);
         idleNs = step.nowNs();
         return 1;
     }

@@ -37,7 +37,10 @@ final class Farewell
         return !group.membership().isMember(memberId) || group.digest(memberId) != ownDigest;
     }
 
-    /** Whether enough of the others have known it for a while: what they know is on their disks by then. */
+    /**
+     * Whether enough of the others have known it for a while. They report only what is on their disks, except for
+     * releases before 0.1.0, which get this time for their fsync.
+     */
     boolean checkOver()
     {
         if (!isRemoved() || !isKnown())

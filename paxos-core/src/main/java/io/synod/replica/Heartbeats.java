@@ -5,7 +5,6 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
-import io.synod.role.Acceptor;
 import io.synod.role.FillSource;
 import io.synod.role.ReadRounds;
 import io.synod.role.StandingLinks;
@@ -99,6 +98,7 @@ final class Heartbeats extends ReplicaPart
         final long peers = group.peersOf(memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
+            fillLog(peer);
             heartbeat.link(0, 0, sendingLength(peer));
             final boolean isNeeded = isNeededBy(peer);
             if (links.isHeard(peer, step.nowNs()) && (isNeeded || !standing.isStanding(peer)))
@@ -199,6 +199,7 @@ final class Heartbeats extends ReplicaPart
         int sent = 0;
         for (int peer = MemberSet.first(due); peer != MemberSet.NOBODY; peer = MemberSet.next(due, peer))
         {
+            fillLog(peer);
             heartbeat.link(step.nowNs(), times.echoNs(peer, step.nowNs()), sendingLength(peer));
             final boolean isNeeded = standing == null || isNeededBy(peer);
             if (!isNeeded || sendTo(peer))
@@ -237,22 +238,31 @@ final class Heartbeats extends ReplicaPart
         return isReady ? group.priority(memberId, config.priority()) : Heartbeat.NOT_READY;
     }
 
+    /**
+     * A removed peer stops for good once it hears that enough voters know of its removal ({@link Farewell}). So it
+     * hears that only when a crash cannot make this member forget it, and need that peer's vote again.
+     */
+    private void fillLog(final int peer)
+    {
+        final boolean isEarly =
+            !group.membership().isMember(peer) && !log.marks.isMembershipDurable(log.gate.durablePosition());
+        heartbeat.log(log.acceptor.chainBallot(), log.acceptor.acceptedThrough(),
+            isEarly ? group.fromSlot() - 1 : log.decidedThrough());
+    }
+
     private void fill()
     {
         final long nowNs = step.nowNs();
-        final Acceptor acceptor = log.acceptor;
         final boolean isLeader = memberRole.role() == Role.LEADER;
         final boolean isElecting = memberRole.role() == Role.CANDIDATE || elector.hasJustHelped(nowNs);
         final boolean isQuorumConnected = isLeader ?
             elector.isQuorumConnectedLeader(nowNs) : elector.isQuorumConnectedCandidate(nowNs);
         heartbeat.links(
-            acceptor.promisedBallot(),
+            log.acceptor.promisedBallot(),
             elector.followedBallot(),
             links.heard(nowNs),
             elector.isLeaderAlive(nowNs) || isElecting,
             isQuorumConnected);
-        heartbeat.log(
-            acceptor.chainBallot(), acceptor.acceptedThrough(), log.decidedThrough());
         heartbeat.reads(isLeader ? reads.current() : 0, isLeader ? 0 : answeredRound)
             .holdsBack(lease.durationNs())
             .priority(priority())

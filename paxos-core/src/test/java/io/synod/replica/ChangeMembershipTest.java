@@ -98,6 +98,28 @@ final class ChangeMembershipTest
     }
 
     @Test
+    void aRemovedMemberStaysUntilItsRemovalIsDurableOnAQuorum()
+    {
+        final int removed = other();
+        final int slow = 3 - removed - cluster.leader();
+        cluster.stallDisk(slow);
+        assertTrue(change(2, 0b0111 & ~(1L << removed), 0b1000) > 0);
+        for (int i = 0; i < 100; i++)
+        {
+            cluster.run(SECOND_NS / 50);
+            assertFalse(cluster.replica(removed).view().checkDismissed(), "a crash would undo the removal there");
+        }
+        assertTrue(cluster.replica(removed).view().isRemoved());
+        assertEquals(2, cluster.replica(slow).view().membership().epoch());
+
+        cluster.goOnWithDisk(slow);
+        cluster.run(SECOND_NS / 5);
+        assertFalse(cluster.replica(removed).view().checkDismissed());
+        cluster.run(SECOND_NS);
+        assertTrue(cluster.replica(removed).view().checkDismissed());
+    }
+
+    @Test
     void theVoteOfARemovedMemberIsNotNeeded()
     {
         final int removed = other();

@@ -99,7 +99,10 @@ final class IdleMutants
             ""),
         Mutant.of("One late heartbeat fixes the length of a deferral", "V1", "replica/Replica.java",
             "elector.reviewDeferral(nowNs);",
-            "").shownBy(1_798_331_018_702_182L));
+            "").shownBy(1_798_331_018_702_182L),
+        Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
+            " && durablePosition >= membershipPosition;",
+            ";").shownBy(1_798_331_421_731_107L));
 
     private IdleMutants()
     {
