@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.Comparator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -123,11 +122,34 @@ public final class WideAreaRun
 
         keepLeaderUntil("V8", 60 * SECOND, () -> options.priorityOf(Ballot.memberId(ballot)) == 0);
         keepLeader(SECOND);
+        transfer();
+    }
+
+    /** Two lost packets can make the successor's campaign time out. Then the transfer has failed, and is not undone. */
+    private void transfer()
+    {
         final SimMember leader = cluster.member(Ballot.memberId(ballot));
-        final int chosen = (leader.memberId + 1) % options.memberCount();
-        leader.input(() -> leader.replica().transferLeadership(chosen));
-        pass(15 * SECOND);
-        Violation.check(cluster.member(chosen).leads(), "V8", "an operator's transfer is undone", chosen);
+        final SimMember chosen = cluster.member((leader.memberId + 1) % options.memberCount());
+        leader.input(() -> leader.replica().transferLeadership(chosen.memberId));
+        boolean hasLed = false;
+        final long endNs = cluster.events.nowNs() + 15 * SECOND;
+        while (cluster.events.nowNs() < endNs)
+        {
+            pass(TIMING.heartbeatIntervalNs());
+            hasLed |= chosen.leads();
+            final boolean isUnrivaled = Ballot.memberId(greatestPromise()) == chosen.memberId;
+            if (!hasLed && isUnrivaled && chosen.replica().role() == Role.FOLLOWER)
+            {
+                return;
+            }
+        }
+        Violation.check(chosen.leads(), "V8", "an operator's transfer is undone", chosen.memberId);
+    }
+
+    private long greatestPromise()
+    {
+        return cluster.members.stream().mapToLong(member -> member.replica().view().promisedBallot())
+            .max().orElseThrow();
     }
 
     /** The load goes on while the member is away, and while it begins to catch up. */
@@ -185,8 +207,7 @@ public final class WideAreaRun
                 throw new Violation(rule, cluster.describe(everybody));
             }
             pass(TIMING.heartbeatIntervalNs());
-            final long promised = cluster.members.stream().map(member -> member.replica().view().promisedBallot())
-                .max(Comparator.naturalOrder()).orElseThrow();
+            final long promised = greatestPromise();
             final int leader = Ballot.memberId(ballot);
             if (promised > ballot && options.priorityOf(Ballot.memberId(promised)) < options.priorityOf(leader))
             {
