@@ -29,11 +29,15 @@ public final class MemberControl
 
     /**
      * Has the replica propose a change at its next step, if it leads and its membership has this epoch. Leadership is
-     * transferred only to a voter that has caught up.
+     * transferred only to a voter that has caught up. Repeating an order that is still queued has no effect.
      */
     public void change(final int epoch, final MemberOrder order)
     {
-        orders.add(new Order(epoch, order));
+        final Order next = new Order(epoch, order);
+        if (!orders.contains(next))
+        {
+            orders.add(next);
+        }
     }
 
     /** Makes a founder campaign as soon as its log is formed, unless another has done so. */

@@ -183,7 +183,8 @@ final class MembershipManager implements Admissions, Greetings
             isLeadingFirst = false;
             count += view.promisedBallot() == Ballot.NONE && replica.campaign() ? 1 : 0;
         }
-        for (; !control.orders.isEmpty(); count++)
+        // Not until the queue is empty: a caller that repeats its order would keep the thread from all other logs.
+        for (int left = control.orders.size(); left > 0; left--, count++)
         {
             carryOut(control.orders.remove());
         }
