@@ -58,6 +58,8 @@ public final class PeerCursor
     private boolean wasDown;
     /** The peer marks its reports of staged slots, so its response to a probe of such a slot shows no loss. */
     private boolean isReporting;
+    /** The peer has failed to take the slot that it expects. It may have truncated the values that it promised with. */
+    private boolean needsBodies;
     /** The longest entry sent since the peer last had them all; 0 if all were short. */
     private int sendingLength;
 
@@ -81,6 +83,7 @@ public final class PeerCursor
         rewoundNs = Long.MIN_VALUE / 2;
         isProbing = false;
         isReporting = false;
+        needsBodies = false;
         sendingLength = 0;
         startStream(firstUndecided, nowNs);
     }
@@ -115,6 +118,7 @@ public final class PeerCursor
         final boolean isOfStream = slot >= pipeline.chainFrom() && slot <= pipeline.nextSlot();
         final long streamFrom = isOfStream ? chainFrom : pipeline.decidedThrough() + 1;
         final long wanted = Math.max(slot, streamFrom);
+        needsBodies |= wanted == expectedSlot;
         if (streamFrom != chainFrom)
         {
             startStream(streamFrom, nowNs);
@@ -324,8 +328,7 @@ public final class PeerCursor
             scratch.ballot() == pipeline.ballot(), "a leader's chain is at its ballot", scratch.ballot(), nextSlot);
         final long fence = pipeline.fence();
         final long decidedThrough = pipeline.decidedThrough();
-        // A peer that has to be asked again may have truncated the value since it promised.
-        if (!isProbing && nextSlot <= fence && MemberSet.contains(campaign.holders(nextSlot), peer))
+        if (!isProbing && !needsBodies && nextSlot <= fence && MemberSet.contains(campaign.holders(nextSlot), peer))
         {
             return outbox.sendReAccept(peer, pipeline.ballot(), chainFrom, fence, decidedThrough, scratch);
         }

@@ -447,6 +447,25 @@ final class PeerCursorTest
     }
 
     @Test
+    void oneGapIsEnoughToSendBodiesAgain()
+    {
+        // given: the peer has staged slot 1, and has truncated slot 2 since it promised
+        recover(2);
+        send(0);
+        cursor.onReport(2, pipeline, 0);
+        gaps(1, 2);
+
+        // when: it repeats its report after a silence
+        send(LATE);
+        outbox.take();
+        cursor.onReport(2, pipeline, LATE);
+        send(LATE);
+
+        // then
+        assertEquals(List.of("accept -> 1 3.0 slot 2 chain from 1 fence 2 decided 0"), outbox.take());
+    }
+
+    @Test
     void knowsWhetherThePeerHasHeardHowFarTheLeaderHasDecided()
     {
         final long soonNs = 99_999;
@@ -488,11 +507,20 @@ final class PeerCursorTest
 
     private void recover()
     {
+        recover(1);
+    }
+
+    /** Recovers slots 1 and 2. Peer 1 holds those up to one of them. */
+    private void recover(final long held)
+    {
         final PromisePart own = new PromisePart().summary(OLDER, 1, 2, 0, 1).range(1, 3, true);
         own.add(1, OLDER, OLDER, Entries.noOp(1, OLDER).checksum(), (byte)2);
         own.add(2, OLDER, OLDER, Entries.noOp(2, OLDER).checksum(), (byte)2);
-        final PromisePart ofPeer = new PromisePart().summary(OLDER, 1, 1, 0, 1).range(1, 2, true);
-        ofPeer.add(1, OLDER, OLDER, Entries.noOp(1, OLDER).checksum(), (byte)2);
+        final PromisePart ofPeer = new PromisePart().summary(OLDER, 1, held, 0, 1).range(1, held + 1, true);
+        for (long slot = 1; slot <= held; slot++)
+        {
+            ofPeer.add(slot, OLDER, OLDER, Entries.noOp(slot, OLDER).checksum(), (byte)2);
+        }
         campaign.start(BALLOT, 1, 0);
         campaign.onPromise(0, own, 0);
         campaign.onPromise(1, ofPeer, 0);

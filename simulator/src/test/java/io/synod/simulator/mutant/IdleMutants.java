@@ -102,7 +102,11 @@ final class IdleMutants
             "").shownBy(1_798_331_018_702_182L),
         Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
             " && durablePosition >= membershipPosition;",
-            ";").shownBy(1_798_331_421_731_107L));
+            ";").shownBy(1_798_331_421_731_107L),
+        Mutant.of("A peer that has truncated a value is offered it without a body for ever", "V2",
+            "role/PeerCursor.java",
+            "needsBodies |= wanted == expectedSlot;",
+            "").shownBy(1_798_332_458_323_750L));
 
     private IdleMutants()
     {
