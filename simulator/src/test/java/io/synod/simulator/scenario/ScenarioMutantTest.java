@@ -64,7 +64,7 @@ final class ScenarioMutantTest
                     .and("if (slot > acceptedThrough + 1)", "if (slot != acceptedThrough + 1)")
                     .and("Math.max(acceptedThrough, slot);\n    }", "slot;\n    }")),
             Broken.of("LiteralDecided", "nothing-behind-a-hole-is-taken-as-decided", "!! Agreement",
-                Patch.of("replica/Heartbeats.java", "log.decidedThrough());", "acceptor.acceptedThrough());"),
+                Patch.of("replica/Heartbeats.java", "log.decidedThrough());", "log.acceptor.acceptedThrough());"),
                 Patch.of("replica/Replica.java", "fillSource.work(log.decidedThrough())",
                     "fillSource.work(log.acceptor.acceptedThrough())")),
             Broken.of("HoleByPresence", "nothing-behind-a-hole-is-taken-as-decided", "!! Agreement",
