@@ -22,6 +22,8 @@ public final class BulkPacer
 
     /** The bytes of accepts that bulk frames have not matched yet. */
     private long credit;
+    /** As in deficit round robin, only a waiting frame earns credit. Else a former leader would flood the stream. */
+    private boolean isWaiting;
 
     public static boolean isBulk(final int templateId)
     {
@@ -34,15 +36,17 @@ public final class BulkPacer
         if (unsentBytes <= Math.max(MIN_BACKLOG, bytesPerSecond * BACKLOG_SECONDS))
         {
             credit = 0;
+            isWaiting = false;
             return true;
         }
-        return credit > 0;
+        isWaiting = credit <= 0;
+        return !isWaiting;
     }
 
     /** Call this for each frame that has entered the stream. */
     public void onOffered(final int templateId, final int length)
     {
-        if (templateId == AcceptDecoder.TEMPLATE_ID)
+        if (templateId == AcceptDecoder.TEMPLATE_ID && isWaiting)
         {
             credit = Math.min(MAX_CREDIT, credit + length);
         }

@@ -37,7 +37,7 @@ final class WideAreaMutants
             "members.isJournalFull() ? 0 : bytesInFlight();",
             "0;"),
         Mutant.of("The whole response to a fetch enters the stream at once", "13, V13", "transport/BulkPacer.java",
-            "return credit > 0;",
+            "return !isWaiting;",
             "return true;"),
         Mutant.of("Leadership never returns to a preferred member", "13, V8", PREFERENCE,
             "keepsUp ? goodReviews + 1 : 0;",
@@ -69,7 +69,10 @@ final class WideAreaMutants
             .shownBy(1_798_303_597_064_113L),
         Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
             "times.isMeasured(rival) && ",
-            "rival < 0 && ").shownBy(1_798_314_595_385_580L));
+            "rival < 0 && ").shownBy(1_798_314_595_385_580L),
+        Mutant.of("A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java",
+            " && isWaiting)",
+            ")").shownBy(1_798_347_665_447_920L));
 
     private WideAreaMutants()
     {
