@@ -106,7 +106,7 @@ final class ClientMutants
             "if (assembledSequence != part.firstSequence() || part.partOffset() > assembledLength)",
             "if (part.partOffset() > assembledLength)")
             .and("        if (part.partOffset() == 0 && assembledSequence != part.firstSequence())\n",
-                "        if (part.partOffset() == 0)\n"),
+                "        if (part.partOffset() == 0)\n").shownBy(2458),
         Mutant.of("What has no room at the subscriber is passed over", "I9", SUBSCRIBER,
             "            nextSequence++;\n            room--;",
             "            nextSequence += room == 1 ? 2 : 1;\n            room--;"),
