@@ -84,7 +84,7 @@ spec:
                 matchLabels: {app: synod}
       containers:
         - name: synod
-          image: synod:0.1.0
+          image: synod:0.2.0
           args: [node, --service, --config, /etc/synod/config/synod.properties, "--id=$(MEMBER)"]
           env:
             - name: MEMBER
