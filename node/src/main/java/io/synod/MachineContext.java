@@ -51,6 +51,16 @@ public interface MachineContext
     }
 
     /**
+     * Shows a reader's lag as unknown, in place of the last value, until the next call of {@link #reportLag}.
+     *
+     * @param reader a short description, such as {@code group billing}.
+     */
+    default void reportUnknownLag(final String reader)
+    {
+        reportLag(reader, -1);
+    }
+
+    /**
      * Registers an action for when this replica closes: the log was dropped or moved, the replica failed, or the node
      * is closing.
      *

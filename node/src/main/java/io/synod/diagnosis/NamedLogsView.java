@@ -98,9 +98,10 @@ public final class NamedLogsView
             trouble.note.log(), Wording.of(trouble.note.kind()).brief, MemberSet.toString(trouble.members),
             trouble.note.text())).toList();
         final List<List<String>> lags = byMember.values().stream().flatMap(status -> status.notes().stream())
-            .filter(note -> note.kind() == LogNote.Kind.LAG)
-            .sorted(Comparator.comparingLong(LogNote::value).reversed()).limit(LISTED)
-            .map(note -> List.of(note.log(), note.text(), StatusWords.number(note.value()))).toList();
+            .filter(note -> note.kind().isLag())
+            .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).limit(LISTED)
+            .map(note -> List.of(note.log(), note.text(),
+                note.kind() == LogNote.Kind.LAG ? StatusWords.number(note.value()) : "unknown")).toList();
         final int more = troubled() - troubles.size();
         return Stream.of(
             new StateTable("Logs that need attention", List.of("log", "problem", "seen by", "cause"), troubles,
@@ -112,7 +113,7 @@ public final class NamedLogsView
     private List<Trouble> troubles()
     {
         final Map<String, Trouble> byLog = new TreeMap<>();
-        byMember.forEach((id, status) -> status.notes().stream().filter(note -> note.kind() != LogNote.Kind.LAG)
+        byMember.forEach((id, status) -> status.notes().stream().filter(note -> !note.kind().isLag())
             .forEach(note -> byLog.merge(note.log(), new Trouble(note, MemberSet.of(id)), NamedLogsView::merge)));
         return byLog.values().stream().sorted(Comparator.comparing(trouble -> trouble.note.kind())).toList();
     }
@@ -167,7 +168,11 @@ public final class NamedLogsView
                     "fix the cause and restart the member, or drop the log; 'synod status --dir DIR' has the details");
                 case NO_LEADER -> new Wording("no leader", "the log accepts no commands until it elects a leader",
                     "run this again; if it persists, check the other findings and the logs of its members");
-                case ALARM, LAG -> new Wording("alarm", "the log rejects or delays some commands",
+                case STUCK -> new Wording("state machine stuck",
+                    "this replica applies no commands and answers no queries; other logs keep working",
+                    "if the call is only slow, the log resumes automatically; otherwise drop the log, or fix its " +
+                        "state machine, and restart the members; their logs have the stack trace");
+                case ALARM, UNKNOWN_LAG, LAG -> new Wording("alarm", "the log rejects or delays some commands",
                     "remove the cause; the log resumes automatically");
             };
         }

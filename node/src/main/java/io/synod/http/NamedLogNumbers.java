@@ -38,12 +38,14 @@ final class NamedLogNumbers
         gauge("synod_named_subscriptions", "Subscriptions to named logs.", status.subscriptions(), out);
         gauge("synod_named_files_bytes", "Size of the journals and snapshots of named logs.", status.bytes(), out);
         gauge("synod_named_max_lag", "Greatest lag of a consumer group whose offsets this member leads, in records.",
-            lags(status).mapToLong(LogNote::value).max().orElse(0), out);
+            maxLag(status), out);
+        gauge("synod_named_unknown_lags", "Consumer groups whose offsets this member leads, and whose lag is unknown.",
+            unknownLags(status), out);
         out.begin(COUNTER, "synod_named_commands_total", "Commands for named logs received from clients.");
         out.add(Map.of(), status.commands());
     }
 
-    private static void gauge(final String name, final String help, final long value, final MetricVisitor out)
+    private static void gauge(final String name, final String help, final Number value, final MetricVisitor out)
     {
         out.begin(GAUGE, name, help);
         out.add(Map.of(), value);
@@ -51,7 +53,28 @@ final class NamedLogNumbers
 
     private static Stream<LogNote> lags(final NamedLogsStatus status)
     {
-        return status.notes().stream().filter(note -> note.kind() == LogNote.Kind.LAG);
+        return status.notes().stream().filter(note -> note.kind().isLag());
+    }
+
+    private static long unknownLags(final NamedLogsStatus status)
+    {
+        return lags(status).filter(note -> note.kind() == LogNote.Kind.UNKNOWN_LAG).count();
+    }
+
+    /** An unknown lag must neither read as 0, nor hide the known lag of another group. */
+    private static Number maxLag(final NamedLogsStatus status)
+    {
+        final long known = lags(status).mapToLong(LogNote::value).max().orElse(0);
+        return valueOf(known, known > 0 || unknownLags(status) == 0);
+    }
+
+    private static Number valueOf(final long lag, final boolean isKnown)
+    {
+        if (isKnown)
+        {
+            return lag;
+        }
+        return Double.NaN;
     }
 
     /** The labels are names, which not everybody may see. */
@@ -67,9 +90,10 @@ final class NamedLogNumbers
             byName.forEach((name, log) -> out.add(Map.of("log", name), log.metrics().get(metric)));
         }
         out.begin(GAUGE, "synod_named_log_troubled", "1 for each log that needs attention.");
-        status.notes().stream().filter(note -> note.kind() != LogNote.Kind.LAG).forEach(note -> out.add(
+        status.notes().stream().filter(note -> !note.kind().isLag()).forEach(note -> out.add(
             Map.of("log", note.log(), "kind", note.kind().name().toLowerCase(Locale.ROOT)), 1));
         out.begin(GAUGE, "synod_named_log_lag", "Records that a reader, such as a consumer group, has yet to process.");
-        lags(status).forEach(note -> out.add(Map.of("log", note.log(), "reader", note.text()), note.value()));
+        lags(status).forEach(note -> out.add(Map.of("log", note.log(), "reader", note.text()),
+            valueOf(note.value(), note.kind() == LogNote.Kind.LAG)));
     }
 }

@@ -40,6 +40,9 @@ import io.synod.transport.client.MemberOrder;
  */
 public final class HostedLog
 {
+    /** The value in {@link #lags} of a reader whose lag cannot be measured. */
+    public static final long UNKNOWN_LAG = -1;
+
     private final LogPlan plan;
     private final HostContext context;
     private final LogThreads threads;

@@ -91,7 +91,9 @@ public final class LogSurvey implements Runnable
         countCommands(open);
         final List<HostedLog> led = open.stream().filter(HostedLog::isLeader).toList();
         final Stream<LogNote> lags = led.stream().flatMap(log -> log.lags().entrySet().stream()
-            .map(lag -> new LogNote(LogNote.Kind.LAG, log.plan().name(), lag.getKey(), lag.getValue())));
+            .map(lag -> new LogNote(
+                lag.getValue() == HostedLog.UNKNOWN_LAG ? LogNote.Kind.UNKNOWN_LAG : LogNote.Kind.LAG,
+                log.plan().name(), lag.getKey(), Math.max(0, lag.getValue()))));
         return new NamedLogsStatus(listed.size(), (int)listed.stream().filter(log -> !log.isSettled).count(),
             open.size(), led.size(), troubles.size(), (int)sum(open, Metric.SUBSCRIPTIONS), commands,
             sum(open, Metric.JOURNAL_BYTES) + sum(open, Metric.SNAPSHOT_BYTES),

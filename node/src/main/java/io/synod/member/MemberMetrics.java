@@ -17,7 +17,6 @@ import org.agrona.concurrent.status.CountersManager;
 
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
-import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
@@ -173,7 +172,7 @@ public final class MemberMetrics
     {
         final NamedLogsStatus all = namedLogs;
         return all == null ? null : all.withNotes(Stream.of(false, true).flatMap(isLag -> all.notes().stream()
-            .filter(note -> isLag == (note.kind() == LogNote.Kind.LAG) && isVisible.test(note.log()))
+            .filter(note -> isLag == note.kind().isLag() && isVisible.test(note.log()))
             .limit(NamedLogsStatus.MAX_NOTES / 2)).toList());
     }
 

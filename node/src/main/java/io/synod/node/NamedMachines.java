@@ -173,6 +173,12 @@ final class NamedMachines
         }
 
         @Override
+        public void reportUnknownLag(final String reader)
+        {
+            log.lags().put(reader, HostedLog.UNKNOWN_LAG);
+        }
+
+        @Override
         public void onClose(final Runnable action)
         {
             log.onClose(Objects.requireNonNull(action, "action must not be null"));

@@ -133,7 +133,14 @@ final class StatusJson
             json.writeStringField("kind", note.kind().name());
             json.writeStringField("log", note.log());
             json.writeStringField("text", note.text());
-            json.writeNumberField("value", note.value());
+            if (note.kind() == LogNote.Kind.UNKNOWN_LAG)
+            {
+                json.writeNullField("value");
+            }
+            else
+            {
+                json.writeNumberField("value", note.value());
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -38,6 +38,19 @@ final class NamedLogsTablesTest
     }
 
     @Test
+    void anUnknownLagIsListedFirstAndNotAsZero()
+    {
+        final List<Answer> answers = List.of(answer(0, 0, List.of(
+            new LogNote(LogNote.Kind.LAG, "clicks/groups", "group a", 5),
+            new LogNote(LogNote.Kind.UNKNOWN_LAG, "views/groups", "group b", 0))));
+
+        final List<String> lines = NamedLogsTables.lines(answers);
+        assertEquals(List.of("views/groups   group b  unknown", "clicks/groups  group a  5"),
+            lines.subList(lines.size() - 2, lines.size()));
+        assertEquals(List.of(), findings(answers));
+    }
+
+    @Test
     void totalsComeFirstAndEachLogIsListedOnceWithItsWorstProblem()
     {
         final LogNote stopped = new LogNote(LogNote.Kind.STOPPED, "orders", "it threw \u001b[2J", 0);

@@ -5,7 +5,7 @@ package io.synod.transport.client;
  * Something that a member reports about one named log.
  *
  * @param log   the log's name.
- * @param text  what the member has observed; for {@link Kind#LAG}, who is reading.
+ * @param text  what the member has observed; for a lag, who is reading.
  * @param value for {@link Kind#LAG}, the number of commands that the reader has yet to process; otherwise 0.
  */
 public record LogNote(Kind kind, String log, String text, long value)
@@ -20,12 +20,22 @@ public record LogNote(Kind kind, String log, String text, long value)
         NO_MAJORITY,
         /** The member's replica has stopped after a fault. */
         STOPPED,
+        /** The state machine of the member's replica has not returned from a call. */
+        STUCK,
         /** The member's replica knows no leader. */
         NO_LEADER,
         /** The member's replica, or its state machine, has raised an alarm. */
         ALARM,
+        /** A reader whose lag cannot be measured at present. */
+        UNKNOWN_LAG,
         /** The lag of a reader, such as a consumer group. It does not need attention by itself. */
-        LAG
+        LAG;
+
+        /** Whether the note is about a reader, and not about a problem of the log. */
+        public boolean isLag()
+        {
+            return this == UNKNOWN_LAG || this == LAG;
+        }
     }
 
     /** Shortens the texts, and replaces the characters that are unsafe on the wire or in a terminal. */
