@@ -134,7 +134,8 @@ public final class Options
      * Reads a duration.
      *
      * @param name of the option, for the message.
-     * @param text a whole number followed by {@code ns}, {@code us}, {@code ms}, {@code s} or {@code min}.
+     * @param text a whole number followed by {@code ns}, {@code us}, {@code ms}, {@code s}, {@code m} or
+     *             {@code min}, {@code h} or {@code d}.
      * @return nanoseconds.
      * @throws ConfigException if the text is not a duration.
      */

@@ -3,6 +3,7 @@ package io.synod.options;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
@@ -16,11 +17,15 @@ import io.synod.protocol.ConfigException;
  */
 public final class OptionText
 {
+    /** The units of a duration, for messages and help texts. */
+    public static final String DURATION_UNITS = "ns, us, ms, s, m or min, h, d";
+
     private static final Map<String, Long> DURATIONS = Map.of(
-        "ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L, "min", 60_000_000_000L);
+        "ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L, "min", 60_000_000_000L,
+        "h", 3_600_000_000_000L, "d", 86_400_000_000_000L);
     private static final Map<String, Long> SIZES = Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
     private static final String DURATION_FORM =
-        "must be a duration: a whole number followed by a unit (ns, us, ms, s or min), as in 50ms";
+        "must be a duration: a whole number followed by a unit (" + DURATION_UNITS + "), as in 50ms or 7d";
     private static final String NUMBER_FORM =
         "must be a number, optionally followed by k, m or g for 1024, 1024^2 or 1024^3";
     private static final char REPLACEMENT = '\uFFFD';
@@ -97,7 +102,34 @@ public final class OptionText
     /** Returns nanoseconds. */
     public static long duration(final String name, final String text)
     {
-        return scaled(name, text, DURATIONS, DURATION_FORM);
+        try
+        {
+            return longDuration(name, text).toNanos();
+        }
+        catch (final ArithmeticException ex)
+        {
+            throw tooLarge(name, text);
+        }
+    }
+
+    /** The parser of all durations. Its result may exceed the 292 years that fit into a long of nanoseconds. */
+    public static Duration longDuration(final String name, final String text)
+    {
+        // Only a lowercase m is minutes: in other tools, M is months.
+        final String unit = unitOf(text);
+        final Long unitNs = DURATIONS.get("m".equals(unit) ? "min" : unit.toLowerCase(Locale.ROOT));
+        if (unitNs == null)
+        {
+            throw new ConfigException(name + "=" + text + " " + DURATION_FORM);
+        }
+        try
+        {
+            return Duration.ofNanos(unitNs).multipliedBy(numberOf(name, text, DURATION_FORM));
+        }
+        catch (final ArithmeticException ex)
+        {
+            throw tooLarge(name, text);
+        }
     }
 
     /**
@@ -112,7 +144,19 @@ public final class OptionText
     /** Returns bytes. */
     public static long size(final String name, final String text)
     {
-        return scaled(name, text, SIZES, NUMBER_FORM);
+        final Long unit = SIZES.get(unitOf(text).toLowerCase(Locale.ROOT));
+        if (unit == null)
+        {
+            throw new ConfigException(name + "=" + text + " " + NUMBER_FORM);
+        }
+        try
+        {
+            return Math.multiplyExact(numberOf(name, text, NUMBER_FORM), unit);
+        }
+        catch (final ArithmeticException ex)
+        {
+            throw tooLarge(name, text);
+        }
     }
 
     static int integer(final String name, final String text)
@@ -126,27 +170,31 @@ public final class OptionText
         return (int)value;
     }
 
-    private static long scaled(final String name, final String text, final Map<String, Long> units, final String form)
+    /** The letters at the end of a text. */
+    private static String unitOf(final String text)
     {
-        int digitsLength = text.length();
-        while (digitsLength > 0 && Character.isLetter(text.charAt(digitsLength - 1)))
+        int start = text.length();
+        while (start > 0 && Character.isLetter(text.charAt(start - 1)))
         {
-            digitsLength--;
+            start--;
         }
-        final String digits = text.substring(0, digitsLength).strip().replace("_", "");
-        final Long unit = units.get(text.substring(digitsLength).toLowerCase(Locale.ROOT));
-        if (unit == null || !digits.matches("-?[0-9]{1,18}"))
+        return text.substring(start);
+    }
+
+    /** The number before the unit. */
+    private static long numberOf(final String name, final String text, final String form)
+    {
+        final String digits = text.substring(0, text.length() - unitOf(text).length()).strip().replace("_", "");
+        if (!digits.matches("-?[0-9]{1,18}"))
         {
             throw new ConfigException(name + "=" + text + " " + form);
         }
-        try
-        {
-            return Math.multiplyExact(Long.parseLong(digits), unit);
-        }
-        catch (final ArithmeticException ex)
-        {
-            throw new ConfigException(name + "=" + text + " is too large");
-        }
+        return Long.parseLong(digits);
+    }
+
+    private static ConfigException tooLarge(final String name, final String text)
+    {
+        return new ConfigException(name + "=" + text + " is too large");
     }
 
     static String ofDuration(final long ns)

@@ -142,7 +142,7 @@ class ZooKeeperLauncherTest
         writeOptions("retention.age=900min", "priority=1", "zookeeper.superDigest=" + SynodServer.SUPER_DIGEST);
         hangUp();
         awaitLine(err(), "priority=1 needs a restart");
-        awaitLine(err(), "retention.age=900min is now in effect");
+        awaitLine(err(), "retention.age=15h is now in effect");
         awaitLine(err(), "zookeeper.superDigest=(hidden) needs a restart");
         assertFalse(printed.toString().contains(SynodServer.SUPER_DIGEST), printed::toString);
         assertStopsCleanly();

@@ -3,7 +3,6 @@ package io.synod.tools.cluster;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Option;
 
@@ -54,11 +53,5 @@ public final class GatewayFlags
         final OptionValues values, final io.synod.options.Option<T> option, final String flag, final T value)
     {
         return value == null ? values : values.with(option, flag, value);
-    }
-
-    /** The value of a duration option for a flag in seconds, which is null if it was not given. */
-    public static Long nanosOf(final Integer seconds)
-    {
-        return seconds == null ? null : TimeUnit.SECONDS.toNanos(seconds);
     }
 }

@@ -51,7 +51,7 @@ public final class GatewayOptions
     public static final Option<Long> ZOOKEEPER_MAX_SESSION_TIMEOUT = add(
         Option.of("zookeeper.maxSessionTimeout", DURATION,
         "Upper limit of session timeouts. Set the same value on all gateways.")
-        .byDefault(TimeUnit.SECONDS.toNanos(40)).range("4s", "34560min"));
+        .byDefault(TimeUnit.SECONDS.toNanos(40)).range("4s", "24d"));
     public static final Option<List<String>> ZOOKEEPER_ALLOWED_WORDS = add(Option.of("zookeeper.allowedWords",
         OptionType.list("`word,...` or `*`"),
         "Allowed four-letter words and admin commands, like `4lw.commands.whitelist`. `srvr` is always allowed.")

@@ -16,7 +16,6 @@ import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.Daemon;
 
-import static io.synod.tools.cluster.GatewayFlags.nanosOf;
 import static io.synod.tools.cluster.GatewayFlags.with;
 
 /** The flags of {@code synod node}, which runs a {@link Server} with a member. */
@@ -123,10 +122,11 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
 
     @Option(
         names = "--zookeeper-max-session-timeout",
-        paramLabel = "SECONDS",
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
         description = "With --zookeeper: the upper limit of session timeouts. Set the same value on all members. " +
-            "Default: 40.")
-    private Integer zookeeperMaxTimeoutSeconds;
+            "A number without a unit is seconds. Default: 40s.")
+    private Long zookeeperMaxTimeoutNs;
 
     @Option(
         names = "--super-digest",
@@ -227,7 +227,7 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
         values = with(values, GatewayOptions.ZOOKEEPER_ADMIN, "--zookeeper-admin", zookeeperAdmin);
         values = with(values, GatewayOptions.ZOOKEEPER_SUPER_DIGEST, "--super-digest", superDigest);
         return with(values, GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT, "--zookeeper-max-session-timeout",
-            nanosOf(zookeeperMaxTimeoutSeconds));
+            zookeeperMaxTimeoutNs);
     }
 
     /** The standard input closes when the process that started this one is gone. */

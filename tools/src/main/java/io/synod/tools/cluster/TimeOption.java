@@ -11,13 +11,13 @@ import io.synod.protocol.ConfigException;
  * Reads times on the command line, in nanoseconds: {@code 10s} or {@code 500ms}, as in a file of options. What a number
  * without a unit means depends on the command.
  */
-final class TimeOption
+public final class TimeOption
 {
     private static final long MILLISECOND_NS = 1_000_000L;
     private static final long SECOND_NS = 1_000_000_000L;
 
     /** A number without a unit is seconds. */
-    static final class Seconds implements ITypeConverter<Long>
+    public static final class Seconds implements ITypeConverter<Long>
     {
         @Override
         public Long convert(final String text)
@@ -54,7 +54,8 @@ final class TimeOption
     {
         try
         {
-            final long timeNs = Options.duration("time", text.matches("-?[0-9]+") ? text + unit : text);
+            final long timeNs =
+                Options.duration("time", text.matches("[-+]?[0-9]+") ? text.replace("+", "") + unit : text);
             if (timeNs > 0)
             {
                 return timeNs;

@@ -10,6 +10,7 @@ import io.synod.tools.cluster.GatewayCommand;
 import io.synod.tools.cluster.GatewayFlags;
 import io.synod.tools.cluster.GatewayKind;
 import io.synod.tools.cluster.GatewayOptions;
+import io.synod.tools.cluster.TimeOption;
 
 /** The flags of {@code synod zookeeper}. */
 @Command(
@@ -58,9 +59,11 @@ public final class ZooKeeperCommand extends GatewayCommand
 
     @Option(
         names = "--max-session-timeout",
-        paramLabel = "SECONDS",
-        description = "The upper limit of session timeouts. Set the same value on all gateways. Default: 40.")
-    private Integer maxTimeoutSeconds;
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
+        description = "The upper limit of session timeouts. Set the same value on all gateways. A number without a " +
+            "unit is seconds. Default: 40s.")
+    private Long maxTimeoutNs;
 
     public ZooKeeperCommand()
     {
@@ -82,8 +85,8 @@ public final class ZooKeeperCommand extends GatewayCommand
         OptionValues values = GatewayFlags.with(given, GatewayOptions.ZOOKEEPER_LISTEN, "--listen", listen);
         values = GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_SUPER_DIGEST, "--super-digest", superDigest);
         values = GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_ADMIN, "--admin", admin);
-        return GatewayFlags.with(values, GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT, "--max-session-timeout",
-            GatewayFlags.nanosOf(maxTimeoutSeconds));
+        return GatewayFlags.with(
+            values, GatewayOptions.ZOOKEEPER_MAX_SESSION_TIMEOUT, "--max-session-timeout", maxTimeoutNs);
     }
 
     @Override
