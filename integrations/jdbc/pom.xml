@@ -40,5 +40,11 @@
             <artifactId>mariadb-java-client</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-paxos-core</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

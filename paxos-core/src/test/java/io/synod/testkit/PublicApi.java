@@ -2,6 +2,7 @@
 package io.synod.testkit;
 
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
@@ -16,12 +17,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+
+import io.synod.annotation.Internal;
 
 /**
  * What a program can be written against, one line for each thing: some classes, and all classes of Synod that their
@@ -44,15 +48,40 @@ public final class PublicApi
     private static final Set<String> GROWN = Set.of("io.synod.transport.aeron.TransportConfig");
 
     private final Map<String, Set<String>> lines = new TreeMap<>();
+    private final boolean hasInternals;
 
-    /** Prints the lines for the classes with the given names, with those of a release on the class path. */
-    public static void main(final String... roots) throws ClassNotFoundException
+    private PublicApi(final boolean hasInternals)
     {
-        of(roots).forEach((type, own) ->
+        this.hasInternals = hasInternals;
+    }
+
+    /**
+     * Adds the API of a release to a list, without its {@link Internal} parts. The arguments are the list, and the
+     * directories of the release's modules, whose classes must be on the class path.
+     */
+    public static void main(final String... args) throws IOException, ClassNotFoundException
+    {
+        final Path list = Path.of(args[0]);
+        final List<String> roots = new ArrayList<>();
+        for (int i = 1; i < args.length; i++)
         {
-            System.out.println(type);
-            own.forEach(line -> System.out.println("  " + line));
+            roots.addAll(ApiSources.apiTypes(Path.of(args[i])));
+        }
+        final Map<String, Set<String>> types = Files.exists(list) ? read(list) : new TreeMap<>();
+        new PublicApi(false).linesOf(roots).forEach((type, own) ->
+        {
+            if (roots.contains(type.replaceFirst("\\$.*", "")))
+            {
+                types.computeIfAbsent(type, name -> new TreeSet<>()).addAll(own);
+            }
         });
+        final StringBuilder text = new StringBuilder();
+        types.forEach((type, own) ->
+        {
+            text.append(type).append('\n');
+            own.forEach(line -> text.append("  ").append(line).append('\n'));
+        });
+        Files.writeString(list, text);
     }
 
     /**
@@ -62,7 +91,7 @@ public final class PublicApi
     public static String brokenSince(final Path list) throws IOException, ClassNotFoundException
     {
         final Map<String, Set<String>> released = read(list);
-        final Map<String, Set<String>> today = of(released.keySet().toArray(new String[0]));
+        final Map<String, Set<String>> today = new PublicApi(true).linesOf(released.keySet());
         final List<String> broken = new ArrayList<>();
         released.forEach((type, lines) ->
         {
@@ -96,14 +125,23 @@ public final class PublicApi
     }
 
     /** Returns the lines of each class: the given ones, and all that they mention. */
-    public static Map<String, Set<String>> of(final String... roots) throws ClassNotFoundException
+    private Map<String, Set<String>> linesOf(final Collection<String> roots) throws ClassNotFoundException
     {
-        final PublicApi api = new PublicApi();
         for (final String root : roots)
         {
-            api.add(Class.forName(root, false, PublicApi.class.getClassLoader()));
+            add(Class.forName(root, false, PublicApi.class.getClassLoader()));
         }
-        return api.lines;
+        return lines;
+    }
+
+    private boolean isListed(final AnnotatedElement element)
+    {
+        return hasInternals || !element.isAnnotationPresent(Internal.class);
+    }
+
+    private <T extends AnnotatedElement> List<T> listed(final T[] members)
+    {
+        return Arrays.stream(members).filter(this::isListed).toList();
     }
 
     private void add(final Class<?> type)
@@ -113,7 +151,7 @@ public final class PublicApi
             add(type.getComponentType());
             return;
         }
-        if (!type.getName().startsWith(OURS) || !Modifier.isPublic(type.getModifiers()) ||
+        if (!type.getName().startsWith(OURS) || !Modifier.isPublic(type.getModifiers()) || !isListed(type) ||
             lines.containsKey(type.getName()))
         {
             return;
@@ -150,7 +188,7 @@ public final class PublicApi
 
     private void addMembers(final Class<?> type, final Set<String> own)
     {
-        for (final Constructor<?> constructor : type.getConstructors())
+        for (final Constructor<?> constructor : listed(type.getConstructors()))
         {
             own.add("new(" + names(constructor.getGenericParameterTypes()) + ")" +
                 thrown(constructor.getGenericExceptionTypes()));
@@ -158,12 +196,13 @@ public final class PublicApi
         }
         for (final Method method : type.getMethods())
         {
-            if (method.getDeclaringClass().getName().startsWith(OURS) && !method.isBridge())
+            if (method.getDeclaringClass().getName().startsWith(OURS) && !method.isBridge() &&
+                (isListed(method) || Modifier.isAbstract(method.getModifiers())))
             {
                 addMethod(method, own);
             }
         }
-        for (final Field field : type.getFields())
+        for (final Field field : listed(type.getFields()))
         {
             own.add((Modifier.isStatic(field.getModifiers()) ? "static " : "") + field.getName() + ": " +
                 name(field.getGenericType()) + valueOf(field));
