@@ -14,8 +14,8 @@ public interface BatchHandler<R>
 {
     /**
      * Writes a batch. If the transaction does not commit, its records are passed again, possibly in other batches, so
-     * only what is written through the connection happens exactly once. Do not run statements that commit implicitly,
-     * such as MariaDB's DDL, and do not write to tables without transactions.
+     * only what is written through the connection happens exactly once. Do not run {@code COMMIT} or statements that
+     * commit implicitly; MariaDB rejects them, including its DDL. Do not write to tables without transactions.
      *
      * @param connection the open transaction, valid during this call. The sink commits it: {@code commit},
      *                   {@code rollback()} and {@code setAutoCommit(true)} throw, and {@code close} does nothing.

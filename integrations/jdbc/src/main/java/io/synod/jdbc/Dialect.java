@@ -2,9 +2,11 @@
 package io.synod.jdbc;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 
 /** What differs between databases. */
@@ -18,13 +20,26 @@ enum Dialect
             execute(connection, "set local lock_timeout = " + timeoutMs);
         }
 
-        /** A row's {@code xmax} is the transaction that is changing or locking it. */
+        /**
+         * With the driver's option {@code autosave}, a subtransaction changes the row, and no view shows whose that is.
+         * An advisory lock publishes its id until the transaction ends.
+         */
+        @Override
+        void onRowLocked(final Connection connection, final Row row) throws SQLException
+        {
+            execute(connection, "select pg_try_advisory_xact_lock_shared(" + ADVISORY_KEY +
+                ", xmin::text::bigint::bit(32)::integer) from " + row.table() + row.where());
+        }
+
+        /** A row's {@code xmax} is the transaction or subtransaction that is changing or locking it. */
         @Override
         boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
         {
-            try (PreparedStatement end = row.prepare(connection, "select pg_terminate_backend(a.pid) from " +
-                row.table() + " o join pg_stat_activity a on a.backend_xid = o.xmax",
-                " and next_sequence = " + nextSequence); ResultSet ended = end.executeQuery())
+            try (PreparedStatement end = row.prepare(connection, "select pg_terminate_backend(l.pid) from " +
+                row.table() + " o join pg_locks l on l.granted and (l.transactionid = o.xmax and " +
+                "l.mode = 'ExclusiveLock' or l.locktype = 'advisory' and l.classid = " + ADVISORY_KEY +
+                " and l.objid::text = o.xmax::text)", " and next_sequence = " + nextSequence + " limit 1");
+                ResultSet ended = end.executeQuery())
             {
                 return ended.next() && ended.getBoolean(1);
             }
@@ -58,6 +73,9 @@ enum Dialect
     },
 
     OTHER("0", "", "");
+
+    /** The first key of the sink's advisory locks in PostgreSQL: "Synd" in ASCII. */
+    private static final int ADVISORY_KEY = 0x53796e64;
 
     /** One row of the table of offsets. */
     record Row(String table, String sink, int partition)
@@ -98,6 +116,21 @@ enum Dialect
         };
     }
 
+    /** Other databases use other SQL states, so a missing table there would look like the fault of each record. */
+    static void requireKnownErrors(final Connection connection) throws SQLException
+    {
+        final DatabaseMetaData database = connection.getMetaData();
+        final String product = database.getDatabaseProductName();
+        // MySQL's driver reports a MariaDB server only in the version.
+        if (of(connection) == OTHER ||
+            product.equals("MySQL") && !database.getDatabaseProductVersion().contains("MariaDB"))
+        {
+            throw new SQLFeatureNotSupportedException("skipFailedRecords supports only PostgreSQL and MariaDB. On " +
+                product + ", the sink cannot distinguish a bad record from a missing table or privilege, and could " +
+                "skip every record. Remove the option, and handle bad records in the handler", "0A000");
+        }
+    }
+
     void createTable(final Connection connection, final String table) throws SQLException
     {
         execute(connection, "create table " + table + " (sink varchar(255)" + nameOptions + " not null, " +
@@ -109,6 +142,12 @@ enum Dialect
     void limitLockWaits(final Connection connection, final long timeoutMs) throws SQLException
     {
         // InnoDB has a limit by default.
+    }
+
+    /** The open transaction has changed this row. Lets {@link #endLockHolder} find its session. */
+    void onRowLocked(final Connection connection, final Row row) throws SQLException
+    {
+        // The row has the id of the session.
     }
 
     /**

@@ -11,6 +11,7 @@ import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.messaging.AtomicAppender;
 
 /** A log, as a single partition that is always assigned. */
 final class LogSource<T> extends Source<Message<T>>
@@ -73,7 +74,8 @@ final class LogSource<T> extends Source<Message<T>>
     void seek(final int partition, final long sequence)
     {
         close();
-        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.beginning() : Start.sequence(sequence), handler);
+        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.beginning() : Start.sequence(sequence),
+            AtomicAppender.unwrap(log, handler));
     }
 
     @Override

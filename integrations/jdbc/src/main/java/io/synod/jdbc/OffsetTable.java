@@ -6,9 +6,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 
@@ -37,6 +38,10 @@ final class OffsetTable
     /** Null while disconnected. */
     private volatile Connection connection;
     private Dialect dialect;
+    /** Null unless one is open. */
+    private Transaction transaction;
+    /** The last transaction has got as far as its commit. */
+    private boolean wasCommitSent;
 
     OffsetTable(final DataSource dataSource, final String table, final SinkSettings<?> settings)
     {
@@ -49,10 +54,14 @@ final class OffsetTable
     void create(final int partitions, final IntToLongFunction firstSequences) throws SQLException
     {
         connect().setAutoCommit(true);
-        Set<Integer> stored;
+        if (settings.skipHandler() != null)
+        {
+            Dialect.requireKnownErrors(connection);
+        }
+        Map<Integer, Offset> stored;
         try
         {
-            stored = storedPartitions();
+            stored = readAll();
         }
         catch (final SQLException missing)
         {
@@ -60,46 +69,31 @@ final class OffsetTable
         }
         for (int partition = 0; partition < partitions; partition++)
         {
-            if (!stored.contains(partition))
+            if (!stored.containsKey(partition))
             {
                 insert(partition, firstSequences.applyAsLong(partition));
             }
         }
     }
 
-    private Set<Integer> createTable(final SQLException missing) throws SQLException
+    private Map<Integer, Offset> createTable(final SQLException missing) throws SQLException
     {
         try
         {
             dialect.createTable(connection, table);
-            return Set.of();
+            return Map.of();
         }
         catch (final SQLException notCreated)
         {
             try
             {
-                return storedPartitions();
+                return readAll();
             }
             catch (final SQLException ex)
             {
                 throw new SQLException(settings + " can neither read the table " + table + " (" + missing.getMessage() +
                     ") nor create it (" + notCreated.getMessage() + ")", notCreated.getSQLState(), ex);
             }
-        }
-    }
-
-    private Set<Integer> storedPartitions() throws SQLException
-    {
-        try (PreparedStatement select = connection.prepareStatement(
-            "select partition_id, next_sequence, last_time_ns, session_id from " + table + " where sink = '" +
-            settings.name() + "'"); ResultSet rows = select.executeQuery())
-        {
-            final Set<Integer> partitions = new HashSet<>();
-            while (rows.next())
-            {
-                partitions.add(rows.getInt(1));
-            }
-            return partitions;
         }
     }
 
@@ -112,7 +106,7 @@ final class OffsetTable
         }
         catch (final SQLException ex)
         {
-            if (!storedPartitions().contains(partition))
+            if (!readAll().containsKey(partition))
             {
                 throw ex;
             }
@@ -122,26 +116,71 @@ final class OffsetTable
     /** Reads the committed offset. Outside of a transaction this takes no lock, at any isolation level. */
     Offset read(final int partition) throws SQLException
     {
-        connect().setAutoCommit(true);
-        try (PreparedStatement select =
-            row(partition).prepare(connection, "select next_sequence, last_time_ns from " + table, "");
-            ResultSet found = select.executeQuery())
+        final Offset offset = select(row(partition).where()).get(partition);
+        if (offset == null)
         {
-            if (!found.next())
+            throw new SQLException("the row of " + settings + " for partition " + partition +
+                " was deleted from " + table + ": restore the row, or start the sink again as a new one");
+        }
+        return offset;
+    }
+
+    /** Reads the committed offsets of all partitions that have a row. */
+    Map<Integer, Offset> readAll() throws SQLException
+    {
+        return select(" where sink = '" + settings.name() + "'");
+    }
+
+    private Map<Integer, Offset> select(final String where) throws SQLException
+    {
+        connect().setAutoCommit(true);
+        try (Statement select = connection.createStatement();
+            ResultSet rows = select.executeQuery("select * from " + table + where))
+        {
+            final Map<Integer, Offset> offsets = new HashMap<>();
+            while (rows.next())
             {
-                throw new SQLException("the row of " + settings + " for partition " + partition +
-                    " was deleted from " + table + ": restore the row, or start the sink again as a new one");
+                offsets.put(rows.getInt("partition_id"),
+                    new Offset(rows.getLong("next_sequence"), rows.getLong("last_time_ns")));
             }
-            return new Offset(found.getLong(1), found.getLong(2));
+            return offsets;
         }
     }
 
     /** Starts a transaction by moving an offset, if it has the expected value. */
     Claim begin(final int partition, final Offset expected, final Offset next) throws SQLException
     {
-        connect().setAutoCommit(false);
+        connect();
+        wasCommitSent = false;
+        transaction = Transaction.begin(connection, dialect);
         dialect.limitLockWaits(connection, TimeUnit.NANOSECONDS.toMillis(settings.stallTimeoutNs()));
-        Claim claim;
+        try
+        {
+            if (move(partition, expected, next))
+            {
+                dialect.onRowLocked(connection, row(partition));
+                return Claim.WON;
+            }
+        }
+        catch (final SQLException ex)
+        {
+            if (!SqlFailures.isTimeout(ex))
+            {
+                throw ex;
+            }
+            if (!tryRollback())
+            {
+                // Some pools close a connection after a timeout. The row is locked all the same.
+                disconnect();
+            }
+            return Claim.LOCKED;
+        }
+        rollback();
+        return Claim.MOVED;
+    }
+
+    private boolean move(final int partition, final Offset expected, final Offset next) throws SQLException
+    {
         try (PreparedStatement move = row(partition).prepare(connection,
             "update " + table + " set next_sequence = ?, last_time_ns = ?, session_id = " + dialect.sessionId,
             " and next_sequence = ? and last_time_ns = ?"))
@@ -151,27 +190,14 @@ final class OffsetTable
             move.setLong(3, expected.nextSequence());
             move.setLong(4, expected.lastTimeNs());
             move.setQueryTimeout((int)LOCK_WAIT.toSeconds());
-            claim = move.executeUpdate() == 1 ? Claim.WON : Claim.MOVED;
+            return move.executeUpdate() == 1;
         }
-        catch (final SQLException ex)
-        {
-            if (!SqlFailures.isTimeout(ex))
-            {
-                throw ex;
-            }
-            claim = Claim.LOCKED;
-        }
-        if (claim != Claim.WON)
-        {
-            connection.rollback();
-        }
-        return claim;
     }
 
     boolean isLocked(final int partition, final Offset offset) throws SQLException
     {
         final Claim claim = begin(partition, offset, offset);
-        connection.rollback();
+        rollback();
         return claim == Claim.LOCKED;
     }
 
@@ -186,19 +212,34 @@ final class OffsetTable
      */
     void commit(final int partition, final Offset next) throws SQLException
     {
+        if (!isMovedByThisSession(partition, next))
+        {
+            throw new SQLException("the transaction was rolled back, but the handler returned normally");
+        }
+        wasCommitSent = true;
+        transaction.commit();
+        transaction = null;
+    }
+
+    /** After a rollback, returns whether a statement of the handler had already committed this offset. */
+    boolean wasCommitted(final int partition, final Offset next) throws SQLException
+    {
+        connection.setAutoCommit(true);
+        // Without the id of a session, the offset could be another instance's.
+        return !wasCommitSent && dialect != Dialect.OTHER && isMovedByThisSession(partition, next);
+    }
+
+    private boolean isMovedByThisSession(final int partition, final Offset next) throws SQLException
+    {
         try (PreparedStatement select = row(partition).prepare(
             connection, "select 1 from " + table, " and next_sequence = ? and session_id = " + dialect.sessionId))
         {
             select.setLong(1, next.nextSequence());
             try (ResultSet found = select.executeQuery())
             {
-                if (!found.next())
-                {
-                    throw new SQLException("the transaction was rolled back, but the handler returned normally");
-                }
+                return found.next();
             }
         }
-        connection.commit();
     }
 
     /** Returns false if the connection is broken, so that the outcome of a commit is unknown. */
@@ -206,12 +247,21 @@ final class OffsetTable
     {
         try
         {
-            connection.rollback();
+            rollback();
             return connection.isValid(PING_SECONDS);
         }
         catch (final SQLException ex)
         {
             return false;
+        }
+    }
+
+    private void rollback() throws SQLException
+    {
+        if (transaction != null)
+        {
+            transaction.rollback();
+            transaction = null;
         }
     }
 
@@ -247,15 +297,16 @@ final class OffsetTable
         try (Connection old = connection)
         {
             connection = null;
-            if (old != null && !old.getAutoCommit())
+            if (old != null)
             {
-                old.rollback();
+                rollback();
             }
         }
         catch (final SQLException ex)
         {
             SinkLoop.LOGGER.log(Level.DEBUG, settings + " has dropped a broken connection", ex);
         }
+        transaction = null;
     }
 
     /** Any thread may call this. */

@@ -114,6 +114,20 @@ final class PartitionWriter<R>
         isOffsetCertain = false;
     }
 
+    /** Takes the result of a periodic read; null if the row is missing. A database failover may move an offset back. */
+    void onStored(final Offset stored)
+    {
+        if (isOffsetCertain && !offset.equals(stored))
+        {
+            isOffsetCertain = false;
+        }
+    }
+
+    boolean hasPending()
+    {
+        return !pending.isEmpty();
+    }
+
     /**
      * Writes the pending records, or as many as it can now.
      *
@@ -196,7 +210,7 @@ final class PartitionWriter<R>
         }
         catch (final Exception ex)
         {
-            onFailure(count, ex);
+            onFailure(count, next, ex);
             return false;
         }
         if (givenUp != null)
@@ -204,6 +218,7 @@ final class PartitionWriter<R>
             SinkLoop.LOGGER.log(Level.WARNING, settings + " has skipped " + nameOf(givenUp.sequence()),
                 givenUp.getCause());
         }
+        progress.consecutiveSkips = givenUp == null ? 0 : progress.consecutiveSkips + 1;
         isOffsetCertain = true;
         pending.subList(0, count).clear();
         batchLimit = (int)Math.min(settings.batchSize(), 2L * batchLimit);
@@ -249,10 +264,19 @@ final class PartitionWriter<R>
         }
     }
 
-    private void onFailure(final int count, final Exception cause) throws SQLException
+    private void onFailure(final int count, final Offset next, final Exception cause) throws SQLException
     {
         batchLimit = Math.max(1, count / 2);
-        if (!offsets.tryRollback() || SqlFailures.isTransient(cause))
+        final boolean isRolledBack = offsets.tryRollback();
+        if (isRolledBack && offsets.wasCommitted(partition, next))
+        {
+            final long sequence = pending.get(0).sequence();
+            throw failure(Reason.REJECTED, sequence, "a statement of the handler committed the offset, and then the " +
+                "handler failed (" + cause + "). Remove that statement, delete what the handler has written for " +
+                "records " + sequence + " to " + (next.nextSequence() - 1) + ", and run: " +
+                offsets.sqlToMove(partition, sequence), cause);
+        }
+        if (!isRolledBack || SqlFailures.isTransient(cause))
         {
             throw new SQLTransientException(cause.toString(), cause);
         }
@@ -275,6 +299,11 @@ final class PartitionWriter<R>
     {
         final long sequence = pending.get(0).sequence();
         final String problem = why + " (" + cause + ")";
+        if (SqlFailures.isImplicitCommit(cause))
+        {
+            throw failure(reason, sequence, problem + ". A handler must not run DDL, or any other statement that " +
+                "commits the transaction. Run it before the sink starts, or on another connection", cause);
+        }
         if (SqlFailures.affectsAllRecords(cause))
         {
             throw failure(reason, sequence, problem + ". Fix the statement, the schema or the privileges", cause);
@@ -283,6 +312,12 @@ final class PartitionWriter<R>
         {
             throw failure(reason, sequence, problem + ". Fix the cause and start the sink again. To skip the record, " +
                 "use skipFailedRecords, or run: " + offsets.sqlToMove(partition, sequence + 1), cause);
+        }
+        if (progress.consecutiveSkips >= settings.maxConsecutiveSkips())
+        {
+            throw failure(reason, sequence, problem + ". The sink has skipped the last " + progress.consecutiveSkips +
+                " records, so the cause is probably in the handler, the codec or the schema. Fix it and start the " +
+                "sink again, or raise maxConsecutiveSkips", cause);
         }
         givenUp = failure(reason, sequence, problem, cause);
     }

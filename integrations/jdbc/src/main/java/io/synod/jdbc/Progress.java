@@ -8,6 +8,8 @@ final class Progress
 {
     volatile boolean isClosing;
     volatile Throwable obstacle;
+    /** The records skipped since the last one written, in any partition. Only the sink's thread uses it. */
+    int consecutiveSkips;
     private final long[] nextSequences;
     private boolean isStopped;
 

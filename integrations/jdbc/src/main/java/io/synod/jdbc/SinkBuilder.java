@@ -24,6 +24,7 @@ public final class SinkBuilder<R>
     private Start start = Start.beginning();
     private int batchSize = 1000;
     private int attempts = 5;
+    private int maxConsecutiveSkips = 100;
     private Duration stallTimeout = Duration.ofSeconds(10);
     private SkipHandler<R> skipHandler;
 
@@ -114,6 +115,8 @@ public final class SinkBuilder<R>
     /**
      * Skips and logs a record that cannot be decoded, or whose handler keeps failing, instead of stopping the sink. An
      * error that would affect every record still stops it: a missing table or column, a missing privilege, or bad SQL.
+     * So does a long run of failures; see {@link #maxConsecutiveSkips}. On databases other than PostgreSQL and MariaDB,
+     * {@link #start} rejects this option, because the sink does not know their error codes.
      *
      * @param handler receives each skipped record.
      */
@@ -124,13 +127,27 @@ public final class SinkBuilder<R>
     }
 
     /**
+     * Sets how many records {@link #skipFailedRecords} may skip without a written record between them, in all
+     * partitions together. The sink stops at the next failure, because the cause is then probably in the handler, the
+     * codec or the schema. The default is 100. The count starts at 0 when the sink starts.
+     *
+     * @param records at least 1.
+     */
+    public SinkBuilder<R> maxConsecutiveSkips(final int records)
+    {
+        maxConsecutiveSkips = positive("maxConsecutiveSkips", records);
+        return this;
+    }
+
+    /**
      * Stores the sink's first offsets if it is new, and starts it.
      *
      * @param dataSource provides the sink's one connection, and a new one after a failure. Configure a socket timeout
      *                   in it, or the sink cannot notice a database host that disappears without closing connections.
      * @param handler    writes the records.
      * @return a running sink. Close it before its log.
-     * @throws SQLException if the database is unreachable now, or the table of offsets cannot be created or used.
+     * @throws SQLException if the database is unreachable now, the table of offsets cannot be created or used, or the
+     *         database does not support {@link #skipFailedRecords}.
      * @throws InterruptedException if this thread is interrupted.
      * @throws SynodException if looking up the start or joining the group fails.
      */
@@ -139,8 +156,8 @@ public final class SinkBuilder<R>
     {
         Objects.requireNonNull(dataSource, "dataSource must not be null");
         Objects.requireNonNull(handler, "handler must not be null");
-        final SinkSettings<R> settings =
-            new SinkSettings<>(name, batchSize, attempts, stallTimeout.toNanos(), handler, skipHandler);
+        final SinkSettings<R> settings = new SinkSettings<>(
+            name, batchSize, attempts, maxConsecutiveSkips, stallTimeout.toNanos(), handler, skipHandler);
         final Source<R> source = sources.get();
         final Progress progress = new Progress(source.partitions());
         final OffsetTable offsets = new OffsetTable(dataSource, table, settings);

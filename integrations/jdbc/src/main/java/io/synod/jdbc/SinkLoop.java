@@ -22,6 +22,7 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     static final Logger LOGGER = System.getLogger("io.synod");
 
     private static final Duration IDLE_WAIT = Duration.ofMillis(50);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final long MAX_BYTES = 16 << 20;
     /** The bytes are counted between polls. */
     private static final int POLL_LIMIT = 64;
@@ -33,6 +34,7 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     /** In the order in which they get their turn. */
     private final Map<Integer, PartitionWriter<R>> writers = new LinkedHashMap<>();
     private final Backoff backoff = new Backoff();
+    private final Backoff untilRefresh = new Backoff();
     /** The most records that one partition has received in this round. */
     private int fullest;
     /** A handler may have waited for the rows of a stalled instance. Then ending its session comes first. */
@@ -92,8 +94,38 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         }
     }
 
+    /** Reads all offsets again, so that a partition without new records also notices a database that has lost rows. */
+    private void refresh() throws SQLException
+    {
+        final Map<Integer, Offset> stored = offsets.readAll();
+        writers.values().forEach(writer -> writer.onStored(stored.get(writer.partition())));
+        untilRefresh.begin(REFRESH_INTERVAL);
+        if (writers.values().stream().noneMatch(PartitionWriter::hasPending))
+        {
+            onUsable();
+        }
+    }
+
+    private void onUsable()
+    {
+        backoff.reset();
+        progress.obstacle = null;
+    }
+
     private void write() throws SQLException
     {
+        try
+        {
+            if (untilRefresh.isOver())
+            {
+                refresh();
+            }
+        }
+        catch (final SQLException ex)
+        {
+            retryLater(ex);
+            return;
+        }
         for (final PartitionWriter<R> writer : List.copyOf(writers.values()))
         {
             try
@@ -105,17 +137,16 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
                 hasTimedOut = false;
                 if (writer.write())
                 {
-                    backoff.reset();
-                    progress.obstacle = null;
+                    onUsable();
                 }
             }
             catch (final SQLException ex)
             {
-                if (!offsets.isTransient(ex))
-                {
-                    throw ex;
-                }
-                retryLater(writer, ex);
+                retryLater(ex);
+                hasTimedOut = SqlFailures.isTimeout(ex);
+                // A partition that keeps failing must not starve the others.
+                writers.remove(writer.partition());
+                writers.put(writer.partition(), writer);
                 return;
             }
         }
@@ -131,15 +162,17 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         return isAnyLocked;
     }
 
-    private void retryLater(final PartitionWriter<R> writer, final SQLException cause)
+    /** Throws the cause unless it is transient. */
+    private void retryLater(final SQLException cause) throws SQLException
     {
-        hasTimedOut = SqlFailures.isTimeout(cause);
+        if (!offsets.isTransient(cause))
+        {
+            throw cause;
+        }
         // A new connection also leaves a server that has become a read-only replica.
         offsets.disconnect();
+        untilRefresh.begin(Duration.ZERO);
         progress.obstacle = cause;
-        // A partition that keeps failing must not starve the others.
-        writers.remove(writer.partition());
-        writers.put(writer.partition(), writer);
         LOGGER.log(Level.WARNING, settings + " tries again in " + backoff.begin().toMillis() + " ms: " + cause);
     }
 

@@ -26,10 +26,26 @@ final class SqlFailures
         List.of("08", "25006", "25P03", "25P04", "40000", "40001", "40003", "40P01", "53", "57", "58");
     /** MariaDB's lock wait timeout, which has the general state HY000. */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
-    /** More such errors of MariaDB: a full disk or table, lack of memory, a read-only server. */
-    private static final List<Integer> TRANSIENT_CODES = List.of(1021, 1037, 1041, 1114, 1206, 1290, 1836);
-    /** Syntax errors and access rule violations; an unknown database or schema. */
-    private static final List<String> OF_ALL_RECORDS = List.of("42", "3D", "3F");
+    /**
+     * More such errors of MariaDB: a conflict under snapshot isolation, a full disk or table, lack of memory, a
+     * read-only server.
+     */
+    private static final List<Integer> TRANSIENT_CODES = List.of(1020, 1021, 1037, 1041, 1114, 1206, 1290, 1836);
+    /** MariaDB's state for a statement that would commit an XA {@link Transaction}. */
+    private static final String WOULD_COMMIT = "XAE07";
+    /**
+     * A wrong number of parameters or columns, a missing feature, a failed login, an unknown database or schema, syntax
+     * errors and access rule violations.
+     */
+    private static final List<String> OF_ALL_RECORDS =
+        List.of("07", "0A", "21S01", "28", "3D", "3F", "42", WOULD_COMMIT);
+    /** More such errors of MariaDB: an invalid view, a column without a default, a missing definer. */
+    private static final List<Integer> CODES_OF_ALL_RECORDS = List.of(1356, 1364, 1449);
+    /** PostgreSQL reports a malformed value of some types as a syntax error, like malformed SQL. */
+    private static final String SYNTAX_ERROR = "42601";
+    /** The server's source files that parse those types. Unlike the message, they do not depend on the locale. */
+    private static final List<String> VALUE_PARSERS =
+        List.of("tsquery", "tsvector", "jsonpath_", "hstore_io", "ltree_io", "ltxtquery_io");
 
     private SqlFailures()
     {
@@ -50,7 +66,32 @@ final class SqlFailures
 
     static boolean affectsAllRecords(final Throwable thrown)
     {
-        return any(thrown, ex -> hasState(ex, OF_ALL_RECORDS));
+        return !any(thrown, SqlFailures::isMalformedValue) && any(thrown,
+            ex -> hasState(ex, OF_ALL_RECORDS) || isGeneral(ex) && CODES_OF_ALL_RECORDS.contains(ex.getErrorCode()));
+    }
+
+    static boolean isImplicitCommit(final Throwable thrown)
+    {
+        return any(thrown, ex -> WOULD_COMMIT.equals(ex.getSQLState()));
+    }
+
+    /** Uses reflection, because the application supplies the driver. */
+    private static boolean isMalformedValue(final SQLException ex)
+    {
+        if (!SYNTAX_ERROR.equals(ex.getSQLState()))
+        {
+            return false;
+        }
+        try
+        {
+            final Object details = ex.getClass().getMethod("getServerErrorMessage").invoke(ex);
+            return details != null && details.getClass().getMethod("getFile").invoke(details) instanceof String file &&
+                VALUE_PARSERS.stream().anyMatch(file::startsWith);
+        }
+        catch (final ReflectiveOperationException otherDriver)
+        {
+            return false;
+        }
     }
 
     /** MariaDB's driver reports every state that it does not know as a transient connection error. */

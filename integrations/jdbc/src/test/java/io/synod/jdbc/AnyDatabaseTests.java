@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,12 +84,15 @@ abstract class AnyDatabaseTests extends SinkFixture
             final Connection real = dataSource.getConnection();
             return Proxy.newProxyInstance(loader, new Class<?>[] {Connection.class}, (proxy, method, args) ->
             {
-                final int commit = method.getName().equals("commit") ? commits.incrementAndGet() : 0;
-                if (commit == 4)
+                final boolean isLastCheck =
+                    method.getName().equals("prepareStatement") && args[0].toString().startsWith("select 1 ");
+                final boolean isLost = isLastCheck && commits.incrementAndGet() == 2;
+                final boolean isUnconfirmed = method.getName().equals("commit") && commits.get() == 4;
+                if (isUnconfirmed)
                 {
                     real.commit();
                 }
-                if (commit == 2 || commit == 4)
+                if (isLost || isUnconfirmed)
                 {
                     real.abort(Runnable::run);
                     throw new SQLException("no response to the commit");
@@ -247,6 +252,43 @@ abstract class AnyDatabaseTests extends SinkFixture
         try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
         {
             assertWritesAll(sink);
+        }
+    }
+
+    @Test
+    void takesOverThroughAPoolThatClosesAConnectionAfterATimeout() throws Exception
+    {
+        try (HikariDataSource pool = new HikariDataSource())
+        {
+            pool.setDataSource(dataSource);
+            pool.setMaximumPoolSize(2);
+            assertTakesOver(pool);
+        }
+    }
+
+    /** One instance stalls inside its transaction, and a second one has to end that session. */
+    final void assertTakesOver(final DataSource source) throws Exception
+    {
+        append(3);
+        final CountDownLatch stalled = new CountDownLatch(1);
+        final CountDownLatch released = new CountDownLatch(1);
+        try (JdbcSink stalling = builder().start(source, (connection, messages) ->
+        {
+            Ledger.writeMessages(connection, messages);
+            stalled.countDown();
+            released.await();
+        }))
+        {
+            stalled.await();
+            try (JdbcSink sink = builder().stallTimeout(Duration.ofSeconds(1)).start(source, Ledger::writeMessages))
+            {
+                assertWritesAll(sink);
+            }
+            finally
+            {
+                released.countDown();
+            }
+            assertWritesAll(stalling);
         }
     }
 

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.jdbc;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
@@ -42,6 +46,32 @@ final class Ledger
         final PGSimpleDataSource postgres = new PGSimpleDataSource();
         postgres.setUrl(url);
         return postgres;
+    }
+
+    /** Returns a data source whose driver reports another product. */
+    static DataSource renamed(final DataSource real, final String product)
+    {
+        return replacing(DataSource.class, real, "getConnection", connection ->
+            replacing(Connection.class, (Connection)connection, "getMetaData", data ->
+                replacing(DatabaseMetaData.class, (DatabaseMetaData)data, "getDatabaseProductName", name -> product)));
+    }
+
+    private static <T> T replacing(
+        final Class<T> type, final T real, final String methodName, final UnaryOperator<Object> replacement)
+    {
+        return type.cast(Proxy.newProxyInstance(Ledger.class.getClassLoader(), new Class<?>[] {type},
+            (proxy, method, args) ->
+            {
+                try
+                {
+                    final Object result = method.invoke(real, args);
+                    return method.getName().equals(methodName) ? replacement.apply(result) : result;
+                }
+                catch (final InvocationTargetException ex)
+                {
+                    throw ex.getCause();
+                }
+            }));
     }
 
     static void create(final TestDatabase database) throws SQLException

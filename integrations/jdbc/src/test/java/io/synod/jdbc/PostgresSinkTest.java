@@ -2,7 +2,9 @@
 package io.synod.jdbc;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.List;
@@ -10,10 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import javax.sql.DataSource;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Codec;
+import io.synod.Message;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
@@ -67,6 +72,91 @@ class PostgresSinkTest extends AnyDatabaseTests
         {
             assertEquals(last, assertInstanceOf(SinkException.class, failureOf(sink)).sequence());
             Ledger.assertHolds(database, List.of("twice"));
+        }
+    }
+
+    @Test
+    void takesOverWhenTheDriverSetsSavepoints() throws Exception
+    {
+        assertTakesOver(Ledger.dataSource(database.url() + "&autosave=always&cleanupSavepoints=true"));
+    }
+
+    @Test
+    void stopsIfAFailedHandlerHasCommittedTheOffset() throws Exception
+    {
+        append(3);
+        try (JdbcSink sink = builder().start(dataSource, (connection, messages) ->
+        {
+            Dialect.execute(connection, "commit");
+            throw new SQLTransientException("not now");
+        }))
+        {
+            follow(assertInstanceOf(SinkException.class, failureOf(sink)));
+        }
+        try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+        }
+    }
+
+    @Test
+    void skipsAMalformedValueButNotAMalformedStatement() throws Exception
+    {
+        append("a & b");
+        append("a & & b");
+        append("c");
+        try (JdbcSink sink = skipping().start(dataSource,
+            (connection, messages) -> Dialect.execute(connection, "select 1 1 to_tsquery")))
+        {
+            assertEquals(first, assertInstanceOf(SinkException.class, failureOf(sink)).sequence());
+        }
+        texts.set(1, "skipped");
+        try (JdbcSink sink = skipping().start(dataSource, (connection, messages) ->
+        {
+            try (PreparedStatement insert = connection.prepareStatement("update total set entries = entries + " +
+                "0 * numnode(?::tsquery)"))
+            {
+                for (final Message<String> message : messages)
+                {
+                    insert.setString(1, message.value());
+                    insert.addBatch();
+                }
+                insert.executeBatch();
+            }
+            Ledger.writeMessages(connection, messages);
+        }))
+        {
+            assertWritesAll(sink);
+        }
+    }
+
+    @Test
+    void stopsSkippingAfterALongRunOfFailures() throws Exception
+    {
+        for (final String text : List.of("bad", "bad", "good", "bad", "bad", "bad", "good"))
+        {
+            append(text.equals("bad") ? "far too long" : text);
+        }
+        try (JdbcSink sink = skipping().maxConsecutiveSkips(2).start(dataSource, Ledger::writeMessages))
+        {
+            final SinkException failure = assertInstanceOf(SinkException.class, failureOf(sink));
+            assertEquals(last - 1, failure.sequence());
+            assertTrue(failure.getMessage().contains("maxConsecutiveSkips"), failure::getMessage);
+        }
+        Ledger.assertHolds(database, List.of("skipped", "skipped", "good", "skipped", "skipped"));
+    }
+
+    @Test
+    void refusesToSkipOnAnUntestedDatabase() throws Exception
+    {
+        final DataSource unknown = Ledger.renamed(dataSource, "Microsoft SQL Server");
+        final String message = assertThrows(SQLFeatureNotSupportedException.class,
+            () -> skipping().start(unknown, Ledger::writeMessages).close()).getMessage();
+        assertTrue(message.contains("skipFailedRecords") && message.contains("Microsoft SQL Server"), message);
+        append(3);
+        try (JdbcSink sink = builder().start(unknown, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
         }
     }
 

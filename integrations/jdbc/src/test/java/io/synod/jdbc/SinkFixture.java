@@ -76,6 +76,13 @@ abstract class SinkFixture
         return JdbcSink.ofLog("ledger", client, Codec.utf8()).from(Start.sequence(first));
     }
 
+    /** Writes the entry "skipped" for each record that fails once. */
+    final SinkBuilder<Message<String>> skipping()
+    {
+        return builder().attempts(1)
+            .skipFailedRecords((connection, record, failure) -> Ledger.write(connection, List.of("skipped")));
+    }
+
     final void append(final int count) throws Exception
     {
         CompletableFuture<Long> appended = null;

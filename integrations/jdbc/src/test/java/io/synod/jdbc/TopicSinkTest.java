@@ -16,7 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Codec;
+import io.synod.LogOptions;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
 import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.AtomicBatch;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
 import io.synod.topics.RecordId;
@@ -122,6 +128,53 @@ class TopicSinkTest extends SinkFixture
             assertEquals(Reason.CLUSTER_REPLACED, assertInstanceOf(SinkException.class, failureOf(sink)).reason());
         }
         assertEquals(30, Ledger.total(database));
+    }
+
+    @Test
+    void quietPartitionsWriteAgainWhatADatabaseFailoverHasLost() throws Exception
+    {
+        topic = Topics.on(client.logs()).create("failover", PARTITIONS).get();
+        try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
+        {
+            send(9);
+            assertAllInOrder();
+            database.execute("drop table if exists replica", "create table replica as select * from synod_offsets");
+            send(9);
+            assertAllInOrder();
+            // In one transaction, the database becomes what a lagging replica would have.
+            database.execute("delete from synod_offsets; insert into synod_offsets select * from replica; " +
+                "delete from entries where id > 9; update total set entries = 9");
+            assertAllInOrder();
+            assertFalse(sink.completion().isDone());
+        }
+    }
+
+    @Test
+    void theSinkOfATargetGetsEachCommandOnceWithoutItsEnvelope() throws Exception
+    {
+        final AtomicAppender appender = AtomicAppender.open(client.logs(), "billing").get();
+        client.logs().create("invoices", appender.targetOptions(LogOptions.defaults())).get();
+        final OrderedLog target = client.log("invoices");
+        for (final String text : List.of("first", "second"))
+        {
+            texts.add(text);
+            appender.append(new AtomicBatch().add("invoices", text.getBytes(StandardCharsets.UTF_8))).get();
+            // After a failover, the appender may deliver an envelope again.
+            final CompletableFuture<byte[]> envelope = new CompletableFuture<>();
+            try (Subscription raw =
+                target.subscribe(Start.beginning(), Codec.bytes(), message -> envelope.complete(message.value())))
+            {
+                raw.poll(1, Ledger.LONG);
+            }
+            target.append(envelope.get()).get();
+            texts.add("plain");
+            last = target.append("plain", Codec.utf8()).get();
+            try (JdbcSink sink =
+                JdbcSink.ofLog("ledger", target, Codec.utf8()).start(dataSource, Ledger::writeMessages))
+            {
+                assertWritesAll(sink);
+            }
+        }
     }
 
     private SinkBuilder<TopicRecord<String>> ofTopic()

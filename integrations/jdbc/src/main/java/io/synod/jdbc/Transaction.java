@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+/**
+ * The transaction of one batch. MariaDB commits an ordinary transaction before DDL and many other statements, which
+ * would store the offset without the rows. Inside an XA transaction it rejects those statements instead. So the sink
+ * uses one there, and commits it in one phase: it is never prepared, and needs neither a privilege nor recovery.
+ */
+final class Transaction
+{
+    /** MariaDB's "not supported yet", with which a Galera cluster rejects XA. */
+    private static final int NOT_SUPPORTED = 1235;
+
+    private final Connection connection;
+    /** The quoted id of the XA transaction; null for an ordinary transaction. */
+    private final String xid;
+
+    private Transaction(final Connection connection, final String xid)
+    {
+        this.connection = connection;
+        this.xid = xid;
+    }
+
+    static Transaction begin(final Connection connection, final Dialect dialect) throws SQLException
+    {
+        connection.setAutoCommit(false);
+        if (dialect == Dialect.MARIADB)
+        {
+            final String xid = "'synod-sink-" + UUID.randomUUID() + "'";
+            try
+            {
+                Dialect.execute(connection, "xa start " + xid);
+                return new Transaction(connection, xid);
+            }
+            catch (final SQLException ex)
+            {
+                if (ex.getErrorCode() != NOT_SUPPORTED)
+                {
+                    throw ex;
+                }
+            }
+        }
+        return new Transaction(connection, null);
+    }
+
+    void commit() throws SQLException
+    {
+        if (xid != null)
+        {
+            Dialect.execute(connection, "xa end " + xid);
+            Dialect.execute(connection, "xa commit " + xid + " one phase");
+        }
+        connection.commit();
+    }
+
+    void rollback() throws SQLException
+    {
+        if (xid != null)
+        {
+            executeUnlessEnded("xa end " + xid);
+            executeUnlessEnded("xa rollback " + xid);
+        }
+        connection.rollback();
+    }
+
+    /** After a deadlock or a failed commit, the server has already done one step of a rollback, or both. */
+    private void executeUnlessEnded(final String sql) throws SQLException
+    {
+        try
+        {
+            Dialect.execute(connection, sql);
+        }
+        catch (final SQLException ex)
+        {
+            if (ex.getSQLState() == null || !ex.getSQLState().startsWith("XA"))
+            {
+                throw ex;
+            }
+        }
+    }
+}
