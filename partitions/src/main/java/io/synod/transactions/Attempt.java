@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.synod.SynodException;
@@ -32,7 +33,11 @@ import io.synod.transactions.protocol.Wire;
 /** One run of a transaction's function: it notes what the function reads, and buffers what it writes. */
 final class Attempt implements AsyncTransaction
 {
+    /** The attempt whose function this thread is running, if any. */
+    private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
+
     private final StoreClient client;
+    private final long lostLogs;
     private final List<ReadMark> marks = new ArrayList<>();
     private final NavigableMap<byte[], KeyWrite> writes = new TreeMap<>(Arrays::compareUnsigned);
     private final Queue<CompletableFuture<?>> reading = new ArrayDeque<>(4);
@@ -47,6 +52,35 @@ final class Attempt implements AsyncTransaction
     Attempt(final StoreClient client)
     {
         this.client = client;
+        lostLogs = client.lostLogs();
+    }
+
+    /** Returns whether the caller is part of a transaction's function. */
+    static boolean isInFunction()
+    {
+        final Attempt current = CURRENT.get();
+        return current != null && !current.isOver;
+    }
+
+    /** Runs the function, or a step that continues it. */
+    <V> V asFunction(final Supplier<V> step)
+    {
+        final Attempt outer = CURRENT.get();
+        CURRENT.set(this);
+        try
+        {
+            return step.get();
+        }
+        finally
+        {
+            CURRENT.set(outer);
+        }
+    }
+
+    /** A log that was created again reuses revisions, so it cannot validate what was read from its predecessor. */
+    boolean isOutdated()
+    {
+        return lostLogs != client.lostLogs();
     }
 
     static byte[] checked(final byte[] key)
@@ -185,7 +219,7 @@ final class Attempt implements AsyncTransaction
             {
                 reading.remove(result);
             }
-            result.complete(found);
+            asFunction(() -> result.complete(found));
         });
         return result;
     }

@@ -30,8 +30,8 @@ final class BlockingRun<T>
     @SuppressWarnings("FutureReturnValueIgnored")
     T run(final StoreClient client, final long timeoutNs)
     {
-        run = new TransactionRun<>(client, timeoutNs,
-            attempt -> CompletableFuture.supplyAsync(() -> function.apply(new Blocking(attempt)), tasks::add));
+        run = new TransactionRun<>(client, timeoutNs, Runnable::run, attempt -> CompletableFuture.supplyAsync(
+            () -> attempt.asFunction(() -> function.apply(new Blocking(attempt))), tasks::add));
         final CompletableFuture<T> result = run.start();
         // Any task wakes the caller.
         result.whenComplete((value, thrown) -> tasks.add(result::isDone));

@@ -19,10 +19,17 @@ import org.agrona.concurrent.NanoClock;
  * The threads, time and chance of a client.
  *
  * @param workers       continues after a delay. That may run a user's callback, which must not hold up the timer.
+ * @param callbacks     completes the futures of transactions. A log's callback thread is replaced only after it has
+ *                      blocked for 100 to 200 ms, so callbacks that block there would delay all responses behind them.
  * @param epochOffsetNs added to the clock, it is a first estimate of replicated time.
  */
 record ClientEnvironment(
-    ScheduledExecutorService timer, Executor workers, NanoClock clock, Random random, long epochOffsetNs)
+    ScheduledExecutorService timer,
+    Executor workers,
+    Executor callbacks,
+    NanoClock clock,
+    Random random,
+    long epochOffsetNs)
 {
     /** Threads exist only while there are tasks, so nothing needs closing. */
     private static final class Shared
@@ -55,7 +62,7 @@ record ClientEnvironment(
 
     static ClientEnvironment real()
     {
-        return new ClientEnvironment(Shared.TIMER, Shared.WORKERS, System::nanoTime, new SecureRandom(),
+        return new ClientEnvironment(Shared.TIMER, Shared.WORKERS, Shared.WORKERS, System::nanoTime, new SecureRandom(),
             TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime());
     }
 

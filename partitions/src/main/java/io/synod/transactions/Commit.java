@@ -49,12 +49,16 @@ final class Commit
             Long.parseUnsignedLong(words[2], 16)));
     }
 
-    CompletableFuture<Ruling> send(final Stamp ticket, final List<TxnPart> parts, final BooleanSupplier isAbandoned)
+    CompletableFuture<Ruling> send(
+        final Stamp ticket,
+        final List<TxnPart> parts,
+        final BooleanSupplier isAbandoned,
+        final BooleanSupplier isOutdated)
     {
         final FieldWriter out = Wire.begin(Wire.COMMIT, id);
         ticket.write(out);
         out.putAll(coordinator.takeSeen(), Stamp::write).putAll(parts, TxnPart::write);
-        return coordinator.submit(out, isAbandoned)
+        return coordinator.submit(out, isAbandoned, isOutdated)
             .exceptionally(thrown ->
             {
                 if (PartitionLink.isNotSent(thrown))
@@ -89,6 +93,21 @@ final class Commit
                 CompletableFuture.completedFuture(pending) : CompletableFuture.failedFuture(thrown))
             .thenCompose(ruling -> ruling.verdict() != Verdict.PENDING || isAbandoned.getAsBoolean() ?
                 CompletableFuture.completedFuture(ruling) : client.environment.backOff(tries).thenApply(due -> null)));
+    }
+
+    /** A log that has replaced the coordinator has no record either, which must not be taken for an abort. */
+    CompletableFuture<TransactionOutcome> outcome(final BooleanSupplier isAbandoned)
+    {
+        return resolve(isAbandoned).thenCompose(ruling -> switch (ruling.verdict())
+        {
+            case OK -> CompletableFuture.completedFuture(TransactionOutcome.COMMITTED);
+            case UNKNOWN -> CompletableFuture.completedFuture(TransactionOutcome.UNKNOWN);
+            case FENCED -> StoreClient.repeat(tries -> client.describe(coordinator, isAbandoned)
+                .thenApply(found -> found.isUnused() ? TransactionOutcome.UNKNOWN : TransactionOutcome.ABORTED)
+                .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) && !isAbandoned.getAsBoolean() ?
+                    client.environment.backOff(tries).thenApply(due -> null) : CompletableFuture.failedFuture(thrown)));
+            default -> CompletableFuture.completedFuture(TransactionOutcome.ABORTED);
+        });
     }
 
     /** Nobody will ask for this outcome again. */

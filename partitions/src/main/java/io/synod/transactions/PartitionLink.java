@@ -73,11 +73,22 @@ final class PartitionLink
         return ids;
     }
 
-    /** Only commands tell the time: a query sees that of the last entry, which is old in an idle log. */
     CompletableFuture<Response> submit(final FieldWriter command, final BooleanSupplier isAbandoned)
     {
+        return submit(command, isAbandoned, () -> false);
+    }
+
+    /**
+     * Does not send a command that is outdated once the log is open. Only commands tell the time: a query sees that of
+     * the last entry, which is old in an idle log.
+     */
+    CompletableFuture<Response> submit(
+        final FieldWriter command, final BooleanSupplier isAbandoned, final BooleanSupplier isOutdated)
+    {
         final byte[] bytes = command.toBytes();
-        return send(to -> to.submitAsync(bytes), isAbandoned, 0).thenApply(reply ->
+        return send(to -> !isOutdated.getAsBoolean() ? to.submitAsync(bytes) : CompletableFuture.failedFuture(
+            new SynodException(Reason.REJECTED, "a partition was restored or dropped while the transaction ran")),
+            isAbandoned, 0).thenApply(reply ->
         {
             final Response response = decode(reply);
             offsetNs = response.timeNs - environment.clock().nanoTime();
@@ -96,33 +107,78 @@ final class PartitionLink
         final Function<OrderedLog, CompletableFuture<byte[]>> request, final BooleanSupplier isAbandoned,
         final int tries)
     {
-        return open().thenCompose(request).exceptionallyCompose(thrown ->
-        {
-            if (hasReason(thrown, Reason.NO_SUCH_LOG))
+        final OrderedLog known = log;
+        return (known != null ? CompletableFuture.completedFuture(known) : open()).thenCompose(request)
+            .exceptionallyCompose(thrown ->
             {
-                log = null;
-                client.forget(this, null);
-            }
-            return isPassing(thrown) && isNotSent(thrown) && !isAbandoned.getAsBoolean() ?
-                environment.backOff(tries).thenCompose(due -> send(request, isAbandoned, tries + 1)) :
-                CompletableFuture.failedFuture(thrown);
-        });
+                final boolean isGone = hasReason(thrown, Reason.NO_SUCH_LOG);
+                final boolean isReplaced = hasReason(thrown, Reason.CLUSTER_REPLACED) || isGone && known != null;
+                if (isReplaced)
+                {
+                    close(known);
+                }
+                else if (isGone)
+                {
+                    client.forget(this, null);
+                }
+                return (isReplaced || isPassing(thrown)) && isNotSent(thrown) && !isAbandoned.getAsBoolean() ?
+                    environment.backOff(tries).thenCompose(due -> send(request, isAbandoned, tries + 1)) :
+                    CompletableFuture.failedFuture(thrown);
+            });
     }
 
+    /** It asks the catalog second, so a log that passes the check is the one that was opened, or has replaced it. */
     private CompletableFuture<OrderedLog> open()
     {
-        final OrderedLog known = log;
-        return known != null ? CompletableFuture.completedFuture(known) :
-            CompletableFuture.completedFuture(name).thenCompose(client.logs::logAsync).thenApply(found ->
-            {
-                log = found;
-                return found;
-            });
+        return CompletableFuture.completedFuture(name).thenCompose(client.logs::logAsync)
+            .exceptionallyCompose(thrown -> hasReason(thrown, Reason.NO_SUCH_LOG) ?
+                checkCatalog().thenCompose(created -> client.logs.logAsync(name)) :
+                CompletableFuture.failedFuture(thrown))
+            .thenCompose(found -> checkCatalog().thenApply(checked -> keep(found)));
+    }
+
+    private CompletableFuture<?> checkCatalog()
+    {
+        return number == 0 ? new StoreAdmin(client).logs() : client.logs.find(name).thenApply(found ->
+            found.filter(StoreAdmin::isPartition).orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "log " +
+                name + " was dropped or replaced, or lost in a restore: run 'synod partition list " + client.name +
+                "'")));
+    }
+
+    /** The first of several concurrent lookups wins, so that only {@link #close} ever changes the log. */
+    private synchronized OrderedLog keep(final OrderedLog found)
+    {
+        if (log == null)
+        {
+            log = found;
+        }
+        return log;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private synchronized void close(final OrderedLog lost)
+    {
+        if (lost != null && lost == log)
+        {
+            client.onLogLost();
+            log = null;
+        }
     }
 
     static boolean hasReason(final Throwable thrown, final Reason reason)
     {
         return SynodException.failureOf(thrown).filter(failure -> failure.reason() == reason).isPresent();
+    }
+
+    /** Returns whether a log is gone whose keys another partition may have, because a restore has undone a split. */
+    static boolean isStale(final Throwable thrown)
+    {
+        return hasReason(thrown, Reason.NO_SUCH_LOG) && !isGap(thrown);
+    }
+
+    static boolean isGap(final Throwable thrown)
+    {
+        return thrown != null && (thrown instanceof GapException || isGap(thrown.getCause()));
     }
 
     static boolean isPassing(final Throwable thrown)

@@ -21,7 +21,6 @@ import io.synod.NamedLogs;
 import io.synod.failure.Reason;
 import io.synod.store.Store;
 import io.synod.transactions.partition.PartitionKind;
-import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
@@ -39,7 +38,8 @@ import io.synod.transactions.protocol.Wire;
  * });
  * }</pre>
  * <b>Retries.</b> After a conflict the function runs again, so it must have no other side effects. An attempt that will
- * be retried may read values that never existed together. Its result or exception never reaches the caller.
+ * be retried may read values that never existed together. Its result or exception never reaches the caller. A
+ * transaction that is started inside the function, and writes, is aborted with {@link Reason#MISUSE}.
  * <p>
  * <b>Revisions</b> belong to a partition. Those of one key always increase, even across splits and restores, so they
  * can be fencing tokens; those of two keys cannot be compared. To watch keys, open a {@link Store} on the log of their
@@ -48,7 +48,7 @@ import io.synod.transactions.protocol.Wire;
  * <p>
  * Every member needs this artifact. Clients need the rights {@code append} and {@code read} for the logs whose names
  * start with the store's name and {@code /}, and {@code administer} to create, split and drop. Any thread may use a
- * store. It needs no closing, and works until its client or node is closed.
+ * store. It needs no closing, and works until its client or node is closed, also after a restore from a backup.
  */
 public final class PartitionedStore
 {
@@ -80,13 +80,17 @@ public final class PartitionedStore
      * @param name      a valid name for a log. The partitions are the logs {@code name/partition-N}.
      * @param options   of each partition's log. Its state machine is set here.
      * @param splitKeys the first key of each partition but the first.
+     * @return a future that fails with {@link Reason#NO_SUCH_LOG} if a partition of an existing store was dropped or
+     *         replaced. Such a partition is never created again.
      */
     public static CompletableFuture<PartitionedStore> create(
         final NamedLogs logs, final String name, final LogOptions options, final String... splitKeys)
     {
         final List<byte[]> keys = Stream.of(splitKeys).map(PartitionedStore::bytesOf).map(Attempt::checked).toList();
-        return StoreAdmin.create(logs, name, options).thenCompose(created -> open(logs, name)).thenCompose(store ->
-            keys.stream().reduce(CompletableFuture.<Void>completedFuture(null),
+        final StoreClient client = new StoreClient(logs, name, ClientEnvironment.real());
+        final PartitionedStore store = new PartitionedStore(client, DEFAULT_TIMEOUT.toNanos());
+        return StoreAdmin.create(logs, name, options).thenCompose(created -> new StoreAdmin(client).discoverWhole())
+            .thenCompose(whole -> keys.stream().reduce(CompletableFuture.<Void>completedFuture(null),
                 (before, key) -> before.thenCompose(done -> store.split(key)), (first, second) -> second)
                 .thenApply(done -> store));
     }
@@ -96,7 +100,8 @@ public final class PartitionedStore
      *
      * @param logs of a client or a node.
      * @param name as passed to {@link #create}.
-     * @return a future that fails with {@link Reason#NO_SUCH_LOG} if there is no such store.
+     * @return a future that fails with {@link Reason#NO_SUCH_LOG} if there is no such store, or if it has lost
+     *         partition 0. If it has lost another partition, only transactions on those keys fail.
      */
     public static CompletableFuture<PartitionedStore> open(final NamedLogs logs, final String name)
     {
@@ -119,7 +124,8 @@ public final class PartitionedStore
         final NanoClock clock,
         final Random random)
     {
-        return open(new StoreClient(logs, name, new ClientEnvironment(executor, executor, clock, random, 0)));
+        return open(
+            new StoreClient(logs, name, new ClientEnvironment(executor, executor, Runnable::run, clock, random, 0)));
     }
 
     private static CompletableFuture<PartitionedStore> open(final StoreClient client)
@@ -177,7 +183,7 @@ public final class PartitionedStore
 
     /**
      * Like {@link #transact}, but never blocks. The function must not block either. Cancelling the future stops further
-     * attempts, but not a commit that is in flight.
+     * attempts, but not a commit that is in flight. The future's callbacks may block.
      *
      * @param function may run several times, on any thread. Its attempt ends when the stage that it returns completes.
      * @param <T>      the type of its result.
@@ -187,7 +193,7 @@ public final class PartitionedStore
         final Function<? super AsyncTransaction, ? extends CompletionStage<T>> function)
     {
         Objects.requireNonNull(function, "function must not be null");
-        return new TransactionRun<T>(client, timeoutNs, function::apply).start();
+        return new TransactionRun<T>(client, timeoutNs, client.environment.callbacks(), function::apply).start();
     }
 
     /**
@@ -201,9 +207,7 @@ public final class PartitionedStore
     public CompletableFuture<TransactionOutcome> outcome(final String transactionId)
     {
         final CompletableFuture<TransactionOutcome> result = new CompletableFuture<>();
-        StoreClient.forward(Commit.parse(client, transactionId).resolve(result::isDone).thenApply(ruling ->
-            ruling.verdict() == Verdict.OK ? TransactionOutcome.COMMITTED :
-            ruling.verdict() == Verdict.UNKNOWN ? TransactionOutcome.UNKNOWN : TransactionOutcome.ABORTED), result);
+        StoreClient.forward(Commit.parse(client, transactionId).outcome(result::isDone), result);
         return result;
     }
 
@@ -234,10 +238,11 @@ public final class PartitionedStore
      *
      * @param timeout how long to wait for each.
      * @return a future with the partitions in the order of their keys, followed by those whose keys are not known.
+     *         A partition that was dropped appears as one that does not respond.
      */
     public CompletableFuture<List<StorePartition>> partitions(final Duration timeout)
     {
-        return new StoreAdmin(client).partitions(TimeUnit.NANOSECONDS.convert(timeout));
+        return new StoreAdmin(client).survey(TimeUnit.NANOSECONDS.convert(timeout)).thenApply(StoreSurvey::partitions);
     }
 
     private static byte[] bytesOf(final String key)

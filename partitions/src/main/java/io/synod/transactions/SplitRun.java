@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.transactions.protocol.Verdict;
@@ -48,12 +49,21 @@ final class SplitRun
     private CompletableFuture<Boolean> step()
     {
         final PartitionLink owner = client.linkOf(key);
-        return client.describe(owner, result::isDone).thenCompose(found ->
+        return client.describe(owner, result::isDone).exceptionallyCompose(thrown ->
+            PartitionLink.isStale(thrown) ? CompletableFuture.completedFuture(null) :
+            CompletableFuture.failedFuture(thrown)).thenCompose(found ->
         {
-            final boolean isOwner = found.span() != null && found.span().has(key);
-            if (!isOwner || Arrays.equals(found.span().from(), key))
+            if (found == null || found.span() == null)
             {
-                return CompletableFuture.completedFuture(isOwner);
+                return CompletableFuture.completedFuture(false);
+            }
+            if (!found.span().has(key))
+            {
+                return new GapCheck(client).checkNext(owner, found, result::isDone).thenApply(whole -> false);
+            }
+            if (Arrays.equals(found.span().from(), key))
+            {
+                return CompletableFuture.completedFuture(true);
             }
             if (wasOffered && found.splitTarget() == target)
             {
@@ -62,28 +72,38 @@ final class SplitRun
             }
             // After a restore, another split may have given the target's number to the owner.
             final boolean hasTarget = target != Wire.NOBODY && target != owner.number && !wasOffered;
-            return (hasTarget ? offer(owner) : createTarget()).thenApply(done -> false);
+            return new GapCheck(client).checkTarget(owner, found, result::isDone)
+                .thenCompose(whole -> (hasTarget ? offer(owner) : createTarget()).thenApply(done -> false));
         });
     }
 
-    /** It waits for the new log's first response, so that the source's courier finds a leader there. */
+    /**
+     * It skips the number of a partition that is missing, and waits for the new log's first response, so that the
+     * source's courier finds a leader there.
+     */
     private CompletableFuture<?> createTarget()
     {
         final StoreAdmin admin = new StoreAdmin(client);
+        return admin.discover().thenCompose(survey -> nextLog(admin, Math.max(0, survey.highestNamed())))
+            .thenCompose(log -> client.logs.create(log.getKey(), log.getValue())).thenCompose(log ->
+            {
+                target = admin.numberOf(log);
+                wasOffered = false;
+                return client.describe(client.link(target), result::isDone);
+            });
+    }
+
+    private CompletableFuture<Map.Entry<String, LogOptions>> nextLog(final StoreAdmin admin, final int highestNamed)
+    {
         return admin.logs().thenCombine(client.logs.list(client.prefix), (partitions, all) ->
         {
-            final int number = all.stream().mapToInt(admin::numberOf).max().orElse(0) + 1;
+            final int number = all.stream().mapToInt(admin::numberOf).reduce(highestNamed, Math::max) + 1;
             if (number >= Wire.MAX_PARTITIONS)
             {
                 throw new SynodException(Reason.LIMIT_REACHED,
                     "store " + client.name + " has used all " + Wire.MAX_PARTITIONS + " numbers for partitions");
             }
             return Map.entry(client.prefix + number, partitions.get(0).options());
-        }).thenCompose(log -> client.logs.create(log.getKey(), log.getValue())).thenCompose(log ->
-        {
-            target = admin.numberOf(log);
-            wasOffered = false;
-            return client.describe(client.link(target), result::isDone);
         });
     }
 

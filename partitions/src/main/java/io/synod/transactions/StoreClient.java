@@ -38,6 +38,7 @@ final class StoreClient
     final ClientEnvironment environment;
     private final long clientId;
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong lostLogs = new AtomicLong();
     private final AtomicLong lastTicketNs = new AtomicLong(Long.MIN_VALUE);
     private final Map<Integer, PartitionLink> links = new ConcurrentHashMap<>();
     private final Map<Long, TransactionRun<?>> running = new ConcurrentHashMap<>();
@@ -100,6 +101,18 @@ final class StoreClient
         }
     }
 
+    /** Called before a link lets go of a log that a drop or a restore has ended. */
+    void onLogLost()
+    {
+        lostLogs.incrementAndGet();
+    }
+
+    /** While this number stays the same, each link reaches the same log. */
+    long lostLogs()
+    {
+        return lostLogs.get();
+    }
+
     CompletableFuture<Description> describe(final PartitionLink link, final BooleanSupplier isAbandoned)
     {
         return link.query(Wire.begin(Wire.DESCRIBE), isAbandoned).thenApply(response ->
@@ -122,7 +135,7 @@ final class StoreClient
     CompletableFuture<Void> onMoved(final PartitionLink link, final int tries, final BooleanSupplier isAbandoned)
     {
         return describe(link, isAbandoned).thenCompose(found ->
-            found.span() == null ? environment.backOff(tries) : CompletableFuture.completedFuture(null));
+            found.span() == null ? environment.backOff(tries) : new GapCheck(this).checkNext(link, found, isAbandoned));
     }
 
     Stamp newStamp(final PartitionLink coordinator)

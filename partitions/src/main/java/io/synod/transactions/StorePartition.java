@@ -11,8 +11,8 @@ import io.synod.store.KeyRange;
  * The status of one partition of a {@link PartitionedStore}.
  *
  * @param log          the name of the partition's log.
- * @param isResponding false if the log did not respond in time, usually because it has no quorum. The other fields are
- *                     then empty or 0.
+ * @param isResponding false if the log did not respond in time, because it has no quorum or was dropped. The other
+ *                     fields are then empty or 0.
  * @param range        its keys; empty until a split has handed them over.
  * @param keys         the number of keys.
  * @param bytes        the approximate heap that its keys and values take.

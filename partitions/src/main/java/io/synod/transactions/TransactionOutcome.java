@@ -8,6 +8,6 @@ public enum TransactionOutcome
     COMMITTED,
     /** None of its writes has taken effect, and none will. */
     ABORTED,
-    /** The transaction is older than ten minutes, so its outcome is no longer recorded. */
+    /** The outcome is no longer recorded: the transaction is older than ten minutes, or its log was replaced. */
     UNKNOWN
 }

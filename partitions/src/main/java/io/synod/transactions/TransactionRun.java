@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -33,11 +34,15 @@ final class TransactionRun<T>
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
     /** An attempt that waits for a partition without a quorum must not keep its claims for long. */
     private static final int MAX_RENEWALS = 8;
+    private static final Ruling STALE = new Ruling(Verdict.STALE, Wire.NOBODY);
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final StoreClient client;
     private final long timeoutNs;
     private final long startNs;
+    /** Completes the result, and so runs what the caller has attached to it. */
+    private final Executor callbacks;
+    private final boolean isNested = Attempt.isInFunction();
     private final Function<Attempt, CompletionStage<T>> function;
     private final BooleanSupplier isAbandoned = this::isAbandoned;
     private final AtomicInteger attempts = new AtomicInteger();
@@ -52,8 +57,13 @@ final class TransactionRun<T>
     private T value;
     private Throwable thrownByFunction;
 
-    TransactionRun(final StoreClient client, final long timeoutNs, final Function<Attempt, CompletionStage<T>> function)
+    TransactionRun(
+        final StoreClient client,
+        final long timeoutNs,
+        final Executor callbacks,
+        final Function<Attempt, CompletionStage<T>> function)
     {
+        this.callbacks = callbacks;
         this.client = client;
         this.timeoutNs = timeoutNs;
         this.function = function;
@@ -86,7 +96,8 @@ final class TransactionRun<T>
             renewalsLeft.set(MAX_RENEWALS);
         }
         CompletableFuture.completedFuture(attempt)
-            .thenCompose(tx -> Objects.requireNonNull(function.apply(tx), "the function returned null, not a future"))
+            .thenCompose(tx -> Objects.requireNonNull(
+                tx.asFunction(() -> function.apply(tx)), "the function returned null, not a future"))
             .handle(this::onReturn)
             .exceptionally(this::onFailure);
     }
@@ -104,6 +115,12 @@ final class TransactionRun<T>
         {
             throw failure;
         }
+        if (isNested && !attempt.isReadOnly())
+        {
+            stop(Reason.MISUSE, "it was started inside the function of another transaction, and would commit once " +
+                "for each attempt of that one: write through the outer transaction instead", null);
+            return null;
+        }
         if (attempt.isReadOnly() && attempt.readCount() <= 1)
         {
             return succeed(List.of());
@@ -111,7 +128,7 @@ final class TransactionRun<T>
         final List<TxnPart> parts = attempt.parts();
         if (parts == null)
         {
-            return retry(new Ruling(Verdict.STALE, Wire.NOBODY));
+            return retry(STALE);
         }
         final boolean needsNoLocks = attempt.isReadOnly() && parts.stream().allMatch(TransactionRun::fitsQuery);
         return needsNoLocks ? check(parts) : commit(parts);
@@ -135,7 +152,7 @@ final class TransactionRun<T>
             final Ruling refusal = rulings.stream()
                 .filter(ruling -> ruling.verdict() != Verdict.OK && ruling.verdict() != Verdict.UNSURE)
                 .findFirst().orElse(null);
-            return refusal != null ? retry(refusal) :
+            return refusal != null ? retry(refusal) : attempt.isOutdated() ? retry(STALE) :
                 rulings.stream().anyMatch(ruling -> ruling.verdict() == Verdict.UNSURE) ? commit(parts) :
                 succeed(List.of());
         });
@@ -160,7 +177,7 @@ final class TransactionRun<T>
             }
             inDoubt = attempt.isReadOnly() ? null : commit;
         }
-        return then(commit.send(turn == null ? Stamp.LAST : turn.ticket, parts, isAbandoned),
+        return then(commit.send(turn == null ? Stamp.LAST : turn.ticket, parts, isAbandoned, attempt::isOutdated),
             ruling -> onRuling(commit, parts, ruling));
     }
 
@@ -170,6 +187,10 @@ final class TransactionRun<T>
         if (ruling.verdict() == Verdict.UNKNOWN && !attempt.isReadOnly())
         {
             stop(Reason.UNKNOWN_OUTCOME, "its coordinator no longer has a record of it", null);
+        }
+        if (ruling.verdict() == Verdict.FENCED && !attempt.isReadOnly() && attempt.isOutdated())
+        {
+            stop(Reason.UNKNOWN_OUTCOME, "a partition was restored or dropped during the commit", null);
         }
         synchronized (this)
         {
@@ -224,14 +245,8 @@ final class TransactionRun<T>
     private Void succeed(final List<TxnPart> committed)
     {
         cleanUp(committed);
-        if (thrownByFunction == null)
-        {
-            result.complete(value);
-        }
-        else
-        {
-            result.completeExceptionally(thrownByFunction);
-        }
+        callbacks.execute(thrownByFunction == null ?
+            () -> result.complete(value) : () -> result.completeExceptionally(thrownByFunction));
         return null;
     }
 
@@ -248,6 +263,10 @@ final class TransactionRun<T>
     private Void onFailure(final Throwable thrown)
     {
         final Throwable cause = StoreClient.causeOf(thrown);
+        if (mayStartAgain(cause))
+        {
+            return retry(STALE);
+        }
         if (cause instanceof TransactionAbortedException known)
         {
             end(commit -> known);
@@ -257,6 +276,19 @@ final class TransactionRun<T>
             stop(reasonOf(cause), String.valueOf(cause.getMessage()), cause);
         }
         return null;
+    }
+
+    /** After a drop or a restore, the next attempt finds the keys' present partition, or reports the gap. */
+    private synchronized boolean mayStartAgain(final Throwable cause)
+    {
+        final boolean wasNotSent = inDoubt == null || cause instanceof TransactionAbortedException;
+        if (isAbandoned() || !wasNotSent || PartitionLink.isGap(cause) ||
+            !PartitionLink.isStale(cause) && !attempt.isOutdated())
+        {
+            return false;
+        }
+        inDoubt = null;
+        return true;
     }
 
     static TransactionAbortedException aborted(final Throwable thrown)
@@ -334,7 +366,7 @@ final class TransactionRun<T>
             failure = failureOf.apply(inDoubt);
         }
         cleanUp(List.of());
-        result.completeExceptionally(failure);
+        callbacks.execute(() -> result.completeExceptionally(failure));
         if (attempt != null)
         {
             attempt.fail(failure);

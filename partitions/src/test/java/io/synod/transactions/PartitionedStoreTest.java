@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.Caller;
 import io.synod.Consistency;
+import io.synod.LogInfo;
+import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
@@ -176,7 +178,8 @@ class PartitionedStoreTest
             return store.transactAsync(tx -> tx.list(KeyRange.prefix("r")).thenCompose(found ->
             {
                 tx.put("b" + found.size(), "");
-                return runs.incrementAndGet() == 1 ? put(store, "r1") : CompletableFuture.completedFuture(null);
+                return runs.incrementAndGet() == 1 ? host.after(Duration.ZERO).thenCompose(due -> put(store, "r1")) :
+                    CompletableFuture.completedFuture(null);
             })).thenCompose(done -> expectKeys("a b1 i q r1"));
         });
     }
@@ -331,6 +334,88 @@ class PartitionedStoreTest
     {
         return host.logs().log("s/partition-0").queryAsync(query.toBytes(), Consistency.LINEARIZABLE)
             .thenApply(FieldReader::new);
+    }
+
+    @Test
+    void aNestedTransactionMayReadButNotWrite()
+    {
+        script(() -> expectAbort(Reason.MISUSE, "inside the function", store.transactAsync(tx -> put(store, "b")))
+            .thenCompose(done -> expectAbort(Reason.MISUSE, "inside the function",
+                store.transactAsync(tx -> tx.get("i").thenCompose(found -> put(store, "j")))))
+            .thenCompose(done -> store.transactAsync(tx -> expectKeys("a i q"))));
+    }
+
+    @Test
+    void onlyTheKeysOfADroppedOrReplacedPartitionFail()
+    {
+        for (final String log : List.of("s/partition-0", "s/partition-1", "s/partition-2"))
+        {
+            final String lost = log.endsWith("0") ? "a" : log.endsWith("1") ? "i" : "q";
+            script(() -> host.logs().drop(log).thenCompose(dropped -> expectGap(log, lost))
+                .thenCompose(done -> host.logs().create(log, LogOptions.defaults()))
+                .thenCompose(plain -> expectGap(log, lost)).thenCompose(done -> host.logs().drop(log))
+                .thenCompose(dropped -> host.logs().create(log, Messaging.options(Wire.MACHINE_KIND)))
+                .thenCompose(empty -> expectGap(log, lost)));
+        }
+    }
+
+    private CompletableFuture<Void> expectGap(final String log, final String lost)
+    {
+        final String words = "store s is incomplete, because log " + log;
+        return expectAbort(Reason.NO_SUCH_LOG, words, store.transactAsync(tx -> tx.get(lost)))
+            .thenCompose(done -> expectAbort(Reason.NO_SUCH_LOG, words, put(store, lost)))
+            .thenCompose(done -> expectAbort(Reason.NO_SUCH_LOG, words, expectKeys("")))
+            .thenCompose(done -> failure(GapException.class, store.split(lost + "x")))
+            .thenCompose(done -> put(store, Stream.of("a", "i", "q").filter(key -> !key.equals(lost))
+                .toArray(String[]::new)))
+            .thenCompose(done -> store.partitions(SECOND))
+            .thenAccept(all -> assertEquals(List.of(log), all.stream().filter(each -> each.range().isEmpty())
+                .map(StorePartition::log).toList()));
+    }
+
+    @Test
+    void aSplitDoesNotReuseTheNumberOfADroppedPartition()
+    {
+        script(() -> host.logs().drop("s/partition-2").thenCompose(dropped -> store.split("c"))
+            .thenCompose(split -> host.logs().list("s/")).thenAccept(all -> assertEquals(
+                List.of("s/partition-0", "s/partition-1", "s/partition-3"), all.stream().map(LogInfo::name).toList())));
+    }
+
+    @Test
+    void aRestoreThatUndoesASplitIsNoGap()
+    {
+        final Map<String, Long> cut = new HashMap<>();
+        script(() ->
+        {
+            IntStream.range(0, 3).mapToObj(i -> "s/partition-" + i)
+                .forEach(log -> cut.put(log, host.lastSequence(log)));
+            return store.split("x").thenCompose(split -> put(store, "y")).thenRun(() -> host.restore(cut))
+                .thenCompose(restored -> store.transactAsync(tx -> tx.get("y").thenAccept(lost -> tx.put("z", ""))))
+                .thenCompose(done -> expectKeys("a i q z"));
+        });
+    }
+
+    /** The new store gives the key the same revision, so its validation alone would accept the old value. */
+    @Test
+    void anAttemptDoesNotCommitWhatItReadFromAnEarlierStoreOfTheSameName()
+    {
+        script(() ->
+        {
+            final List<String> seen = new ArrayList<>();
+            return recreateWith("old").thenCompose(done -> store.transactAsync(tx -> tx.get("k").thenCompose(found ->
+            {
+                seen.add(found.orElseThrow().text());
+                tx.put("copy", "");
+                return seen.size() == 1 ? recreateWith("new") : CompletableFuture.completedFuture(null);
+            }))).thenRun(() -> assertEquals(List.of("old", "new"), seen));
+        });
+    }
+
+    private CompletableFuture<?> recreateWith(final String value)
+    {
+        return PartitionedStore.drop(host.logs(), "s")
+            .thenCompose(dropped -> host.logs().create("s/partition-0", Messaging.options(Wire.MACHINE_KIND)))
+            .thenCompose(created -> store.transactAsync(tx -> tx.get("k").thenAccept(none -> tx.put("k", value))));
     }
 
     @Test

@@ -110,6 +110,12 @@ public final class FieldReader
         return items;
     }
 
+    /** Returns whether there are more fields, which an earlier release may not have written. */
+    public boolean hasMore()
+    {
+        return at < limit;
+    }
+
     /** Rejects trailing bytes, which may be fields of a later release. */
     public void end()
     {

@@ -303,7 +303,7 @@ final class PartitionMachine implements MessagingMachine
             case Wire.CHECK -> begin(queries.check(in.getBoolean(), TxnPart.read(in)), timeNs);
             case Wire.OUTCOME -> begin(coordinator.outcomeOf(Stamp.read(in)), timeNs);
             case Wire.TURN -> begin(queries.turn(Stamp.read(in), timeNs), timeNs);
-            case Wire.DESCRIBE -> queries.describe(splitter.target(), timeNs).write(begin(Verdict.OK, timeNs));
+            case Wire.DESCRIBE -> queries.describe(splitter, timeNs).write(begin(Verdict.OK, timeNs));
             default -> refuse(kind, in, timeNs);
         }
     }

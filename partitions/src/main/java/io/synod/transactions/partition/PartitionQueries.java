@@ -111,11 +111,11 @@ final class PartitionQueries
         return claims.hasEarlierConflict(ticket, footprint) ? Verdict.PENDING : Verdict.OK;
     }
 
-    Description describe(final int splitTarget, final long timeNs)
+    Description describe(final Splitter splitter, final long timeNs)
     {
-        return new Description(keys.span, keys.next, splitTarget, keys.keyspace.keys(), keys.keyspace.bytes(),
+        return new Description(keys.span, keys.next, splitter.target(), keys.keyspace.keys(), keys.keyspace.bytes(),
             locks.all().stream().limit(MAX_DESCRIBED)
                 .map(txn -> new Description.Open(txn.id, txn.coordinator, timeNs - txn.sinceNs, txn.waitsFor()))
-                .toList());
+                .toList(), splitter.isUnused(), splitter.isMoving());
     }
 }

@@ -63,9 +63,19 @@ final class Splitter
         return isSweeping;
     }
 
+    boolean isUnused()
+    {
+        return keys.span == null && source == Wire.NOBODY;
+    }
+
+    boolean isMoving()
+    {
+        return phase >= DRAINING;
+    }
+
     boolean isMoving(final TxnPart part)
     {
-        return phase >= DRAINING && !part.isWithin(new Span(keys.span.from(), splitKey));
+        return isMoving() && !part.isWithin(new Span(keys.span.from(), splitKey));
     }
 
     Verdict begin(final byte[] key, final int newTarget, final long timeNs)
@@ -90,7 +100,7 @@ final class Splitter
     {
         if (kind == Wire.OFFER)
         {
-            final boolean isAccepted = keys.span == null && source == Wire.NOBODY;
+            final boolean isAccepted = isUnused();
             source = isAccepted ? from : source;
             siblings.send(from, Wire.begin(Wire.OFFER_REPLY).putBoolean(isAccepted));
         }

@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 import io.synod.NamedLogs;
 import io.synod.diagnosis.StatusWords;
 import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.StoreGaps;
 import io.synod.transactions.StorePartition;
 
 /** Lists and splits the partitions of a {@link PartitionedStore}. */
@@ -31,8 +32,8 @@ public final class PartitionCommand extends CommandGroup
 {
     @Command(footer = {
         "",
-        "Exit codes: 0 success; 1 the cluster rejected the request, or a partition does not respond; 2 usage error " +
-            "or a missing right; 3 the cluster does not respond, and a split may still finish."
+        "Exit codes: 0 success; 1 the cluster rejected the request, or a partition is missing or does not " +
+            "respond; 2 usage error or a missing right; 3 the cluster does not respond, and a split may still finish."
     })
     abstract static class StoreTool extends LogsTool
     {
@@ -46,11 +47,13 @@ public final class PartitionCommand extends CommandGroup
             return await(PartitionedStore.open(logs, name));
         }
 
-        final List<StorePartition> print(final PartitionedStore store) throws InterruptedException
+        final StoreGaps.Status print(final NamedLogs logs) throws InterruptedException
         {
             // Less than the timeout, so that one partition without a quorum does not hide the others.
-            final List<StorePartition> all = await(store.partitions(Duration.ofNanos(timeoutNs() / 4)));
-            printTable(Stream.concat(Stream.of(HEADER), all.stream().map(StoreTool::rowOf)).toList());
+            final StoreGaps.Status status = await(StoreGaps.statusOf(logs, name, Duration.ofNanos(timeoutNs() / 4)));
+            final List<StorePartition> all = status.partitions();
+            printTable(Stream.concat(Stream.of(HEADER), all.stream().map(partition ->
+                rowOf(partition, status.gaps().containsKey(partition.log())))).toList());
             for (final StorePartition partition : all)
             {
                 partition.waiting().stream().filter(txn -> txn.age().toSeconds() > 0).forEach(txn -> out().println(
@@ -58,33 +61,40 @@ public final class PartitionCommand extends CommandGroup
                     StatusWords.duration(txn.age().toSeconds()) + ", and waits for " +
                     String.join(", ", txn.awaitedLogs())));
             }
-            return all;
+            status.gaps().values().forEach(this::complain);
+            return status;
         }
 
-        private static List<String> rowOf(final StorePartition partition)
+        private static List<String> rowOf(final StorePartition partition, final boolean isGap)
         {
             if (!partition.isResponding())
             {
-                return List.of(partition.log(), "-", "-", "-", "no response");
+                return List.of(partition.log(), "-", "-", "-", isGap ? "missing" : "no response");
             }
             return List.of(
                 partition.log(),
                 partition.range().map(range -> '"' + CommandText.escaped(range.fromKey()) + '"').orElse("-"),
                 Long.toString(partition.keys()),
                 StatusWords.bytes(partition.bytes()),
+                isGap ? "replaced" :
                 partition.range().isEmpty() ? "no range yet" : partition.isSplitting() ? "splitting" : "serving");
         }
     }
 
-    @Command(name = "list", description = "Lists the partitions in key order, and the transactions that have held " +
-        "locks for a second or more.")
+    @Command(name = "list", description = "Lists the partitions in key order, those that are missing, and the " +
+        "transactions that have held locks for a second or more.")
     static final class ListAll extends StoreTool
     {
         @Override
         int run(final NamedLogs logs) throws InterruptedException
         {
-            return print(open(logs)).stream().allMatch(StorePartition::isResponding) ? Exit.OK :
-                complain("a partition does not respond, and may have no quorum: run 'synod doctor'");
+            final StoreGaps.Status status = print(logs);
+            if (status.partitions().stream()
+                .anyMatch(each -> !each.isResponding() && !status.gaps().containsKey(each.log())))
+            {
+                return complain("a partition does not respond, and may have no quorum: run 'synod doctor'");
+            }
+            return status.gaps().isEmpty() ? Exit.OK : Exit.FINDING;
         }
     }
 
@@ -110,7 +120,7 @@ public final class PartitionCommand extends CommandGroup
             }
             final PartitionedStore store = open(logs);
             await(store.split(isHex ? HexFormat.of().parseHex(key) : key.getBytes(StandardCharsets.UTF_8)));
-            print(store);
+            print(logs);
             return Exit.OK;
         }
     }

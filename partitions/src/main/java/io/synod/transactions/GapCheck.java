@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+import io.synod.LogInfo;
+import io.synod.failure.Reason;
+import io.synod.transactions.protocol.Description;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * Recognizes partitions that were dropped or replaced. Partition 0 is created before the others, and every other
+ * partition is named by the one that precedes it.
+ */
+final class GapCheck
+{
+    private final StoreClient client;
+
+    GapCheck(final StoreClient client)
+    {
+        this.client = client;
+    }
+
+    /** Takes the logs of a store in the order of their names. Log ids grow, so partition 0 must have the lowest. */
+    static Optional<GapException> ofFirst(final String store, final List<LogInfo> partitions)
+    {
+        final String first = Wire.prefixOf(store) + 0;
+        if (partitions.isEmpty())
+        {
+            return Optional.of(GapException.ofStore(store, first));
+        }
+        if (!partitions.get(0).name().equals(first))
+        {
+            return Optional.of(GapException.ofPartition(store, 0,
+                "log " + first + ", which had its first keys, was dropped or replaced"));
+        }
+        return partitions.stream().filter(log -> log.id() < partitions.get(0).id()).findFirst().map(older ->
+            GapException.ofPartition(store, 0,
+                "log " + first + " was created again, and may claim the keys of the older log " + older.name()));
+    }
+
+    /** Fails with a {@link GapException} if the partition that should continue this one does not. */
+    CompletableFuture<Void> checkNext(final PartitionLink link, final Description found, final BooleanSupplier isOver)
+    {
+        if (found.next() == Wire.NOBODY)
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        final byte[] limit = found.span().limit();
+        return check(link, found.next(), "which had the keys after those of " + link.name, isOver,
+            next -> next.span() == null ? !next.isUnused() : Arrays.equals(next.span().from(), limit),
+            again -> again.next() == found.next() && Arrays.equals(again.span().limit(), limit));
+    }
+
+    /** Fails with a {@link GapException} if a split has locked keys for a partition that will never take them. */
+    CompletableFuture<Void> checkTarget(final PartitionLink link, final Description found, final BooleanSupplier isOver)
+    {
+        return !found.isMoving() ? CompletableFuture.completedFuture(null) :
+            check(link, found.splitTarget(), "to which " + link.name + " is moving keys", isOver,
+                target -> !target.isUnused(), again -> again.isMoving() && again.splitTarget() == found.splitTarget());
+    }
+
+    /** It asks the first partition again before it fails, because a restore may have undone the split meanwhile. */
+    private CompletableFuture<Void> check(
+        final PartitionLink link,
+        final int named,
+        final String role,
+        final BooleanSupplier isOver,
+        final Predicate<Description> isRight,
+        final Predicate<Description> stillNamesIt)
+    {
+        return client.describe(client.link(named), isOver).thenApply(isRight::test)
+            .exceptionallyCompose(thrown -> PartitionLink.hasReason(thrown, Reason.NO_SUCH_LOG) ?
+                CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown))
+            .thenCompose(isThere -> isThere ? CompletableFuture.completedFuture(false) :
+                client.describe(link, isOver).thenApply(stillNamesIt::test))
+            .thenAccept(isGap ->
+            {
+                if (isGap)
+                {
+                    throw GapException.ofPartition(client.name, named,
+                        "log " + client.prefix + named + ", " + role + ", was dropped or replaced");
+                }
+            });
+    }
+}
