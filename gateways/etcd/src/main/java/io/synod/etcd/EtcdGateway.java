@@ -58,6 +58,7 @@ public final class EtcdGateway implements AutoCloseable
     private final WatchService watches;
     private final ClusterService members;
     private final WaitingCalls waitingCalls = new WaitingCalls();
+    private final WatchOrder watchOrder = new WatchOrder();
     private final List<ServerServiceDefinition> services;
     private final CallCounts calls;
     private final Metrics metrics;
@@ -90,7 +91,7 @@ public final class EtcdGateway implements AutoCloseable
             new AuthService(access, new Passwords(config.passwordCost, Passwords.newThread()), headers).definition(),
             // As etcd's, it says that the process serves, and nothing of the cluster.
             new HealthStatusManager().getHealthService().bindService())
-            .map(service -> ServerInterceptors.intercept(service, waitingCalls, rule, access)).toList();
+            .map(service -> ServerInterceptors.intercept(service, watchOrder, waitingCalls, rule, access)).toList();
         calls = new CallCounts(services);
         metrics = new Metrics(leader, cluster.node, watches, calls);
         tasks.repeat(leader::look, LeaderWatch.LOOK_NS);
@@ -165,6 +166,7 @@ public final class EtcdGateway implements AutoCloseable
             .maxInboundMessageSize(MAX_REQUEST_BYTES)
             .permitKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
+            .addTransportFilter(watchOrder)
             .addServices(services).addStreamTracerFactory(calls).build().start();
         final String host = config.address.getAddress().isAnyLocalAddress() ? members.ownHost() :
             config.address.getHostString();

@@ -37,12 +37,16 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     private final LeaderWatch leader;
     private final Access access;
     private final Access.Caller caller = Access.caller();
+    private final WatchOrder.Connection connection = WatchOrder.connection();
     final Headers headers;
     private final ServerCallStreamObserver<WatchResponse> observer;
     private final Consumer<WatchStream> onEnd;
     private final Map<Long, Watcher> watchers = new HashMap<>();
     /** Ends with the work on the last request. */
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+    /** The newest query for the start revision of new watches, and whether it still waits for the one before it. */
+    private CompletableFuture<StoreStatus> revisionQuery = CompletableFuture.completedFuture(null);
+    private volatile boolean isQueryWaiting;
     private long nextId;
     private long unsent;
     /** Counts whatever makes a report of progress wrong that was prepared before. */
@@ -72,20 +76,40 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     @Override
     public synchronized void onNext(final WatchRequest request)
     {
-        last = last.thenCompose(done -> handle(request)).exceptionally(ex ->
+        if (request.hasCreateRequest())
+        {
+            queryRevision();
+        }
+        final CompletableFuture<StoreStatus> revision = revisionQuery;
+        last = last.thenCompose(done -> handle(request, revision)).exceptionally(ex ->
         {
             fail(ex);
             return null;
         });
     }
 
-    private CompletableFuture<Void> handle(final WatchRequest request)
+    /** Watches that arrive during a query share the next one, so a write waits for two queries at most. */
+    private void queryRevision()
+    {
+        if (!isQueryWaiting)
+        {
+            isQueryWaiting = true;
+            revisionQuery = revisionQuery.exceptionally(ex -> null).thenCompose(before ->
+            {
+                isQueryWaiting = false;
+                return leader.status();
+            });
+            connection.delayWritesUntil(revisionQuery);
+        }
+    }
+
+    private CompletableFuture<Void> handle(final WatchRequest request, final CompletableFuture<StoreStatus> revision)
     {
         switch (request.getRequestUnionCase())
         {
             case CREATE_REQUEST ->
             {
-                return leader.status().thenCombine(refusalOf(request.getCreateRequest()), (status, refusal) ->
+                return revision.thenCombine(refusalOf(request.getCreateRequest()), (status, refusal) ->
                 {
                     create(request.getCreateRequest(), status, refusal);
                     return null;

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.etcd;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerTransportFilter;
+
+/**
+ * Delays the writes of a connection until its earlier watches have their start revision. jetcd's {@code watch} does not
+ * wait for the server, so applications rely on a watch seeing the write that they send next. etcd creates a watch in
+ * memory, but the gateway asks the leader for the revision, and a write could overtake that query.
+ */
+final class WatchOrder extends ServerTransportFilter implements ServerInterceptor
+{
+    private static final Attributes.Key<Connection> OF_TRANSPORT = Attributes.Key.create("synod-watch-order");
+    private static final Context.Key<Connection> OF_CALL = Context.key("synod-watch-order");
+
+    /** Reads never wait: without a leader, a watch takes seconds to start, while serializable reads must work. */
+    private static final Set<String> WRITES = Set.of(
+        "Put", "DeleteRange", "Txn", "Compact", "LeaseRevoke", "Lock", "Unlock", "Campaign", "Proclaim", "Resign");
+
+    /** The connection of the current watch call. A call in JSON shares its connection with no concurrent call. */
+    static Connection connection()
+    {
+        final Connection connection = OF_CALL.get();
+        return connection == null ? new Connection() : connection;
+    }
+
+    @Override
+    public Attributes transportReady(final Attributes attributes)
+    {
+        return attributes.toBuilder().set(OF_TRANSPORT, new Connection()).build();
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+        final ServerCall<Q, A> call, final Metadata headers, final ServerCallHandler<Q, A> next)
+    {
+        final Connection connection = call.getAttributes().get(OF_TRANSPORT);
+        final String method = call.getMethodDescriptor().getBareMethodName();
+        if (connection != null && "Watch".equals(method))
+        {
+            return Contexts.interceptCall(Context.current().withValue(OF_CALL, connection), call, headers, next);
+        }
+        final ServerCall.Listener<Q> listener = next.startCall(call, headers);
+        return connection != null && WRITES.contains(method) ? new Write<>(listener, connection) : listener;
+    }
+
+    /** Used only by the thread of its connection. */
+    static final class Connection
+    {
+        /** Completes when all watches so far have a revision and all delayed writes have started. Never fails. */
+        private CompletableFuture<?> clear = CompletableFuture.completedFuture(null);
+
+        /** Delays the writes that arrive from now on until a future is done, with or without success. */
+        void delayWritesUntil(final CompletableFuture<?> revision)
+        {
+            clear = CompletableFuture.allOf(clear, revision).exceptionally(ex -> null);
+        }
+    }
+
+    /** gRPC runs a unary method when the client has sent its whole request, in {@link #onHalfClose}. */
+    private static final class Write<Q> extends SimpleForwardingServerCallListener<Q>
+    {
+        private final Connection connection;
+        private boolean isEnded;
+
+        private Write(final ServerCall.Listener<Q> listener, final Connection connection)
+        {
+            super(listener);
+            this.connection = connection;
+        }
+
+        @Override
+        public void onHalfClose()
+        {
+            if (connection.clear.isDone())
+            {
+                super.onHalfClose();
+            }
+            else
+            {
+                connection.delayWritesUntil(connection.clear.thenRun(Context.current().wrap(this::startLate)));
+            }
+        }
+
+        /** A lock request that started after its call had ended would never leave the queue. */
+        private synchronized void startLate()
+        {
+            if (!isEnded)
+            {
+                super.onHalfClose();
+            }
+        }
+
+        @Override
+        public synchronized void onCancel()
+        {
+            isEnded = true;
+            super.onCancel();
+        }
+
+        @Override
+        public synchronized void onComplete()
+        {
+            isEnded = true;
+            super.onComplete();
+        }
+    }
+}
