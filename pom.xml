@@ -121,7 +121,7 @@
         <synod.noJavadoc>none</synod.noJavadoc>
 
         <agrona.version>2.6.1</agrona.version>
-        <!-- The newest on Maven Central. 1.52 is tagged, and was not published there. -->
+        <!-- The newest on Maven Central. LibraryVersions refuses 1.52, which removes methods that we call. -->
         <aeron.version>1.51.0</aeron.version>
         <sbe.version>1.38.1</sbe.version>
         <chronicle.map.version>2026.1</chronicle.map.version>

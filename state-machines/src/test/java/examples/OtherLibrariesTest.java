@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
@@ -130,6 +131,45 @@ final class OtherLibrariesTest
     {
         assertMentions("found io.aeron:aeron-driver 1.50.0, but Synod needs 1.51.0 or later",
             run(classPathWith("aeron-driver-1.50.0.jar"), FLAG, "0=127.0.0.1:20110"));
+    }
+
+    /** Aeron 1.52 is not on Maven Central, so the test changes the manifest of the driver that it has. */
+    @Test
+    void aNodeNamesAnAeronThatIsTooNew(@TempDir final Path directory) throws Exception
+    {
+        final Path driver = Files.copy(driverJar(), directory.resolve("driver.jar"));
+        replace(driver, "META-INF/MANIFEST.MF", "Implementation-Version: 1.51.0", "Implementation-Version: 1.52.0");
+
+        assertMentions("found io.aeron:aeron-driver 1.52.0, but Synod needs 1.51.0 or later, and before 1.52.0",
+            run(Stream.concat(Stream.of(driver), classPath().stream()).toList(), FLAG));
+    }
+
+    @Test
+    void aNodeNamesTheMethodThatAShadedAeronLacks(@TempDir final Path directory) throws Exception
+    {
+        final Path driver = Files.copy(driverJar(), directory.resolve("driver.jar"));
+        replace(driver, "META-INF/MANIFEST.MF", "Implementation-Title: Aeron", "Implementation-Title: Other");
+        replace(driver, "io/aeron/driver/MediaDriver$Context.class", "asyncExecutorEnabled", "asyncExecutorRemoved");
+
+        assertMentions("io.aeron:aeron-driver without asyncExecutorEnabled, but Synod needs 1.51.0",
+            run(Stream.concat(Stream.of(driver), classPath().stream()).toList(), FLAG));
+    }
+
+    private static Path driverJar()
+    {
+        return classPath().stream().filter(entry -> entry.getFileName().toString().startsWith("aeron-driver-"))
+            .findFirst().orElseThrow();
+    }
+
+    private static void replace(final Path jar, final String file, final String text, final String replacement)
+        throws IOException
+    {
+        try (FileSystem files = FileSystems.newFileSystem(jar))
+        {
+            final String content = Files.readString(files.getPath(file), StandardCharsets.ISO_8859_1);
+            assertTrue(content.contains(text), text);
+            Files.writeString(files.getPath(file), content.replace(text, replacement), StandardCharsets.ISO_8859_1);
+        }
     }
 
     @Test

@@ -16,11 +16,15 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Checks the versions of Aeron and Agrona on the class path, which an application's other dependencies may have
- * replaced. An older one would fail later with a {@link LinkageError}, often on a background thread.
+ * replaced. An unsupported one would fail later with a {@link LinkageError}, often on a background thread.
  */
 final class LibraryVersions
 {
     private static final String OLDEST_AERON = "1.51.0";
+    /** Aeron 1.52.0 removes the setters of the driver's asynchronous executor, which Synod calls. */
+    private static final String TOO_NEW_AERON = "1.52.0";
+    private static final String SUPPORTED_AERON = OLDEST_AERON + " or later, and before " + TOO_NEW_AERON;
+    private static final String ASYNC_EXECUTOR = "asyncExecutorEnabled";
     /** The version that the oldest Aeron depends on. */
     private static final String OLDEST_AGRONA = "2.4.1";
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
@@ -29,18 +33,39 @@ final class LibraryVersions
     {
     }
 
-    /** Throws a {@link ConfigException} that names each library that is too old, with both versions. */
+    /** Throws a {@link ConfigException} that names each library that is unsupported, with both versions. */
     static void check()
     {
         final List<String> problems = new ArrayList<>();
         check("org.agrona:agrona", versionOf(DirectBuffer.class, "Agrona"), OLDEST_AGRONA, problems);
-        check("io.aeron:aeron-client", versionOf(Aeron.class, "Aeron"), OLDEST_AERON, problems);
-        check("io.aeron:aeron-driver", versionOf(MediaDriver.class, "Aeron"), OLDEST_AERON, problems);
+        checkAeron("io.aeron:aeron-client", versionOf(Aeron.class, "Aeron"), problems);
+        checkAeron("io.aeron:aeron-driver", versionOf(MediaDriver.class, "Aeron"), problems);
+        if (problems.isEmpty() && versionOf(MediaDriver.class, "Aeron") == null && !hasAsyncExecutor())
+        {
+            problems.add("found a version of io.aeron:aeron-driver without " + ASYNC_EXECUTOR + ", but Synod needs " +
+                SUPPORTED_AERON);
+        }
         if (!problems.isEmpty())
         {
             throw new ConfigException(String.join("; ", problems) + ". Pin the version in your build; " +
-                "'mvn dependency:tree' or 'gradle dependencies' shows which dependency brings the older one");
+                "'mvn dependency:tree' or 'gradle dependencies' shows which dependency brings the other one");
         }
+    }
+
+    private static void checkAeron(final String artifact, final String found, final List<String> problems)
+    {
+        if (found != null && numbersOf(found) != null &&
+            (isOlder(found, OLDEST_AERON) || !isOlder(found, TOO_NEW_AERON)))
+        {
+            problems.add("found " + artifact + " " + found + ", but Synod needs " + SUPPORTED_AERON);
+        }
+    }
+
+    /** A shaded jar does not state the version of Aeron, so its methods have to show it. */
+    private static boolean hasAsyncExecutor()
+    {
+        return Arrays.stream(MediaDriver.Context.class.getMethods())
+            .anyMatch(method -> ASYNC_EXECUTOR.equals(method.getName()));
     }
 
     private static void check(
