@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -226,6 +227,21 @@ public final class LogOptions
         values.subMap(PROPERTY, PROPERTY + Character.MAX_VALUE)
             .forEach((key, value) -> properties.put(key.substring(PROPERTY.length()), value));
         return Collections.unmodifiableSortedMap(properties);
+    }
+
+    /**
+     * Compares these options with those of a log that exists, which cannot change. Options that are not set here, or
+     * have their default, are left out.
+     *
+     * @return a description of each difference, such as {@code replicas is 1, not 5}.
+     */
+    public List<String> unmetBy(final LogOptions actual)
+    {
+        return values.entrySet().stream()
+            .filter(wanted -> !wanted.getValue().equals(actual.values.get(wanted.getKey())))
+            .filter(wanted -> !wanted.getValue().equals(DEFAULTS.values.get(wanted.getKey())))
+            .map(wanted -> wanted.getKey() + " is " + actual.values.getOrDefault(wanted.getKey(), "not set") +
+            ", not " + wanted.getValue()).toList();
     }
 
     @Override

@@ -117,6 +117,37 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
+     * Resumes reading at a position that the application has stored. If the position is from another log, follows
+     * commands that a restore has lost, or is beyond the end of the log, {@link Subscription#poll} throws
+     * {@link PositionException} and delivers nothing. This method does not block.
+     *
+     * @param position where the reader stopped.
+     * @param handler  receives the commands.
+     * @return a subscription that delivers commands when it is polled.
+     */
+    default Subscription subscribe(final LogPosition position, final CommandHandler handler)
+    {
+        return new FromPosition(this, position, handler);
+    }
+
+    /** Returns the log's id, for a {@link LogPosition}: 0 for the main log, and otherwise {@link LogInfo#id}. */
+    default int logId()
+    {
+        return 0;
+    }
+
+    /**
+     * Asks the leader for the end of the log, without blocking. It needs the right {@code read}, and members of release
+     * 0.1.0 or later. Timeouts and callbacks are as for {@link #append}, but completing the future ends the request.
+     *
+     * @return the sequence of the next command. Every command that was acknowledged before the call is below it.
+     */
+    default CompletableFuture<Long> endSequence()
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not report its end");
+    }
+
+    /**
      * Like {@link #subscribe(String, CommandHandler)}, but a name without a saved position starts at the given one. If
      * the name has a saved position, the subscription resumes there. If that position is 1 and has been truncated,
      * {@link Start#now} and {@link Start#sequence} report the gap; the other starts read the oldest retained command.

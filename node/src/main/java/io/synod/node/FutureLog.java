@@ -47,6 +47,14 @@ public abstract class FutureLog implements OrderedLog
     }
 
     @Override
+    public CompletableFuture<Long> endSequence()
+    {
+        // The members would silently drop the request of a client that may not read the log.
+        starts();
+        return futures().endSequence();
+    }
+
+    @Override
     public CompletableFuture<Long> append(final byte[] command) throws InterruptedException
     {
         require(Right.APPEND);

@@ -59,6 +59,12 @@ public final class NamedLog extends FutureLog
     }
 
     @Override
+    public int logId()
+    {
+        return route.id();
+    }
+
+    @Override
     void require(final Right right)
     {
         owner.refuseIfEnded().run();

@@ -68,7 +68,9 @@ public enum Reason
     /** A named log with this name exists already. */
     LOG_EXISTS,
     /** The members were not started with {@code namedLogs=true}. */
-    NAMED_LOGS_DISABLED;
+    NAMED_LOGS_DISABLED,
+    /** A stored position belongs to another log, or follows commands that the log has lost. */
+    INVALID_POSITION;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */
     public boolean isTransient()

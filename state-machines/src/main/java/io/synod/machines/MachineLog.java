@@ -45,6 +45,18 @@ public final class MachineLog implements OrderedLog
     }
 
     @Override
+    public int logId()
+    {
+        return log.logId();
+    }
+
+    @Override
+    public CompletableFuture<Long> endSequence()
+    {
+        return log.endSequence();
+    }
+
+    @Override
     public Appender newAppender()
     {
         return new MachineAppender(log.newAppender(), name);

@@ -12,6 +12,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
+import io.synod.FromPosition;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.SynodException;
@@ -218,16 +219,21 @@ public final class RemoteSubscription extends WaitingSubscription
         for (int i = 0; i < all.size(); i++)
         {
             waitNs = Math.min(waitNs,
-                all.get(i) instanceof RemoteSubscription remote ? remote.beginWait(nowNs) : FIRST_NAP_NS);
+                sourceOf(all.get(i)) instanceof RemoteSubscription remote ? remote.beginWait(nowNs) : FIRST_NAP_NS);
         }
         LockSupport.parkNanos(all, waitNs);
         for (int i = 0; i < all.size(); i++)
         {
-            if (all.get(i) instanceof RemoteSubscription remote)
+            if (sourceOf(all.get(i)) instanceof RemoteSubscription remote)
             {
                 remote.connection.unparkOnArrival(null);
             }
         }
+    }
+
+    private static Subscription sourceOf(final Subscription subscription)
+    {
+        return subscription instanceof FromPosition checked ? checked.source() : subscription;
     }
 
     /** Returns how long the thread may park. */

@@ -62,7 +62,7 @@ final class FutureClient implements Agent, AutoCloseable
         return isResting;
     }
 
-    private WaitCause waitCause()
+    WaitCause waitCause()
     {
         final RemoteClient started = client;
         return started == null ? WaitCause.CONNECTING : started.waitCause();

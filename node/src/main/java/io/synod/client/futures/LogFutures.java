@@ -215,6 +215,12 @@ public final class LogFutures implements AutoCloseable
         return isTooLong(query) ? tooLong(query) : client().tryAsk(query.clone(), consistency);
     }
 
+    /** As {@link OrderedLog#endSequence}. */
+    public CompletableFuture<Long> endSequence()
+    {
+        return EndLookup.start(client(), callbacks);
+    }
+
     /** Has the thread that polls run the call of an administrator. To cancel the future ends the call. */
     public CompletableFuture<Void> call(final AdminCall call)
     {

@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/**
+ * A subscription that first checks a {@link LogPosition}. If the position has a time, it reads the command before the
+ * position again, the <i>anchor</i>, and compares the times. The check is part of the subscription that then delivers
+ * the commands, so no restore can come between the two. Until a command arrives, it also asks for the end of the log.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public final class FromPosition implements Subscription
+{
+    /** Nothing wakes a waiting thread when the end of the log becomes known. */
+    private static final Duration END_CHECK_INTERVAL = Duration.ofMillis(20);
+
+    private final OrderedLog log;
+    private final LogPosition position;
+    private final CommandHandler handler;
+    private volatile Subscription commands;
+    private volatile boolean isClosed;
+    /** Null unless the end of the log is being looked up. */
+    private volatile CompletableFuture<Long> end;
+    private boolean needsAnchor;
+    private boolean isEndChecked;
+    private PositionException failure;
+    private int anchorsRead;
+
+    /** Opens the subscription, and does not block. */
+    public FromPosition(final OrderedLog log, final LogPosition position, final CommandHandler handler)
+    {
+        this.log = log;
+        this.position = Objects.requireNonNull(position, "position must not be null");
+        this.handler = Objects.requireNonNull(handler, "handler must not be null");
+        if (position.logId() != LogPosition.UNKNOWN_LOG && position.logId() != log.logId())
+        {
+            failure = PositionException.ofOtherLog(position);
+        }
+        isEndChecked = position.nextSequence() == 1;
+        needsAnchor = !isEndChecked && position.timeNs() != LogPosition.UNKNOWN_TIME;
+        commands = log.subscribe(position.nextSequence() - (needsAnchor ? 1 : 0), this::onCommand);
+    }
+
+    /** Returns the underlying subscription, which a thread can wait for. */
+    public Subscription source()
+    {
+        return commands;
+    }
+
+    /** Returns whether the position has passed all checks. */
+    public boolean isChecked()
+    {
+        return isEndChecked && !needsAnchor && failure == null;
+    }
+
+    private void onCommand(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        if (!isEndChecked)
+        {
+            onEndChecked();
+        }
+        if (!needsAnchor)
+        {
+            handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+        }
+        else if (sequence == position.nextSequence() - 1 && timeNs == position.timeNs())
+        {
+            needsAnchor = false;
+            anchorsRead++;
+        }
+        else
+        {
+            failure = PositionException.afterOtherCommand(position, timeNs);
+            throw failure;
+        }
+    }
+
+    @Override
+    public int poll(final int limit)
+    {
+        if (isChecked())
+        {
+            return commands.poll(limit);
+        }
+        refuseIfInvalid();
+        try
+        {
+            final int before = anchorsRead;
+            final int handed = commands.poll(limit) - (anchorsRead - before);
+            checkEnd();
+            return handed == 0 && anchorsRead != before ? commands.poll(limit) : handed;
+        }
+        catch (final LogTruncatedException ex)
+        {
+            skipAnchor(ex);
+            return poll(limit);
+        }
+    }
+
+    @Override
+    public int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        Duration left = timeout;
+        while (!isChecked())
+        {
+            refuseIfInvalid();
+            try
+            {
+                final int before = anchorsRead;
+                final Duration wait = left.compareTo(END_CHECK_INTERVAL) < 0 ? left : END_CHECK_INTERVAL;
+                final int handed = commands.poll(limit, wait) - (anchorsRead - before);
+                checkEnd();
+                if (handed > 0 || !isChecked() && (left.isNegative() || left.isZero()))
+                {
+                    return handed;
+                }
+            }
+            catch (final LogTruncatedException ex)
+            {
+                skipAnchor(ex);
+            }
+            left = timeout.isNegative() ? timeout : timeout.minusNanos(System.nanoTime() - startNs);
+        }
+        return commands.poll(limit, left);
+    }
+
+    private void refuseIfInvalid()
+    {
+        if (failure != null && !isClosed())
+        {
+            throw failure;
+        }
+    }
+
+    /** Retention may have deleted the anchor and nothing after it. The log is then at least as long as the position. */
+    private void skipAnchor(final LogTruncatedException truncation)
+    {
+        onEndChecked();
+        if (!needsAnchor)
+        {
+            throw truncation;
+        }
+        final Subscription truncated = commands;
+        commands = log.subscribe(position.nextSequence(), this::onCommand);
+        needsAnchor = false;
+        truncated.close();
+        if (isClosed)
+        {
+            // Another thread has closed the previous subscription.
+            commands.close();
+        }
+    }
+
+    private void checkEnd()
+    {
+        if (needsAnchor && commands.nextSequence() >= position.nextSequence())
+        {
+            // A filtered view has passed over the anchor, so the reader cannot have consumed that command.
+            failure = PositionException.afterOtherCommand(position, position.timeNs());
+            throw failure;
+        }
+        if (isEndChecked || isClosed())
+        {
+            return;
+        }
+        final CompletableFuture<Long> lookup = end == null ? log.endSequence() : end;
+        end = lookup.isDone() ? null : lookup;
+        if (end == null)
+        {
+            onEnd(lookup);
+        }
+    }
+
+    private void onEnd(final CompletableFuture<Long> lookup)
+    {
+        try
+        {
+            final long endSequence = lookup.join();
+            if (endSequence < position.nextSequence())
+            {
+                failure = PositionException.beyondEnd(position, endSequence);
+                throw failure;
+            }
+            isEndChecked = true;
+        }
+        catch (final CompletionException ex)
+        {
+            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+            if (!reason.isTransient())
+            {
+                throw new SynodException(reason, ex.getCause().getMessage(), ex.getCause());
+            }
+        }
+    }
+
+    private void onEndChecked()
+    {
+        isEndChecked = true;
+        cancelLookup();
+    }
+
+    private void cancelLookup()
+    {
+        final CompletableFuture<Long> lookup = end;
+        if (lookup != null)
+        {
+            lookup.completeExceptionally(new SynodException(Reason.CLOSED, "the subscription was closed"));
+        }
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return isClosed || commands.isClosed();
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return commands.isServed();
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return needsAnchor ? position.nextSequence() : commands.nextSequence();
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        commands.close();
+        cancelLookup();
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.time.Instant;
+
+import io.synod.failure.Reason;
+
+/**
+ * Thrown when a stored {@link LogPosition} does not fit the log: the log was dropped and created again, or a restore
+ * has lost commands that the reader had consumed. Reading on from that sequence would skip commands. To continue
+ * without skipping any, subscribe from {@link #resumeAt}.
+ */
+public final class PositionException extends SynodException
+{
+    private static final long serialVersionUID = 1;
+
+    private final String position;
+    private final String problem;
+    /** The time of the first command that the reader has not seen; 0 for the oldest retained command. */
+    private final long resumeTimeNs;
+
+    private PositionException(final LogPosition position, final String problem, final long resumeTimeNs)
+    {
+        super(Reason.INVALID_POSITION, "the stored position, sequence " + position.nextSequence() + ", " + problem +
+            ". To continue with the first command that was not read yet, subscribe from " + startAt(resumeTimeNs) +
+            " (PositionException.resumeAt)");
+        this.position = position.toString();
+        this.problem = problem;
+        this.resumeTimeNs = resumeTimeNs;
+    }
+
+    static PositionException ofOtherLog(final LogPosition position)
+    {
+        return new PositionException(
+            position, "belongs to another log, such as one with this name that was dropped", 0);
+    }
+
+    static PositionException beyondEnd(final LogPosition position, final long endSequence)
+    {
+        return new PositionException(position, "is beyond the end of the log, whose next command will be " +
+            endSequence + ": the log was restored from a backup or created again", timeAfter(position));
+    }
+
+    /** The commands that replace lost ones are later than those. An earlier command means an unrelated history. */
+    static PositionException afterOtherCommand(final LogPosition position, final long actualTimeNs)
+    {
+        return new PositionException(position, "follows a command that is no longer in the log: the log was " +
+            "restored from a backup or created again", actualTimeNs < position.timeNs() ? 0 : timeAfter(position));
+    }
+
+    private static long timeAfter(final LogPosition position)
+    {
+        return position.timeNs() == LogPosition.UNKNOWN_TIME ? 0 : position.timeNs() + 1;
+    }
+
+    private static Start startAt(final long timeNs)
+    {
+        return timeNs <= 0 ? Start.beginning() : Start.time(Instant.ofEpochSecond(0, timeNs));
+    }
+
+    /** Returns the position that was rejected. */
+    public LogPosition position()
+    {
+        return LogPosition.parse(position);
+    }
+
+    /** Returns what is wrong with the position, for use in another message: "belongs to another log", for example. */
+    public String problem()
+    {
+        return problem;
+    }
+
+    /**
+     * Returns the first command that the reader has not seen. After a restore, that is the first command that is later
+     * than the reader's last one. In another log, and for a position without a time, it is the oldest retained command.
+     */
+    public Start resumeAt()
+    {
+        return startAt(resumeTimeNs);
+    }
+}

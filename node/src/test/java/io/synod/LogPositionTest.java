@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Positions, against a log whose commands are only their times. */
+final class LogPositionTest
+{
+    private static final int ID = 3;
+    private static final Duration WAIT = Duration.ofSeconds(30);
+
+    private final TimesLog log = new TimesLog();
+    private final List<Long> seen = new ArrayList<>();
+
+    private Subscription resume(final LogPosition position)
+    {
+        return log.subscribe(position, (sequence, timeNs, sessionId, buffer, offset, length) -> seen.add(sequence));
+    }
+
+    private PositionException rejection(final LogPosition position)
+    {
+        try (Subscription subscription = resume(position))
+        {
+            final PositionException rejected = assertThrows(PositionException.class, () -> subscription.poll(9, WAIT));
+            log.times.addAll(List.of(900L, 900L, 900L));
+            assertThrows(PositionException.class, () -> subscription.poll(9), "also once the log is long enough");
+            assertEquals(List.of(), seen);
+            assertEquals(position, rejected.position());
+            return rejected;
+        }
+    }
+
+    @Test
+    void aValidPositionResumesWithoutRepeatingItsLastCommand() throws InterruptedException
+    {
+        log.times.addAll(List.of(10L, 20L, 30L, 40L));
+        final Subscription subscription = resume(LogPosition.after(ID, 2, 20));
+        assertEquals(3, subscription.nextSequence());
+        assertEquals(1, subscription.poll(1));
+        assertEquals(1, resume(LogPosition.after(ID, 3, 30)).poll(1, WAIT));
+        assertEquals(List.of(3L, 4L), seen);
+    }
+
+    @Test
+    void aPositionOfAnotherLogResumesAtTheBeginning()
+    {
+        log.times.addAll(List.of(10L, 20L, 30L));
+        assertEquals(Start.beginning(), rejection(LogPosition.after(ID - 1, 2, 20)).resumeAt());
+    }
+
+    @Test
+    void aPositionThatARestoreHasLostResumesAtTheFirstNewCommand()
+    {
+        log.times.addAll(List.of(10L, 500L, 600L));
+        assertEquals(Start.time(Instant.ofEpochSecond(0, 21)), rejection(LogPosition.after(ID, 2, 20)).resumeAt());
+    }
+
+    @Test
+    void aPositionFromAnUnrelatedLogWithTheSameIdResumesAtTheBeginning()
+    {
+        log.times.addAll(List.of(10L, 11L, 12L));
+        assertEquals(Start.beginning(), rejection(LogPosition.after(ID, 2, 20)).resumeAt());
+    }
+
+    @Test
+    void aPositionBeyondTheEndIsRejectedWithoutWaitingForCommands()
+    {
+        log.times.add(10L);
+        assertEquals(Start.time(Instant.ofEpochSecond(0, 21)), rejection(LogPosition.after(ID, 2, 20)).resumeAt());
+    }
+
+    @Test
+    void aBareSequenceIsCheckedAgainstTheEnd() throws InterruptedException
+    {
+        log.times.add(10L);
+        assertEquals(0, resume(LogPosition.ofSequence(2)).poll(1, Duration.ZERO));
+        assertEquals(Start.beginning(), rejection(LogPosition.ofSequence(3)).resumeAt());
+    }
+
+    @Test
+    void retentionMayDeleteTheLastCommandThatWasReadButNotTheNext()
+    {
+        log.times.addAll(List.of(10L, 20L, 30L, 40L));
+        log.firstSequence = 3;
+        assertEquals(2, resume(LogPosition.after(ID, 2, 20)).poll(9));
+        assertEquals(2, assertThrows(LogTruncatedException.class, () -> resume(LogPosition.after(ID, 1, 10)).poll(9))
+            .wantedSequence());
+    }
+
+    @Test
+    void closingEndsTheLookupOfTheEnd()
+    {
+        log.unanswered = new CompletableFuture<>();
+        try (Subscription subscription = resume(LogPosition.ofSequence(3)))
+        {
+            assertEquals(0, subscription.poll(1));
+        }
+        assertTrue(log.unanswered.isDone());
+    }
+
+    @Test
+    void textIsReadBackOrRejected()
+    {
+        final Random random = new Random(1);
+        for (int i = 0; i < 10_000; i++)
+        {
+            final LogPosition position = new LogPosition((random.nextInt() >>> 1 + random.nextInt(31)) - 1,
+                Math.max(1, random.nextLong() >>> 1 + random.nextInt(63)), random.nextLong() >>> 1 + random.nextInt(63));
+            assertEquals(position, LogPosition.parse(position.toString()));
+            assertTrue(position.toString().length() <= 50);
+        }
+        for (final String text : List.of("", "0", "-1", "1@", "1@2", "1@2/", "1@-2/3", " 1", "9999999999999999999"))
+        {
+            assertThrows(IllegalArgumentException.class, () -> LogPosition.parse(text), text);
+        }
+    }
+
+    private static final class TimesLog implements OrderedLog
+    {
+        private final List<Long> times = new ArrayList<>();
+        private long firstSequence = 1;
+        private CompletableFuture<Long> unanswered;
+
+        @Override
+        public int logId()
+        {
+            return ID;
+        }
+
+        @Override
+        public CompletableFuture<Long> endSequence()
+        {
+            return unanswered == null ? CompletableFuture.completedFuture(times.size() + 1L) : unanswered;
+        }
+
+        @Override
+        public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+        {
+            return new Subscription()
+            {
+                private long next = fromSequence;
+
+                @Override
+                public int poll(final int limit)
+                {
+                    if (next < firstSequence)
+                    {
+                        throw new LogTruncatedException(next, firstSequence);
+                    }
+                    int handed = 0;
+                    for (; handed < limit && next <= times.size(); handed++, next++)
+                    {
+                        handler.onCommand(next, times.get((int)next - 1), 0, new UnsafeBuffer(), 0, 0);
+                    }
+                    return handed;
+                }
+
+                @Override
+                public long nextSequence()
+                {
+                    return next;
+                }
+
+                @Override
+                public void close()
+                {
+                    // It holds nothing.
+                }
+            };
+        }
+
+        @Override
+        public Appender newAppender()
+        {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Long> append(final byte[] command)
+        {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void close()
+        {
+            // It holds nothing.
+        }
+    }
+}
