@@ -2,9 +2,12 @@
 package io.synod.topics;
 
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
+import io.synod.LogPosition;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.Condition;
@@ -12,30 +15,35 @@ import io.synod.store.HeldLease;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
 
 /**
  * A consumer's ownership of one partition. If the consumer loses the partition and gains it again, it gets a new
- * assignment. Any thread may call these methods, except {@link #seek}.
+ * assignment. Any thread may call these methods, except {@code seek}.
  */
 public final class Assignment
 {
     private final int partition;
+    private final int logId;
     /** Null without a group, like the lease. */
     private final Offsets offsets;
     private final HeldLease lease;
     private final long fencingToken;
-    /** {@link GroupKeys#BEGINNING} until the oldest retained record is known. */
-    private final AtomicLong offset;
-    private volatile long committedOffset;
+    /** At {@link GroupKeys#BEGINNING} until the oldest retained record is known. */
+    private final AtomicReference<GroupOffset> offset;
+    private volatile GroupOffset committedOffset;
     private volatile boolean isRevoked;
     /** Whether the partition's subscription has to be opened again at the offset. */
     private boolean isMoved = true;
+    private boolean isSought;
 
     Assignment(
-        final int partition, final long offset, final Offsets offsets, final HeldLease lease, final long fencingToken)
+        final int partition, final int logId, final GroupOffset offset, final Offsets offsets, final HeldLease lease,
+        final long fencingToken)
     {
         this.partition = partition;
-        this.offset = new AtomicLong(offset);
+        this.logId = logId;
+        this.offset = new AtomicReference<>(offset);
         this.offsets = offsets;
         this.lease = lease;
         this.fencingToken = fencingToken;
@@ -51,7 +59,7 @@ public final class Assignment
     /**
      * Returns a number that is higher for each later assignment of this partition in this group. An external system
      * can reject a stalled consumer by keeping the highest token that it has seen. Tokens start again if the topic is
-     * dropped and created again; see {@link TopicInfo#id}.
+     * dropped and created again (see {@link TopicInfo#id}), or if {@link Topics#repair} replaces its log of groups.
      *
      * @return at least 1; 0 for a consumer without a group.
      */
@@ -73,20 +81,37 @@ public final class Assignment
      */
     public long nextSequence()
     {
-        return offset.getAcquire();
+        return offset().sequence();
     }
 
     /**
      * Continues at another record. Call it on the polling thread: between polls, from the handler or from the
      * {@link AssignmentListener}.
      *
-     * @param sequence the sequence of the next record to deliver, which need not exist yet; or 0 for the oldest
-     *                 retained record.
+     * @param sequence the sequence of the next record to deliver, at most one more than the newest record's; or 0 for
+     *                 the oldest retained record. To resume at an offset that you have stored, prefer
+     *                 {@link #seek(LogPosition)}.
      */
     public void seek(final long sequence)
     {
-        offset.setRelease(checked(sequence));
+        moveTo(GroupOffset.of(logId, sequence));
+    }
+
+    /**
+     * Like {@link #seek(long)}, for a position from {@link TopicRecord#logPosition}. If the partition was replaced
+     * since, or a restore has lost the record, the next poll throws {@link PartitionException} instead of skipping
+     * records.
+     */
+    public void seek(final LogPosition position)
+    {
+        moveTo(GroupOffset.of(Objects.requireNonNull(position, "position must not be null")));
+    }
+
+    private void moveTo(final GroupOffset next)
+    {
+        offset.setRelease(next);
         isMoved = true;
+        isSought = true;
     }
 
     /**
@@ -99,7 +124,7 @@ public final class Assignment
      */
     public CompletableFuture<Void> commit(final long nextSequence)
     {
-        return group().commit(Map.of(this, checked(nextSequence)));
+        return group().commit(Map.of(this, offsetAt(nextSequence)));
     }
 
     /**
@@ -123,7 +148,12 @@ public final class Assignment
      */
     public Op offsetStep(final long nextSequence)
     {
-        return group().keys().putOffset(partition, checked(nextSequence));
+        return offsetStep(offsetAt(nextSequence));
+    }
+
+    Op offsetStep(final GroupOffset next)
+    {
+        return group().keys().putOffset(partition, next);
     }
 
     private Offsets group()
@@ -135,13 +165,22 @@ public final class Assignment
         return offsets;
     }
 
-    private static long checked(final long sequence)
+    /** The current offset has more to check than a bare sequence. */
+    private GroupOffset offsetAt(final long sequence)
     {
-        if (sequence < 0)
-        {
-            throw new IllegalArgumentException("sequence=" + sequence + " must not be negative");
-        }
-        return sequence;
+        final GroupOffset current = offset();
+        return current.sequence() == sequence ? current : GroupOffset.of(logId, sequence);
+    }
+
+    GroupOffset offset()
+    {
+        return offset.getAcquire();
+    }
+
+    /** The group whose stored offset the consumer started at; empty if it has no group, or has moved by a seek. */
+    Optional<String> groupOfOffset()
+    {
+        return offsets == null || isSought ? Optional.empty() : Optional.of(offsets.keys().group());
     }
 
     boolean isMoved()
@@ -154,19 +193,25 @@ public final class Assignment
         isMoved = false;
     }
 
+    /** The record with this sequence is the next, although earlier ones may have been left out. */
     void advanceTo(final long sequence)
     {
-        offset.setRelease(sequence);
+        offset.setRelease(offsetAt(sequence));
+    }
+
+    void advancePast(final long sequence, final long timeNs)
+    {
+        offset.setRelease(new GroupOffset(logId, sequence + 1, timeNs, false));
     }
 
     boolean isCommitted()
     {
-        return committedOffset == nextSequence();
+        return committedOffset.equals(offset());
     }
 
-    void onCommitted(final long sequence)
+    void onCommitted(final GroupOffset committed)
     {
-        committedOffset = sequence;
+        committedOffset = committed;
     }
 
     void onRevoked()

@@ -1,24 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.synod.Consistency;
+import io.synod.FromPosition;
+import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
+import io.synod.PositionException;
 import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.Condition;
 import io.synod.store.KeyRange;
-import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
 
 /**
  * Inspects, resets and deletes a consumer group; see {@link Topic#group}. It is thread-safe and holds no resources.
@@ -26,6 +37,8 @@ import io.synod.topics.format.GroupKeys;
  */
 public final class ConsumerGroup
 {
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
+
     private final Topic topic;
     private final GroupKeys keys;
 
@@ -43,7 +56,7 @@ public final class ConsumerGroup
      */
     public Optional<GroupStatus> status() throws InterruptedException
     {
-        return GroupStatuses.read(topic, keys.group() + "/").stream().findFirst();
+        return topic.groupsWithPrefix(keys.group() + "/").stream().findFirst();
     }
 
     /**
@@ -71,19 +84,89 @@ public final class ConsumerGroup
 
     private void reset(final int[] partitions, final Start start) throws InterruptedException
     {
-        final long[] offsets = topic.offsetsOf(partitions, Objects.requireNonNull(start, "start must not be null"));
-        final long[] ends = start.kind() == Start.Kind.SEQUENCE ? topic.offsetsOf(partitions, Start.now()) : offsets;
+        final List<GroupOffset> offsets =
+            topic.offsetsOf(partitions, Objects.requireNonNull(start, "start must not be null"));
+        final List<GroupOffset> ends =
+            start.kind() == Start.Kind.SEQUENCE ? topic.offsetsOf(partitions, Start.now()) : offsets;
         final Op[] steps = new Op[partitions.length];
         for (int index = 0; index < partitions.length; index++)
         {
-            if (offsets[index] > ends[index])
+            final long sequence = offsets.get(index).sequence();
+            final GroupOffset end = ends.get(index);
+            if (sequence > end.sequence())
             {
                 throw new IllegalArgumentException("the next record of partition " + partitions[index] + " will be " +
-                    ends[index] + ", so a reset to " + offsets[index] + " would skip records that do not exist yet");
+                    end.sequence() + ", so a reset to " + sequence + " would skip records that do not exist yet");
             }
-            steps[index] = keys.putOffset(partitions[index], offsets[index]);
+            steps[index] = keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence));
         }
         runIfIdle("reset", steps);
+    }
+
+    /**
+     * Moves each offset that does not fit its partition to the first record that the group has not seen. Use it after
+     * a {@link PartitionException} with {@link Reason#INVALID_POSITION}. It skips no record, and leaves valid offsets
+     * as they are.
+     *
+     * @return the partitions whose offsets were moved, in ascending order.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException with {@link Reason#REJECTED} if the group has consumers.
+     */
+    public List<Integer> resetToUnread() throws InterruptedException
+    {
+        final List<Integer> moved = new ArrayList<>();
+        for (final StoredGroups.Entry entry : storedOffsets("reset"))
+        {
+            final Optional<Start> unread = unreadFrom(entry);
+            if (unread.isPresent())
+            {
+                reset(entry.partition(), unread.get());
+                moved.add(entry.partition());
+            }
+        }
+        return List.copyOf(moved);
+    }
+
+    private List<StoredGroups.Entry> storedOffsets(final String verb) throws InterruptedException
+    {
+        try (Store store = Store.on(topic.groupsLog()))
+        {
+            return topic.await(() -> StoredGroups.read(store, keys.group() + "/", Consistency.LINEARIZABLE),
+                verb + " " + this).offsets();
+        }
+    }
+
+    /** Checks an offset as a consumer would. Empty if it is valid. */
+    private Optional<Start> unreadFrom(final StoredGroups.Entry entry) throws InterruptedException
+    {
+        final OrderedLog log = topic.partitionLog(entry.partition());
+        if (entry.offset().mayBeAhead() && !entry.offset().isForeignTo(log.logId()))
+        {
+            return Optional.empty();
+        }
+        final long startNs = System.nanoTime();
+        try (FromPosition check = new FromPosition(log, entry.offset().position(), Topic::ignore))
+        {
+            while (!check.isChecked())
+            {
+                if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(Futures.TIMEOUT_S))
+                {
+                    throw Futures.failure("check partition " + entry.partition() + " for " + this,
+                        new TimeoutException());
+                }
+                check.poll(1, CHECK_INTERVAL);
+            }
+            return Optional.empty();
+        }
+        catch (final LogTruncatedException ex)
+        {
+            // The consumer reports this gap, and an operator must accept it explicitly.
+            return Optional.empty();
+        }
+        catch (final PositionException ex)
+        {
+            return Optional.of(ex.resumeAt());
+        }
     }
 
     /**
@@ -103,8 +186,8 @@ public final class ConsumerGroup
         final String action = verb + " " + this;
         try (Store store = Store.on(topic.groupsLog()))
         {
-            final TxnResult result = Futures.await(store.commit(Txn.when(isEmpty(keys.live()), isEmpty(keys.holds()))
-                .then(steps).otherwise(Op.list(keys.holds()))), action);
+            final TxnResult result = topic.await(() -> store.commit(Txn.when(isEmpty(keys.live()),
+                isEmpty(keys.holds())).then(steps).otherwise(Op.list(keys.holds()))), action);
             if (!result.succeeded())
             {
                 throw new SynodException(Reason.REJECTED, "cannot " + action + (result.results().get(0).count() > 0 ?
@@ -123,20 +206,18 @@ public final class ConsumerGroup
     /** Stores the start for all partitions at once, so that it does not depend on when a consumer claims them. */
     void createIfAbsent(final Start start) throws InterruptedException
     {
-        final String action = "join " + this;
-        try (Store store = Store.on(topic.groupsLog()))
+        final Set<Integer> stored =
+            storedOffsets("join").stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());
+        final int[] missing = IntStream.of(topic.allPartitions()).filter(each -> !stored.contains(each)).toArray();
+        if (missing.length > 0)
         {
-            final Set<String> stored = Futures.await(store.list(keys.offsets()), action).stream()
-                .map(KeyValue::key).collect(Collectors.toSet());
-            final int[] missing =
-                IntStream.of(topic.allPartitions()).filter(each -> !stored.contains(keys.offset(each))).toArray();
-            if (missing.length > 0)
+            final List<GroupOffset> offsets = topic.offsetsOf(missing, start);
+            final Op[] steps = new Op[missing.length];
+            Arrays.setAll(steps, index -> Txn.when(Condition.isMissing(keys.offset(missing[index])))
+                .then(keys.putOffset(missing[index], offsets.get(index))));
+            try (Store store = Store.on(topic.groupsLog()))
             {
-                final long[] offsets = topic.offsetsOf(missing, start);
-                final Op[] steps = new Op[missing.length];
-                Arrays.setAll(steps, index -> Txn.when(Condition.isMissing(keys.offset(missing[index])))
-                    .then(keys.putOffset(missing[index], offsets[index])));
-                Futures.await(store.commit(Txn.of(steps)), action);
+                topic.await(() -> store.commit(Txn.of(steps)), "join " + this);
             }
         }
     }

@@ -28,6 +28,7 @@ import io.synod.store.StoreException;
 import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
 
 /**
  * A consumer's part in its group: it holds a lease, and claims and releases partitions. The polling thread calls
@@ -203,7 +204,8 @@ final class GroupMember
     private Op claim(final int partition)
     {
         return Txn.when(Condition.isMissing(keys.owner(partition)), Condition.isMissing(keys.hold(partition)))
-            .then(Op.put(keys.owner(partition), name()).withLease(lease), Op.get(keys.offset(partition)));
+            .then(Op.put(keys.owner(partition), name()).withLease(lease), Op.get(keys.offset(partition)),
+            Op.get(keys.position(partition)));
     }
 
     private void onClaimed(final List<Integer> partitions, final TxnResult result)
@@ -216,9 +218,12 @@ final class GroupMember
                 final OpResult claim = result.results().get(index);
                 if (claim.succeeded())
                 {
-                    final long offset = claim.results().get(1).key().map(GroupKeys::offsetOf).orElseThrow(() ->
+                    final KeyValue stored = claim.results().get(1).key().orElseThrow(() ->
                         new SynodException(Reason.REJECTED, "the group was deleted: open a new consumer"));
-                    gained.add(new Assignment(partitions.get(index), offset, offsets, lease, result.revision()));
+                    final GroupOffset offset = GroupKeys.offsetOf(stored, claim.results().get(2).key().orElse(null));
+                    final int partition = partitions.get(index);
+                    gained.add(new Assignment(
+                        partition, topic.partitionLog(partition).logId(), offset, offsets, lease, result.revision()));
                 }
             }
         }
@@ -249,7 +254,7 @@ final class GroupMember
             for (final Assignment each : assignments)
             {
                 final Op delete = Op.delete(keys.owner(each.partition()));
-                steps.add(isCommitDue ? Txn.when(each.fence()).then(each.offsetStep(each.nextSequence()), delete) :
+                steps.add(isCommitDue ? Txn.when(each.fence()).then(each.offsetStep(each.offset()), delete) :
                     Txn.when(each.fence()).then(delete));
             }
             send(store.commit(Txn.of(steps.toArray(Op[]::new))), result -> isRebalanceDue = true);

@@ -20,9 +20,10 @@ public record GroupStatus(String topic, String group, List<String> consumers, Li
         partitions = List.copyOf(partitions);
     }
 
-    /** Returns the sum of the lag of all partitions. */
+    /** Returns the sum of the lag of all partitions; {@link PartitionStatus#UNKNOWN} if any is unknown. */
     public long lag()
     {
-        return partitions.stream().mapToLong(PartitionStatus::lag).sum();
+        return partitions.stream().anyMatch(each -> each.lag() == PartitionStatus.UNKNOWN) ?
+            PartitionStatus.UNKNOWN : partitions.stream().mapToLong(PartitionStatus::lag).sum();
     }
 }

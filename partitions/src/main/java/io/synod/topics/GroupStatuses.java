@@ -2,62 +2,67 @@
 package io.synod.topics;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
-import io.synod.Start;
-import io.synod.store.KeyRange;
-import io.synod.store.KeyValue;
+import io.synod.Consistency;
+import io.synod.LogPosition;
+import io.synod.OrderedLog;
 import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.lag.PartitionEnd;
 
 /** Reads the state of a topic's groups, and compares their offsets with the ends of the partitions. */
 final class GroupStatuses
 {
+    private static final GroupOffset UNSET = GroupOffset.of(LogPosition.UNKNOWN_LOG, GroupKeys.BEGINNING);
+
     private GroupStatuses()
     {
     }
 
-    /** Reads the groups whose name, followed by a slash, starts with the prefix. */
-    static List<GroupStatus> read(final Topic topic, final String prefix) throws InterruptedException
+    /**
+     * Reads the groups whose name, followed by a slash, starts with the prefix.
+     *
+     * @param ends finds the end of a partition, or reports that it is unknown.
+     */
+    static CompletableFuture<List<GroupStatus>> read(
+        final String topic, final OrderedLog groupsLog, final String prefix, final int partitions,
+        final IntFunction<CompletableFuture<Optional<PartitionEnd>>> ends)
     {
-        final Map<String, KeyValue> stored = new HashMap<>();
-        try (Store store = Store.on(topic.groupsLog()))
-        {
-            for (final String kind : List.of(GroupKeys.OFFSETS, GroupKeys.LIVE))
-            {
-                Futures.await(store.list(KeyRange.prefix(kind + prefix)), "read the groups of " + topic)
-                    .forEach(each -> stored.put(each.key(), each));
-            }
-        }
-        final List<String> groups = stored.keySet().stream().filter(key -> key.startsWith(GroupKeys.OFFSETS))
-            .map(key -> key.split("/", -1)[1]).filter(GroupKeys::isName).distinct().sorted().toList();
-        if (groups.isEmpty())
-        {
-            return List.of();
-        }
-        final long[] lastSequences =
-            LongStream.of(topic.offsetsOf(topic.allPartitions(), Start.now())).map(end -> end - 1).toArray();
-        return groups.stream().map(group -> statusOf(topic, new GroupKeys(group), stored, lastSequences)).toList();
+        final Store store = Store.on(groupsLog);
+        return StoredGroups.read(store, prefix, Consistency.LINEARIZABLE).whenComplete((stored, ex) -> store.close())
+            .thenCompose(stored -> stored.offsets().isEmpty() ? CompletableFuture.completedFuture(List.of()) :
+            Futures.all(IntStream.range(0, partitions).mapToObj(ends).toList())
+            .thenApply(found -> statusesOf(topic, stored, found)));
     }
 
-    private static GroupStatus statusOf(
-        final Topic topic, final GroupKeys keys, final Map<String, KeyValue> stored, final long[] lastSequences)
+    private static List<GroupStatus> statusesOf(
+        final String topic, final StoredGroups stored, final List<Optional<PartitionEnd>> ends)
     {
-        final String consumerPrefix = keys.consumerPrefix();
-        final List<String> consumers = stored.values().stream().filter(each -> each.key().startsWith(consumerPrefix))
-            .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::text).toList();
-        final List<PartitionStatus> partitions = new ArrayList<>();
-        for (int partition = 0; partition < lastSequences.length; partition++)
-        {
-            final KeyValue owner = stored.get(keys.owner(partition));
-            final KeyValue offset = stored.get(keys.offset(partition));
-            partitions.add(new PartitionStatus(partition, owner == null ? "" : owner.text(),
-                offset == null ? GroupKeys.BEGINNING : GroupKeys.offsetOf(offset), lastSequences[partition]));
-        }
-        return new GroupStatus(topic.name(), keys.group(), consumers, partitions);
+        final Map<GroupKeys, Map<Integer, GroupOffset>> groups = new LinkedHashMap<>();
+        stored.offsets().forEach(entry ->
+            groups.computeIfAbsent(entry.keys(), keys -> new HashMap<>()).put(entry.partition(), entry.offset()));
+        final List<GroupStatus> statuses = new ArrayList<>();
+        groups.forEach((keys, offsets) -> statuses.add(new GroupStatus(topic, keys.group(), stored.consumers(keys),
+            IntStream.range(0, ends.size()).mapToObj(partition -> statusOf(partition, stored.owner(keys, partition),
+            offsets.getOrDefault(partition, UNSET), ends.get(partition))).toList())));
+        return List.copyOf(statuses);
+    }
+
+    private static PartitionStatus statusOf(
+        final int partition, final String owner, final GroupOffset offset, final Optional<PartitionEnd> end)
+    {
+        final boolean isInvalid = end.isPresent() && end.get().lagOf(offset).isEmpty();
+        return new PartitionStatus(partition, owner, isInvalid ? PartitionStatus.UNKNOWN : offset.sequence(),
+            end.map(known -> known.nextSequence() - 1).orElse(PartitionStatus.UNKNOWN));
     }
 }

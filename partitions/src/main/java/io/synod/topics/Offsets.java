@@ -13,6 +13,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
 
 /** Commits the offsets of one consumer, each on the condition that it still owns the partition. Thread-safe. */
 record Offsets(Store store, GroupKeys keys)
@@ -26,12 +27,12 @@ record Offsets(Store store, GroupKeys keys)
     /** Synchronized, so that a commit with older positions cannot overtake one with newer ones. */
     synchronized CompletableFuture<Void> commitPositions(final List<Assignment> assignments)
     {
-        final Map<Assignment, Long> offsets = new LinkedHashMap<>();
-        assignments.forEach(assignment -> offsets.put(assignment, assignment.nextSequence()));
+        final Map<Assignment, GroupOffset> offsets = new LinkedHashMap<>();
+        assignments.forEach(assignment -> offsets.put(assignment, assignment.offset()));
         return offsets.isEmpty() ? CompletableFuture.completedFuture(null) : commit(offsets);
     }
 
-    CompletableFuture<Void> commit(final Map<Assignment, Long> offsets)
+    CompletableFuture<Void> commit(final Map<Assignment, GroupOffset> offsets)
     {
         final List<Assignment> assignments = List.copyOf(offsets.keySet());
         final Op[] steps = assignments.stream()

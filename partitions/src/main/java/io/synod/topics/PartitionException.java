@@ -2,14 +2,20 @@
 package io.synod.topics;
 
 import io.synod.LogTruncatedException;
+import io.synod.PositionException;
+import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.topics.format.GroupKeys;
 
 /**
  * Thrown when a consumer cannot deliver the next record of a partition. The {@link #reason} is
  * {@link Reason#TRUNCATED} if retention has deleted the record, and {@link Reason#UNDECODABLE} if it cannot be decoded.
- * The consumer stays at that record. To accept the loss, pass {@link #resumeSequence} to {@link Assignment#seek} or
- * reset the group.
+ * The consumer stays at that record. To accept the loss, pass {@link #resumeSequence} to {@link Assignment#seek(long)}
+ * or reset the group.
+ * <p>
+ * The reason is {@link Reason#INVALID_POSITION} if the consumer's offset does not fit the partition. The cause is then
+ * a {@link PositionException}. Continue with {@link ConsumerGroup#resetToUnread}, or seek as above.
  */
 public final class PartitionException extends SynodException
 {
@@ -20,29 +26,48 @@ public final class PartitionException extends SynodException
     private final long resumeSequence;
 
     private PartitionException(
-        final Reason reason, final String problem, final RecordId record, final long resumeSequence,
+        final Reason reason, final String message, final RecordId record, final long resumeSequence,
         final Throwable cause)
     {
-        super(reason, problem + " To continue at record " + resumeSequence + ", use Assignment.seek, or 'synod " +
-            "group reset --partition " + record.partition() + " --to-sequence " + resumeSequence + "'", cause);
+        super(reason, message, cause);
         this.partition = record.partition();
         this.sequence = record.sequence();
         this.resumeSequence = resumeSequence;
+    }
+
+    private static String toContinue(final int partition, final long resumeSequence)
+    {
+        return " To continue at record " + resumeSequence + ", use Assignment.seek, or 'synod group reset " +
+            "--partition " + partition + " --to-sequence " + resumeSequence + "'";
+    }
+
+    static PartitionException invalidOffset(
+        final Topic topic, final Assignment assignment, final PositionException cause)
+    {
+        final long sequence = cause.position().nextSequence();
+        final long resumeSequence = cause.resumeAt().kind() == Start.Kind.TIME ?
+            topic.offsetAt(assignment.partition(), cause.resumeAt()) : GroupKeys.BEGINNING;
+        return new PartitionException(Reason.INVALID_POSITION, "the offset " + sequence + " in partition " +
+            assignment.partition() + " of " + topic + " " + cause.problem() + ". To continue with the records that " +
+            "were not read yet, " + assignment.groupOfOffset().map(group -> "stop the consumers and run 'synod " +
+            "group reset " + topic.name() + " " + group + " --to-unread'")
+            .orElse("pass " + resumeSequence + " (resumeSequence) to Assignment.seek"),
+            new RecordId(assignment.partition(), sequence), resumeSequence, cause);
     }
 
     static PartitionException truncated(final Topic topic, final int partition, final LogTruncatedException cause)
     {
         return new PartitionException(Reason.TRUNCATED, "retention has deleted records " + cause.wantedSequence() +
             " to " + (cause.firstSequence() - 1) + " of partition " + partition + " of " + topic +
-            " before they were consumed.", new RecordId(partition, cause.wantedSequence()), cause.firstSequence(),
-            cause);
+            " before they were consumed." + toContinue(partition, cause.firstSequence()),
+            new RecordId(partition, cause.wantedSequence()), cause.firstSequence(), cause);
     }
 
     static PartitionException undecodable(final Topic topic, final RecordId record, final Exception cause)
     {
         return new PartitionException(Reason.UNDECODABLE, "record " + record.sequence() + " of partition " +
-            record.partition() + " of " + topic + " cannot be decoded (" + cause + ").", record,
-            record.sequence() + 1, cause);
+            record.partition() + " of " + topic + " cannot be decoded (" + cause + ")." +
+            toContinue(record.partition(), record.sequence() + 1), record, record.sequence() + 1, cause);
     }
 
     /** Returns the partition. */
@@ -57,7 +82,10 @@ public final class PartitionException extends SynodException
         return sequence;
     }
 
-    /** Returns the sequence of the first record after the deleted or undecodable ones. */
+    /**
+     * Returns the sequence of the first record after the deleted or undecodable ones. After an invalid offset, it is
+     * the first record that the consumer has not seen, or 0 for the oldest retained record.
+     */
     public long resumeSequence()
     {
         return resumeSequence;

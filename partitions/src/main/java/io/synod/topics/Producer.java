@@ -4,11 +4,13 @@ package io.synod.topics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.synod.Codec;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
 import io.synod.topics.format.RecordFormat;
 
 /**
@@ -81,8 +83,25 @@ public final class Producer<T>
             return CompletableFuture.failedFuture(ex);
         }
         final int partition = record.partition();
-        return topic.partitionLog(partition).append(record.command())
-            .thenApply(sequence -> new RecordId(partition, sequence));
+        try
+        {
+            return topic.partitionLog(partition).append(record.command())
+                .handle((sequence, ex) -> idOf(partition, sequence, ex));
+        }
+        catch (final SynodException ex)
+        {
+            throw topic.explained(ex);
+        }
+    }
+
+    private RecordId idOf(final int partition, final Long sequence, final Throwable failure)
+    {
+        if (failure != null)
+        {
+            final Throwable cause = Futures.causeOf(failure);
+            throw new CompletionException(cause instanceof SynodException ended ? topic.explained(ended) : cause);
+        }
+        return new RecordId(partition, sequence);
     }
 
     /**

@@ -15,14 +15,17 @@ import org.agrona.DirectBuffer;
 
 import io.synod.Codec;
 import io.synod.CommandHandler;
+import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
+import io.synod.PositionException;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.aeron.RemoteSubscription;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.RecordFormat;
 
 /** The partitions that a consumer reads, and the calls to its application. The polling thread drives it. */
@@ -200,7 +203,7 @@ final class Readers<T>
         {
             if (assignment.isMoved())
             {
-                subscribe(Math.max(1, assignment.nextSequence()));
+                subscribe(assignment.offset());
             }
             try
             {
@@ -217,14 +220,20 @@ final class Readers<T>
                 }
                 onTruncated(ex);
             }
+            catch (final PositionException ex)
+            {
+                throw isInCallback ? ex : PartitionException.invalidOffset(topic, assignment, ex);
+            }
         }
 
-        private void subscribe(final long fromSequence)
+        private void subscribe(final GroupOffset offset)
         {
             unsubscribe();
             final OrderedLog log = topic.partitionLog(assignment.partition());
             final boolean isTarget = AtomicAppender.isTarget(topic.info().options());
-            subscription = log.subscribe(fromSequence, isTarget ? AtomicAppender.unwrap(log, this) : this);
+            final CommandHandler handler = isTarget ? AtomicAppender.unwrap(log, this) : this;
+            subscription = offset.mayBeAhead() && !offset.isForeignTo(log.logId()) ?
+                log.subscribe(offset.sequence(), handler) : log.subscribe(offset.position(), handler);
             assignment.onSubscribed();
         }
 
@@ -252,7 +261,7 @@ final class Readers<T>
             {
                 throw PartitionException.truncated(topic, assignment.partition(), truncation);
             }
-            subscribe(truncation.firstSequence());
+            subscribe(GroupOffset.of(LogPosition.UNKNOWN_LOG, truncation.firstSequence()));
             wake();
         }
 
@@ -274,7 +283,7 @@ final class Readers<T>
             isInCallback = false;
             if (!assignment.isMoved())
             {
-                assignment.advanceTo(sequence + 1);
+                assignment.advancePast(sequence, timeNs);
             }
             delivered++;
             progress.setOpaque(progress.getPlain() + 1);
@@ -287,7 +296,8 @@ final class Readers<T>
             {
                 final RecordFormat parts = RecordFormat.decode(buffer, offset, length);
                 final T value = Objects.requireNonNull(codec.decode(parts.value()), "the codec returned null");
-                return new TopicRecord<>(assignment.partition(), sequence, timeNs, parts, value);
+                final int logId = topic.partitionLog(assignment.partition()).logId();
+                return new TopicRecord<>(assignment.partition(), logId, sequence, timeNs, parts, value);
             }
             catch (final Exception ex)
             {

@@ -2,26 +2,31 @@
 package io.synod.topics;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import org.agrona.DirectBuffer;
 
 import io.synod.Codec;
+import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
-import io.synod.topics.lag.LogEnd;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.lag.PartitionEnd;
 
 /**
  * An open topic, from {@link Topics}. It is thread-safe and need not be closed. It is usable until its client or node
- * is closed, or the topic is dropped.
+ * is closed, one of its logs is dropped, or the cluster is restored from a backup. Then open it again.
  */
 public final class Topic
 {
@@ -125,10 +130,11 @@ public final class Topic
         if (options.group().isEmpty())
         {
             // The beginning needs no lookup, so a partition without a leader can be read.
-            final long[] offsets = options.start().kind() == Start.Kind.BEGINNING ?
-                new long[partitions()] : offsetsOf(allPartitions(), options.start());
-            readers.assign(IntStream.range(0, partitions())
-                .mapToObj(partition -> new Assignment(partition, offsets[partition], null, null, 0)).toList());
+            final List<GroupOffset> offsets = options.start().kind() == Start.Kind.BEGINNING ?
+                partitions.stream().map(log -> GroupOffset.of(log.logId(), GroupKeys.BEGINNING)).toList() :
+                offsetsOf(allPartitions(), options.start());
+            readers.assign(IntStream.range(0, partitions()).mapToObj(each ->
+                new Assignment(each, partitions.get(each).logId(), offsets.get(each), null, null, 0)).toList());
             return new TopicConsumer(this, readers, null);
         }
         group(options.group().get()).createIfAbsent(options.start());
@@ -153,7 +159,49 @@ public final class Topic
      */
     public List<GroupStatus> groups() throws InterruptedException
     {
-        return GroupStatuses.read(this, "");
+        return groupsWithPrefix("");
+    }
+
+    List<GroupStatus> groupsWithPrefix(final String prefix) throws InterruptedException
+    {
+        return await(() -> GroupStatuses.read(name(), groups, prefix, partitions(),
+            partition -> endOf(partition).thenApply(Optional::of)), "read the groups of " + this);
+    }
+
+    private CompletableFuture<PartitionEnd> endOf(final int partition)
+    {
+        return PartitionEnd.of(partitionLog(partition), Duration.ofSeconds(Futures.TIMEOUT_S));
+    }
+
+    /** Sends a request to one of the topic's logs, and waits for the result. */
+    <R> R await(final Supplier<CompletableFuture<R>> request, final String action) throws InterruptedException
+    {
+        try
+        {
+            return Futures.await(request.get(), action);
+        }
+        catch (final SynodException ex)
+        {
+            throw explained(ex);
+        }
+    }
+
+    /** If the exception reports that this handle has ended, says how to continue with the topic. */
+    SynodException explained(final SynodException ex)
+    {
+        final String cause = switch (ex.reason())
+        {
+            case CLUSTER_REPLACED -> "the members now belong to a new cluster, perhaps restored from a backup";
+            case NO_SUCH_LOG -> ex.getMessage();
+            default -> null;
+        };
+        if (cause == null)
+        {
+            return ex;
+        }
+        final String message = cause + ". Open the " + this + " again with Topics.open";
+        return ex.isRetrySafe() ?
+            new SynodException(ex.reason(), message, ex) : SynodException.unsafeToRetry(ex.reason(), message, ex);
     }
 
     /**
@@ -183,22 +231,24 @@ public final class Topic
     }
 
     /** Looks up the offset of a start in each of these partitions. */
-    long[] offsetsOf(final int[] selected, final Start start) throws InterruptedException
+    List<GroupOffset> offsetsOf(final int[] selected, final Start start) throws InterruptedException
     {
         if (start.kind() == Start.Kind.SEQUENCE)
         {
-            return IntStream.of(selected).mapToLong(partition -> start.sequence()).toArray();
+            return IntStream.of(selected).mapToObj(partition -> new GroupOffset(
+                partitionLog(partition).logId(), start.sequence(), LogPosition.UNKNOWN_TIME, true)).toList();
         }
-        final List<CompletableFuture<Long>> ends = IntStream.of(selected)
-            .mapToObj(partition -> LogEnd.of(partitionLog(partition), Duration.ofSeconds(Futures.TIMEOUT_S))).toList();
-        final long[] offsets = new long[selected.length];
+        final List<CompletableFuture<PartitionEnd>> ends = IntStream.of(selected).mapToObj(this::endOf).toList();
+        final List<GroupOffset> offsets = new ArrayList<>();
         for (int index = 0; index < selected.length; index++)
         {
-            final long end =
-                Futures.await(ends.get(index), "find the end of partition " + selected[index] + " of " + this);
+            final CompletableFuture<PartitionEnd> lookup = ends.get(index);
+            final PartitionEnd end =
+                await(() -> lookup, "find the end of partition " + selected[index] + " of " + this);
             // An empty partition gets an exact offset, so that a group notices if retention deletes its first records.
-            offsets[index] = end == 1 || start.kind() == Start.Kind.NOW ? end :
-                start.kind() == Start.Kind.TIME ? offsetAt(selected[index], start) : GroupKeys.BEGINNING;
+            final boolean isAtEnd = end.nextSequence() == 1 || start.kind() == Start.Kind.NOW;
+            offsets.add(GroupOffset.of(end.logId(), isAtEnd ? end.nextSequence() :
+                start.kind() == Start.Kind.TIME ? offsetAt(selected[index], start) : GroupKeys.BEGINNING));
         }
         return offsets;
     }
@@ -208,7 +258,7 @@ public final class Topic
         return IntStream.range(0, partitions()).toArray();
     }
 
-    private long offsetAt(final int partition, final Start time)
+    long offsetAt(final int partition, final Start time)
     {
         try (Subscription lookup = partitionLog(partition).subscribe(time, Topic::ignore))
         {
@@ -217,11 +267,11 @@ public final class Topic
         }
     }
 
-    private static void ignore(
+    static void ignore(
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
-        // The subscription is never polled.
+        // The subscription only finds or checks a position.
     }
 
     @Override

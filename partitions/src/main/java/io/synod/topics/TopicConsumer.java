@@ -60,10 +60,11 @@ public final class TopicConsumer implements AutoCloseable
      * @param timeout how long to wait for the first record; zero does not wait.
      * @return the number of records delivered; 0 if the timeout expired.
      * @throws InterruptedException if this thread is interrupted. The consumer stays usable.
-     * @throws PartitionException if the next record of a partition was deleted or cannot be decoded. Nothing is
-     *         skipped, and later polls still deliver the other partitions.
-     * @throws SynodException if the consumer or its client is closed, the topic was dropped, or the credentials lack a
-     *         right. A consumer in a group needs {@code read} and {@code append}.
+     * @throws PartitionException if the next record of a partition was deleted or cannot be decoded, or its
+     *         offset does not fit the partition. Nothing is skipped, and later polls still deliver the other
+     *         partitions.
+     * @throws SynodException if the consumer or its client is closed, the topic was dropped, the cluster was restored,
+     *         or the credentials lack a right. A consumer in a group needs {@code read} and {@code append}.
      */
     public int poll(final int limit, final Duration timeout) throws InterruptedException
     {
@@ -107,11 +108,18 @@ public final class TopicConsumer implements AutoCloseable
         {
             throw new SynodException(Reason.CLOSED, "the consumer was closed");
         }
-        if (member != null)
+        try
         {
-            member.work();
+            if (member != null)
+            {
+                member.work();
+            }
+            return readers.poll(limit);
         }
-        return readers.poll(limit);
+        catch (final SynodException ex)
+        {
+            throw readers.hasCallbackFailed() ? ex : topic.explained(ex);
+        }
     }
 
     /** Finishes a close that a callback or another thread has begun. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Map;
 
 import io.synod.Codec;
+import io.synod.LogPosition;
 import io.synod.topics.format.RecordFormat;
 
 /**
@@ -16,15 +17,19 @@ import io.synod.topics.format.RecordFormat;
 public final class TopicRecord<T>
 {
     private final int partition;
+    private final int logId;
     private final long sequence;
     private final long timeNs;
     private final byte[] key;
     private final Map<String, String> headers;
     private final T value;
 
-    TopicRecord(final int partition, final long sequence, final long timeNs, final RecordFormat parts, final T value)
+    TopicRecord(
+        final int partition, final int logId, final long sequence, final long timeNs, final RecordFormat parts,
+        final T value)
     {
         this.partition = partition;
+        this.logId = logId;
         this.sequence = sequence;
         this.timeNs = timeNs;
         this.key = parts.key();
@@ -42,6 +47,12 @@ public final class TopicRecord<T>
     public long sequence()
     {
         return sequence;
+    }
+
+    /** Returns the position after this record. Store it with your results, and resume with {@link Assignment#seek}. */
+    public LogPosition logPosition()
+    {
+        return LogPosition.after(logId, sequence, timeNs);
     }
 
     /** Returns when the partition's leader received the record. It never decreases within a partition. */

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
-import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
 import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+import io.synod.topics.lag.PartitionEnd;
 
 /**
  * Creates, opens, lists and drops the topics of a cluster whose members run with {@code namedLogs=true}.
@@ -68,9 +68,11 @@ public final class Topics
      *
      * @param name       the topic's name.
      * @param partitions from 1 to {@link #MAX_PARTITIONS}. A group can use at most this many consumers.
-     * @param options    the replicas and the retention of each partition; ignored if the topic exists.
+     * @param options    the replicas and the retention of each partition. A topic that exists keeps its own, which
+     *                   {@link Topic#info} returns; a warning is logged if they differ from options that were set here.
      * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of
-     *         partitions, or if another log has one of the names that the topic needs.
+     *         partitions or is not the target that {@link AtomicAppender#targetOptions} asks for, or if another log has
+     *         one of the names that the topic needs. It fails like {@link #open} if the topic is damaged.
      */
     public CompletableFuture<Topic> create(final String name, final int partitions, final LogOptions options)
     {
@@ -80,105 +82,139 @@ public final class Topics
             throw new IllegalArgumentException("partitions=" + partitions + " must be from 1 to " + MAX_PARTITIONS);
         }
         final LogOptions firstOptions = TopicLogs.firstOptions(options, partitions);
+        final TopicAssembly assembly = new TopicAssembly(logs, names);
         return logs.list(names.prefix()).thenCompose(existing ->
         {
-            if (existing.stream().noneMatch(log -> log.name().equals(names.partition(0))))
+            final boolean isNew = existing.stream().noneMatch(log -> log.name().equals(names.partition(0)));
+            if (isNew)
             {
-                refuseIfNamesAreTaken(names, partitions, existing);
+                refuseIfNamesAreTaken(assembly, partitions, existing);
             }
-            return logs.createIfAbsent(names.partition(0), firstOptions);
-        }).thenCompose(first ->
-        {
-            final int actual = TopicLogs.partitionsOf(first);
-            if (actual != partitions)
+            return logs.createIfAbsent(names.partition(0), firstOptions).thenCompose(first ->
             {
-                throw actual == 0 ? nameTaken(names, first) : new SynodException(Reason.LOG_EXISTS, "the topic '" +
-                    name + "' exists with " + actual + " partitions, not " + partitions + ", and that cannot change");
-            }
-            return open(name);
-        });
+                refuseIfDifferent(assembly, first, partitions, options);
+                return isNew ? assembly.createMissing(new TopicParts(names, List.of(first))).thenApply(all -> first) :
+                    CompletableFuture.completedFuture(first);
+            });
+        }).thenCompose(first -> open(name));
     }
 
-    private static void refuseIfNamesAreTaken(final TopicLogs names, final int partitions, final List<LogInfo> existing)
+    private static void refuseIfNamesAreTaken(
+        final TopicAssembly assembly, final int partitions, final List<LogInfo> existing)
     {
+        final TopicLogs names = assembly.names();
         final Set<String> needed = new HashSet<>(List.of(names.groups()));
         IntStream.range(1, partitions).forEach(partition -> needed.add(names.partition(partition)));
         for (final LogInfo log : existing)
         {
             if (needed.contains(log.name()) || names.isOther(log))
             {
-                throw nameTaken(names, log);
+                throw assembly.nameTaken(log);
             }
         }
     }
 
-    private static SynodException nameTaken(final TopicLogs names, final LogInfo log)
+    private static void refuseIfDifferent(
+        final TopicAssembly assembly, final LogInfo first, final int partitions, final LogOptions wanted)
     {
-        return new SynodException(Reason.LOG_EXISTS, names.isOther(log) ?
-            "an earlier topic '" + names.topic() + "' was only partly dropped: drop it again, then create it" :
-            "the topic '" + names.topic() + "' needs the name of the log '" + log.name() + "': drop that log, or " +
-            "choose another name");
+        final int actual = TopicLogs.partitionsOf(first);
+        final String exists = "the topic '" + assembly.names().topic() + "' exists with ";
+        if (actual != partitions)
+        {
+            throw actual == 0 ? assembly.nameTaken(first) : new SynodException(
+                Reason.LOG_EXISTS, exists + actual + " partitions, not " + partitions + ", and that cannot change");
+        }
+        final List<String> unmet = wanted.unmetBy(first.options());
+        if (AtomicAppender.isTarget(wanted) && !(AtomicAppender.isTarget(first.options()) &&
+            first.options().properties().entrySet().containsAll(wanted.properties().entrySet())))
+        {
+            throw new SynodException(Reason.LOG_EXISTS, exists + "other options, and is not a target of this " +
+                "atomic appender: drop the topic, or choose another name");
+        }
+        if (!unmet.isEmpty())
+        {
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING,
+                exists + "other options, which stay: " + String.join("; ", unmet));
+        }
     }
 
     /**
-     * Opens a topic. If its creation was interrupted, this method completes it.
+     * Opens a topic. If its creation was interrupted, this method completes it. It never replaces a log that was
+     * dropped; see {@link #repair}.
      *
      * @param name the topic's name.
-     * @return a future that fails with {@link Reason#NO_SUCH_LOG} if there is no such topic.
+     * @return a future that fails with {@link Reason#NO_SUCH_LOG} if there is no such topic, or it lacks a log.
      */
     public CompletableFuture<Topic> open(final String name)
     {
         final TopicLogs names = new TopicLogs(name);
-        return logs.list(names.prefix()).thenCompose(existing ->
+        return new TopicAssembly(logs, names).whole().thenCompose(parts ->
         {
-            final LogInfo first = firstOf(names, existing).orElseThrow(() -> noSuchTopic(name));
-            return complete(names, first, existing).thenCompose(done -> openLogs(names, first));
+            final TopicInfo info = infoOf(names, parts.template().orElseThrow());
+            return Futures.all(
+                IntStream.range(0, info.partitions()).mapToObj(each -> logs.logAsync(names.partition(each))).toList())
+                .thenCombine(logs.logAsync(names.groups()), (all, groups) -> new Topic(info, all, groups));
         });
-    }
-
-    private static Optional<LogInfo> firstOf(final TopicLogs names, final List<LogInfo> existing)
-    {
-        return existing.stream().filter(log -> TopicLogs.startingWith(log).equals(Optional.of(names))).findFirst();
-    }
-
-    private static SynodException noSuchTopic(final String name)
-    {
-        return new SynodException(
-            Reason.NO_SUCH_LOG, "there is no topic '" + name + "': create it, or see 'synod topic list'");
-    }
-
-    private CompletableFuture<?> complete(final TopicLogs names, final LogInfo first, final List<LogInfo> existing)
-    {
-        final Map<String, LogInfo> byName = existing.stream().collect(Collectors.toMap(LogInfo::name, log -> log));
-        final List<CompletableFuture<LogInfo>> others = new ArrayList<>();
-        names.others(first).forEach((name, options) -> others.add(byName.containsKey(name) ?
-            CompletableFuture.completedFuture(byName.get(name)) : logs.createIfAbsent(name, options)));
-        return Futures.all(others).thenAccept(all ->
-        {
-            for (final LogInfo log : all)
-            {
-                if (!TopicLogs.belongsTo(log, first))
-                {
-                    throw nameTaken(names, log);
-                }
-            }
-        });
-    }
-
-    private CompletableFuture<Topic> openLogs(final TopicLogs names, final LogInfo first)
-    {
-        final TopicInfo info = infoOf(names, first);
-        final CompletableFuture<List<OrderedLog>> partitions = Futures.all(
-            IntStream.range(0, info.partitions()).mapToObj(each -> logs.logAsync(names.partition(each))).toList());
-        return partitions.thenCombine(logs.logAsync(names.groups()), (all, groups) -> new Topic(info, all, groups));
     }
 
     private static TopicInfo infoOf(final TopicLogs names, final LogInfo first)
     {
-        return new TopicInfo(names.topic(), first.id(), TopicLogs.partitionsOf(first), first.options());
+        return new TopicInfo(names.topic(), Integer.parseInt(TopicLogs.topicIdOf(first)),
+            TopicLogs.partitionsOf(first), first.options());
     }
 
-    /** Lists the topics that the caller's credentials can reach, in the order of their names. */
+    /**
+     * Replaces the missing logs of a topic with empty ones, and so accepts that their data is lost. Groups stop at a
+     * new partition until {@link ConsumerGroup#resetToUnread} is called. If the log of the groups was missing, all
+     * groups begin again at their {@linkplain ConsumerOptions#withStart start}, and so do fencing tokens. Open the
+     * topic again afterwards.
+     *
+     * @param name the topic's name.
+     * @return the names of the new logs; empty if none was missing.
+     */
+    public CompletableFuture<List<String>> repair(final String name)
+    {
+        return new TopicAssembly(logs, new TopicLogs(name)).repair();
+    }
+
+    /** Lists the topics that lack a log, among those that the caller's credentials can reach. */
+    public CompletableFuture<List<TopicGap>> gaps()
+    {
+        return logs.list("").thenCompose(all -> Futures.all(TopicParts.allIn(all).stream()
+            .filter(parts -> !parts.missing().isEmpty()).map(this::confirmGap).toList()))
+            .thenApply(gaps -> gaps.stream().flatMap(Optional::stream).toList());
+    }
+
+    /** A listing also omits logs that are created while it is read, and those that the credentials do not cover. */
+    private CompletableFuture<Optional<TopicGap>> confirmGap(final TopicParts listed)
+    {
+        return logs.find(listed.missing().get(0)).thenCompose(found -> new TopicAssembly(logs, listed.names()).list())
+            .thenApply(parts -> Optional.of(parts).filter(each -> !each.isAbsent() && !each.missing().isEmpty())
+            .map(each -> new TopicGap(each.names().topic(), each.missing())))
+            .exceptionallyCompose(ex -> Futures.reasonOf(ex) == Reason.NOT_PERMITTED ?
+            CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(ex));
+    }
+
+    /**
+     * Returns the state of a topic's groups as far as it is known. Unlike {@link Topic#groups}, it also works while a
+     * partition is missing or has no leader; the lag of that partition is then {@link PartitionStatus#UNKNOWN}.
+     *
+     * @param name    the topic's name.
+     * @param timeout how long to wait for the end of each partition.
+     * @return the groups, in the order of their names.
+     */
+    public CompletableFuture<List<GroupStatus>> groups(final String name, final Duration timeout)
+    {
+        Objects.requireNonNull(timeout, "timeout must not be null");
+        final TopicLogs names = new TopicLogs(name);
+        final TopicAssembly assembly = new TopicAssembly(logs, names);
+        return assembly.list().thenCompose(parts -> parts.groups().isPresent() && parts.partitions() > 0 ?
+            CompletableFuture.completedFuture(parts) : assembly.whole()).thenCompose(parts ->
+            logs.logAsync(names.groups()).thenCompose(log -> GroupStatuses.read(name, log, "", parts.partitions(),
+            partition -> PartitionEnd.find(logs, names.partition(partition), timeout))));
+    }
+
+    /** Lists the topics that the caller's credentials can reach, in the order of their names. See {@link #gaps}. */
     public CompletableFuture<List<TopicInfo>> list()
     {
         return logs.list("").thenApply(all -> all.stream()
@@ -198,13 +234,15 @@ public final class Topics
         final TopicLogs names = new TopicLogs(name);
         return logs.list(names.prefix()).thenCompose(existing ->
         {
-            final Optional<LogInfo> first = firstOf(names, existing);
-            final List<LogInfo> others = existing.stream().filter(names::isOther).toList();
+            final List<LogInfo> first = existing.stream()
+                .filter(log -> TopicLogs.startingWith(log).equals(Optional.of(names))).toList();
+            final List<LogInfo> others =
+                existing.stream().filter(log -> names.isOther(log) && !first.contains(log)).toList();
             if (first.isEmpty() && others.isEmpty())
             {
-                throw noSuchTopic(name);
+                throw new TopicAssembly(logs, names).noSuchTopic();
             }
-            return dropAll(first.stream().toList()).thenCompose(done -> dropAll(others));
+            return dropAll(first).thenCompose(done -> dropAll(others));
         });
     }
 

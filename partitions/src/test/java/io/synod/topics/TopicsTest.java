@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,18 +20,23 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.Codec;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.LogPosition;
 import io.synod.Start;
 import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -46,6 +52,7 @@ class TopicsTest
 {
     private static final Duration LEASE = Duration.ofMinutes(2);
     private static final ConsumerOptions GROUP = ConsumerOptions.group("g").withLease(LEASE);
+    private static final LogOptions ONE_REPLICA = LogOptions.defaults().withReplicas(1);
     private static final Duration NAP = Duration.ofMillis(5);
 
     private static LocalCluster cluster;
@@ -98,7 +105,7 @@ class TopicsTest
         assertEquals(1, client.logs().find("half/2").get().orElseThrow().options().replicas());
 
         client.logs().drop("half/0").get();
-        assertFails(Reason.NO_SUCH_LOG, "no topic", () -> topics.open("half").get());
+        assertFails(Reason.NO_SUCH_LOG, "lacks the log half/0", () -> topics.open("half").get());
         assertFails(Reason.LOG_EXISTS, "partly dropped", () -> topics.create("half", 1).get());
         topics.drop("half").get();
         assertEquals(List.of(), logsOf("half"));
@@ -107,6 +114,136 @@ class TopicsTest
         assertFails(Reason.LOG_EXISTS, "'half/1'", () -> topics.create("half", 2).get());
         assertFails(Reason.NO_SUCH_LOG, "no topic", () -> topics.drop("half").get());
         assertEquals(List.of("half/1"), logsOf("half"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1", "groups"})
+    void aDroppedLogIsReportedAndReplacedOnlyByARepair(final String part) throws Exception
+    {
+        final String name = "gap-" + part;
+        final String lost = name + "/" + part;
+        final Topic before = topics.create(name, 2, ONE_REPLICA).get();
+        send(before, 0, 8);
+        consume(before, GROUP, 8);
+        client.logs().drop(lost).get();
+
+        assertFails(Reason.NO_SUCH_LOG, "synod topic repair " + name, () -> topics.open(name).get());
+        final Throwable creation = assertThrows(ExecutionException.class, () -> topics.create(name, 2).get());
+        assertTrue(creation.getMessage().contains("synod topic repair " + name), creation::toString);
+        assertTrue(topics.gaps().get().contains(new TopicGap(name, List.of(lost))));
+        assertFalse(logsOf(name).contains(lost));
+
+        assertEquals(List.of(lost), topics.repair(name).get());
+        assertEquals(List.of(), topics.repair(name).get());
+        final Topic after = topics.open(name).get();
+        assertEquals(before.info().id(), after.info().id());
+        assertEquals(1, client.logs().find(lost).get().orElseThrow().options().replicas());
+        topics.drop(name).get();
+        assertEquals(List.of(), logsOf(name));
+    }
+
+    /** The new partition has more records than the old one, so the end of the log does not reveal the change. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGroupSkipsNoRecordOfAReplacedPartition(final boolean isOffsetOfRelease010) throws Exception
+    {
+        final String name = "replaced-" + isOffsetOfRelease010;
+        final Topic before = topics.create(name, 2, ONE_REPLICA).get();
+        send(before, 0, 8);
+        consume(before, GROUP, 8);
+        if (isOffsetOfRelease010)
+        {
+            storeBareOffset(before, 1, before.partitionLog(1).endSequence().get());
+        }
+        client.logs().drop(name + "/1").get();
+        assertEquals(List.of(0L, PartitionStatus.UNKNOWN), lagsOf(name));
+        assertFails(Reason.NO_SUCH_LOG, "Topics.open", () -> send(before, 0, 8));
+
+        topics.repair(name).get();
+        final Topic topic = topics.open(name).get();
+        topic.group("g").reset(0, Start.now());
+        send(topic, 100, 140);
+        assertEquals(PartitionStatus.UNKNOWN, topic.group("g").status().orElseThrow().lag());
+        final List<String> all = new ArrayList<>();
+        for (int attempt = 0; attempt < 2; attempt++)
+        {
+            assertFails(Reason.INVALID_POSITION, "'synod group reset " + name + " g --to-unread'",
+                () -> consume(topic, GROUP, 40));
+            all.addAll(values());
+        }
+        assertEquals(List.of(1), topic.group("g").resetToUnread());
+        all.addAll(consume(topic, GROUP, 40 - all.size()));
+        assertEquals(IntStream.range(100, 140).mapToObj(Integer::toString).toList(), all.stream().sorted().toList());
+        assertEquals(List.of(), topic.group("g").resetToUnread());
+        assertEquals(List.of(0L, 0L), lagsOf(name));
+    }
+
+    @Test
+    void anOffsetOfRelease010IsCheckedAgainstTheEndAndUpgradedByTheNextCommit() throws Exception
+    {
+        final Topic topic = topics.create("bare", 1, ONE_REPLICA).get();
+        send(topic, 0, 3);
+        storeBareOffset(topic, 0, 5);
+        assertEquals(List.of(PartitionStatus.UNKNOWN), lagsOf("bare"));
+        assertFails(Reason.INVALID_POSITION, "beyond the end", () -> consume(topic, GROUP, 1));
+
+        storeBareOffset(topic, 0, 3);
+        assertEquals(List.of("2"), consume(topic, GROUP, 1));
+        try (Store store = Store.on(topic.groupsLog()))
+        {
+            assertEquals("4", store.get("offsets/g/0").get().orElseThrow().text(), "release 0.1.0 reads this");
+            assertEquals(seen.get(0).logPosition(),
+                LogPosition.parse(store.get("offsets/g/0/at").get().orElseThrow().text()));
+        }
+    }
+
+    @Test
+    void aSeekChecksAStoredPosition() throws Exception
+    {
+        final Topic old = topics.create("sought", 1, ONE_REPLICA).get();
+        send(old, 0, 2);
+        consume(old, ConsumerOptions.noGroup(), 2);
+        final LogPosition stored = seen.get(0).logPosition();
+        try (TopicConsumer consumer = consumer(old, ConsumerOptions.noGroup()))
+        {
+            consumer.assignment(0).orElseThrow().seek(stored);
+            pollUntil(() -> seen.size() == 3, consumer);
+            assertEquals(List.of("0", "1", "1"), values());
+        }
+        topics.drop("sought").get();
+        final Topic topic = topics.create("sought", 1, ONE_REPLICA).get();
+        send(topic, 5, 8);
+        seen.clear();
+        try (TopicConsumer consumer = consumer(topic, ConsumerOptions.noGroup()))
+        {
+            consumer.assignment(0).orElseThrow().seek(stored);
+            final PartitionException stop = assertThrows(PartitionException.class, () -> consumer.poll(1, LEASE));
+            consumer.assignment(0).orElseThrow().seek(stop.resumeSequence());
+            pollUntil(() -> seen.size() == 3, consumer);
+        }
+        assertEquals(List.of("5", "6", "7"), values());
+    }
+
+    @Test
+    void anOrdinaryTopicDoesNotPassForTheTargetOfAnAppender() throws Exception
+    {
+        topics.create("ordinary", 1, ONE_REPLICA).get();
+        final LogOptions target = AtomicAppender.open(client.logs(), "appender").get()
+            .targetOptions(ONE_REPLICA);
+        assertFails(Reason.LOG_EXISTS, "not a target", () -> topics.create("ordinary", 1, target).get());
+    }
+
+    private static void storeBareOffset(final Topic topic, final int partition, final long sequence) throws Exception
+    {
+        try (Store store = Store.on(topic.groupsLog()))
+        {
+            store.put("offsets/g/" + partition, Long.toString(sequence).getBytes(StandardCharsets.US_ASCII)).get();
+        }
+    }
+
+    private static List<Long> lagsOf(final String topic) throws Exception
+    {
+        return topics.groups(topic, LEASE).get().get(0).partitions().stream().map(PartitionStatus::lag).toList();
     }
 
     @Test
@@ -192,7 +329,8 @@ class TopicsTest
             pollUntil(() -> !consumer.assignments().isEmpty(), consumer);
             assertEquals(Optional.empty(), consumer.assignment(1));
 
-            store.commit(Txn.of(keys.putOffset(1, 7), Op.delete(keys.hold(1)))).get();
+            final GroupOffset offset = new GroupOffset(topic.partitionLog(1).logId(), 7, 0, true);
+            store.commit(Txn.of(keys.putOffset(1, offset), Op.delete(keys.hold(1)))).get();
             pollUntil(() -> consumer.assignment(1).isPresent(), consumer);
             assertEquals(7, consumer.assignment(1).orElseThrow().nextSequence());
         }

@@ -5,21 +5,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import io.synod.LogPosition;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
+import io.synod.store.Txn;
 
 /**
  * The keys of one consumer group, in the store of its topic.
  * <pre>
  * offsets/GROUP/PARTITION       the next sequence to process, in decimal; 0 for the oldest retained record
+ * offsets/GROUP/PARTITION/at    the offset as a LogPosition, followed by "+" if it may be ahead of the partition
  * live/GROUP/consumers/LEASE    a consumer's name; has its lease
  * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
  * holds/GROUP/PARTITION         any value. While it exists, no consumer can claim the partition
  * </pre>
- * A hold lets a prepared transaction commit an offset after its consumer has died.
+ * A hold lets a prepared transaction commit an offset after its consumer has died. Release 0.1.0 reads and writes only
+ * the offset, so a position is valid only if it has the same revision as its offset.
  */
 public record GroupKeys(String group)
 {
@@ -29,6 +33,7 @@ public record GroupKeys(String group)
     /** The offset that stands for the oldest retained record. */
     public static final long BEGINNING = 0;
 
+    private static final String AHEAD = "+";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     /** Throws {@link IllegalArgumentException} for an invalid name. */
@@ -54,6 +59,11 @@ public record GroupKeys(String group)
     public String offset(final int partition)
     {
         return OFFSETS + group + "/" + partition;
+    }
+
+    public String position(final int partition)
+    {
+        return offset(partition) + "/at";
     }
 
     /** The consumers and the owners. */
@@ -83,28 +93,36 @@ public record GroupKeys(String group)
     }
 
     /** The step that stores an offset. It is not fenced. */
-    public Op putOffset(final int partition, final long nextSequence)
+    public Op putOffset(final int partition, final GroupOffset offset)
     {
-        return Op.put(offset(partition), Long.toString(nextSequence).getBytes(StandardCharsets.US_ASCII));
+        return Txn.of(Op.put(offset(partition), ascii(offset.sequence())),
+            Op.put(position(partition), ascii(offset.position() + (offset.mayBeAhead() ? AHEAD : ""))));
+    }
+
+    private static byte[] ascii(final Object value)
+    {
+        return value.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     /**
      * Reads an offset.
      *
-     * @throws SynodException if something else was written to the key.
+     * @param position null if the key is missing.
+     * @throws SynodException if something else was written to the keys.
      */
-    public static long offsetOf(final KeyValue offset)
+    public static GroupOffset offsetOf(final KeyValue offset, final KeyValue position)
     {
         try
         {
-            final long sequence = Long.parseLong(offset.text());
-            if (sequence >= BEGINNING)
+            final GroupOffset bare = GroupOffset.of(LogPosition.UNKNOWN_LOG, Long.parseLong(offset.text()));
+            if (position == null || position.revision() != offset.revision())
             {
-                return sequence;
+                return bare;
             }
-            throw new NumberFormatException("negative");
+            final LogPosition stored = LogPosition.parse(position.text().replace(AHEAD, ""));
+            return new GroupOffset(stored.logId(), bare.sequence(), stored.timeNs(), position.text().endsWith(AHEAD));
         }
-        catch (final NumberFormatException ex)
+        catch (final IllegalArgumentException ex)
         {
             throw new SynodException(
                 Reason.UNDECODABLE, "the key " + offset.key() + " does not contain an offset: reset the group", ex);

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics.format;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -15,9 +12,10 @@ import io.synod.NamedLogs;
 /**
  * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}.
  * <p>
- * The topic exists exactly when {@code t/0} does, so that log is created first and dropped first. It has the number
- * of partitions as a property, and its options are the template for the others. The others have its id as a property,
- * which tells them from the remains of an earlier topic with the same name.
+ * {@code t/0} is created first and dropped first. It has the number of partitions as a property, and its options are
+ * the template for the others. The others have the topic's id as a property, which tells them from the remains of an
+ * earlier topic with the same name. That id is the id of the original {@code t/0}; a replacement has the property too.
+ * {@code t/groups} is created last, so it records that the creation is complete.
  */
 public record TopicLogs(String topic)
 {
@@ -86,19 +84,34 @@ public record TopicLogs(String topic)
         return options.withProperty(PARTITIONS, Integer.toString(partitions));
     }
 
-    /** The names and options of all logs but the first. */
-    public Map<String, LogOptions> others(final LogInfo first)
+    /** The id of the topic that a log belongs to. */
+    public static String topicIdOf(final LogInfo log)
     {
-        final String id = Integer.toString(first.id());
-        final LogOptions options = first.options().withProperty(TOPIC_ID, id);
-        final Map<String, LogOptions> others = new LinkedHashMap<>();
-        IntStream.range(1, partitionsOf(first)).forEach(partition -> others.put(partition(partition), options));
-        others.put(groups(), LogOptions.defaults().withReplicas(options.replicas()).withMachine(GROUPS_KIND)
-            .withRetentionBytes(0).withProperty(TOPIC_ID, id));
-        return others;
+        return log.options().property(TOPIC_ID).orElse(Integer.toString(log.id()));
     }
 
-    /** Whether the log is one of the {@link #others} of this topic, or of an earlier one with its name. */
+    /** The options of a further partition of the topic that this partition belongs to. */
+    public static LogOptions partitionOptions(final LogInfo partition)
+    {
+        return partition.options().withProperty(TOPIC_ID, topicIdOf(partition));
+    }
+
+    /** The options of the log for the groups of the topic that this partition belongs to. */
+    public static LogOptions groupsOptions(final LogInfo partition)
+    {
+        return LogOptions.defaults().withReplicas(partition.options().replicas()).withMachine(GROUPS_KIND)
+            .withRetentionBytes(0).withProperty(TOPIC_ID, topicIdOf(partition));
+    }
+
+    /** The topic that a log is a partition of, or holds the groups of; empty for any other log. */
+    public static Optional<TopicLogs> owning(final LogInfo log)
+    {
+        final int slash = log.name().lastIndexOf('/');
+        return slash > 0 && slash <= MAX_NAME_LENGTH && log.options().property(TOPIC_ID).isPresent() ?
+            Optional.of(new TopicLogs(log.name().substring(0, slash))) : startingWith(log);
+    }
+
+    /** Whether the log names a topic's id: it is part of this topic, or of an earlier one with its name. */
     public boolean isOther(final LogInfo log)
     {
         return log.name().startsWith(prefix()) && log.name().indexOf('/', prefix().length()) < 0 &&
@@ -107,6 +120,6 @@ public record TopicLogs(String topic)
 
     public static boolean belongsTo(final LogInfo other, final LogInfo first)
     {
-        return other.options().property(TOPIC_ID).equals(Optional.of(Integer.toString(first.id())));
+        return other.options().property(TOPIC_ID).equals(Optional.of(topicIdOf(first)));
     }
 }

@@ -5,26 +5,22 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.Consistency;
 import io.synod.MachineContext;
 import io.synod.OrderedLog;
-import io.synod.store.KeyRange;
-import io.synod.store.KeyValue;
-import io.synod.store.Op;
 import io.synod.store.Store;
-import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
 /** While its replica leads, compares the offsets of a topic's groups with the ends of the partitions. */
@@ -32,20 +28,13 @@ final class LagReporter
 {
     private static final long INTERVAL_MS = 3000;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Pattern OFFSET = Pattern.compile(GroupKeys.OFFSETS + "([^/]+)/([0-9]{1,4})");
 
     private final MachineContext context;
     private final TopicLogs topic;
-    /** The last known end of each partition. A partition without a leader keeps its value. */
-    private final Map<Integer, Long> ends = new ConcurrentHashMap<>();
 
     // These belong to the executor.
     private Set<String> reported = Set.of();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
-
-    private record Offset(String group, int partition, long sequence)
-    {
-    }
 
     LagReporter(final MachineContext context, final TopicLogs topic)
     {
@@ -60,57 +49,65 @@ final class LagReporter
         context.onClose(() -> timer.cancel(false));
     }
 
-    /** A round that fails leaves the previous report in place. */
     private void measure()
     {
         if (!context.isLeader())
         {
-            report(List.of());
+            report(Map.of());
         }
         else if (round.isDone())
         {
             round = CompletableFuture.completedFuture(topic.groups()).thenCompose(context.logs()::logAsync)
                 .thenComposeAsync(this::readOffsets, context.executor())
-                .thenComposeAsync(offsets -> findEnds(offsets).thenApply(done -> offsets), context.executor())
+                .thenComposeAsync(this::findLags, context.executor())
                 .orTimeout(INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenAcceptAsync(this::report, context.executor());
+                .whenCompleteAsync((lags, ex) -> onMeasured(lags), context.executor());
         }
     }
 
     /** A local read, so that an idle log stays idle. The store has no watches or leases, so it needs no closing. */
-    private CompletableFuture<List<Offset>> readOffsets(final OrderedLog log)
+    private CompletableFuture<List<StoredGroups.Entry>> readOffsets(final OrderedLog log)
     {
-        return Store.on(log, context.executor(), SystemNanoClock.INSTANCE)
-            .read(Op.list(KeyRange.prefix(GroupKeys.OFFSETS)), Consistency.LOCAL)
-            .thenApply(found -> found.keys().stream().flatMap(LagReporter::offsetOf).toList());
+        return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL)
+            .thenApply(StoredGroups::offsets);
     }
 
-    private static Stream<Offset> offsetOf(final KeyValue stored)
+    /** A group's lag is unknown if that of any of its partitions is. */
+    private CompletableFuture<Map<String, OptionalLong>> findLags(final List<StoredGroups.Entry> offsets)
     {
-        final Matcher key = OFFSET.matcher(stored.key());
-        return key.matches() && GroupKeys.isName(key.group(1)) ?
-            Stream.of(new Offset(key.group(1), Integer.parseInt(key.group(2)), GroupKeys.offsetOf(stored))) :
-            Stream.empty();
+        final Map<Integer, CompletableFuture<Optional<PartitionEnd>>> ends = new HashMap<>();
+        offsets.forEach(entry -> ends.computeIfAbsent(
+            entry.partition(), partition -> PartitionEnd.find(context.logs(), topic.partition(partition), TIMEOUT)));
+        return CompletableFuture.allOf(ends.values().toArray(CompletableFuture[]::new)).thenApply(found ->
+            offsets.stream().collect(Collectors.toMap(entry -> "group " + entry.keys().group(),
+            entry -> ends.get(entry.partition()).join().map(end -> end.lagOf(entry.offset()))
+            .orElse(OptionalLong.empty()), LagReporter::sum)));
     }
 
-    private CompletableFuture<Void> findEnds(final List<Offset> offsets)
+    private static OptionalLong sum(final OptionalLong one, final OptionalLong other)
     {
-        return CompletableFuture.allOf(offsets.stream().map(Offset::partition).distinct().map(partition ->
-            context.logs().logAsync(topic.partition(partition)).thenCompose(log -> LogEnd.of(log, TIMEOUT))
-                .thenAccept(end -> ends.put(partition, end)).exceptionally(ex -> null))
-            .toArray(CompletableFuture[]::new));
+        return one.isPresent() && other.isPresent() ?
+            OptionalLong.of(one.getAsLong() + other.getAsLong()) : OptionalLong.empty();
     }
 
-    private void report(final List<Offset> offsets)
+    /** The lags are null if the round has failed. */
+    private void onMeasured(final Map<String, OptionalLong> lags)
     {
-        final Map<String, Long> lags = new HashMap<>();
-        for (final Offset offset : offsets)
+        if (lags == null)
         {
-            final long lag = ends.getOrDefault(offset.partition, 0L) - Math.max(1, offset.sequence);
-            lags.merge("group " + offset.group, Math.max(0, lag), Long::sum);
+            reported.forEach(context::reportUnknownLag);
         }
+        else
+        {
+            report(lags);
+        }
+    }
+
+    private void report(final Map<String, OptionalLong> lags)
+    {
         reported.stream().filter(reader -> !lags.containsKey(reader)).forEach(reader -> context.reportLag(reader, -1));
-        lags.forEach(context::reportLag);
+        lags.forEach((reader, lag) -> lag.ifPresentOrElse(
+            records -> context.reportLag(reader, records), () -> context.reportUnknownLag(reader)));
         reported = lags.keySet();
     }
 }

@@ -2,7 +2,7 @@
 /**
  * Measures the lag of consumer groups on the members, so that it is known while no consumer runs.
  *
- * <p>May import {@code io.synod.topics.format}, {@code io.synod.store} and the client of {@code node}.
+ * <p>May import {@code io.synod.topics.format}, {@code io.synod.store} and {@code io.synod}.
  */
 @Internal
 package io.synod.topics.lag;

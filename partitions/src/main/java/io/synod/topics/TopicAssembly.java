@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import io.synod.Consistency;
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.LogPosition;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.store.Condition;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+
+/**
+ * Creates the logs that a topic lacks: to finish its creation, or because an operator repairs it. A log that is missing
+ * after the creation was complete is damage, and is never created implicitly.
+ */
+record TopicAssembly(NamedLogs logs, TopicLogs names)
+{
+    CompletableFuture<TopicParts> list()
+    {
+        return logs.list(names.prefix()).thenApply(listed -> new TopicParts(names, listed));
+    }
+
+    SynodException noSuchTopic()
+    {
+        return new SynodException(
+            Reason.NO_SUCH_LOG, "there is no topic '" + names.topic() + "': create it, or see 'synod topic list'");
+    }
+
+    SynodException nameTaken(final LogInfo log)
+    {
+        return new SynodException(Reason.LOG_EXISTS, names.isOther(log) ?
+            "an earlier topic '" + names.topic() + "' was only partly dropped: run 'synod topic drop " +
+            names.topic() + "' to delete the rest, or 'synod topic repair " + names.topic() + "' to keep it" :
+            "the topic '" + names.topic() + "' needs the name of the log '" + log.name() + "': drop that log, or " +
+            "choose another name");
+    }
+
+    /** Returns a topic with all its logs. Finishes its creation if necessary, and fails if it is damaged. */
+    CompletableFuture<TopicParts> whole()
+    {
+        return list().thenCompose(parts ->
+        {
+            if (parts.isAbsent())
+            {
+                throw noSuchTopic();
+            }
+            return parts.missing().isEmpty() ? CompletableFuture.completedFuture(parts) :
+                isUnfinished(parts).thenCompose(isUnfinished ->
+                    isUnfinished ? createMissing(parts).thenCompose(created -> confirmWhole()) : confirmWhole());
+        });
+    }
+
+    /** Lists again, because another client may have finished the creation during or after the first listing. */
+    private CompletableFuture<TopicParts> confirmWhole()
+    {
+        return list().thenApply(parts ->
+        {
+            if (parts.isAbsent())
+            {
+                throw noSuchTopic();
+            }
+            if (!parts.missing().isEmpty())
+            {
+                throw new SynodException(Reason.NO_SUCH_LOG, new TopicGap(names.topic(), parts.missing()).toString());
+            }
+            return parts;
+        });
+    }
+
+    /** No client can open a topic before its last log exists, so a record shows that this log was dropped. */
+    private CompletableFuture<Boolean> isUnfinished(final TopicParts parts)
+    {
+        if (parts.partition(0).isEmpty() || parts.groups().isPresent())
+        {
+            return CompletableFuture.completedFuture(false);
+        }
+        return Futures.all(IntStream.range(0, parts.partitions()).mapToObj(parts::partition).flatMap(Optional::stream)
+            .filter(log -> log.state() != LogInfo.State.CREATING)
+            .map(log -> logs.logAsync(log.name()).thenCompose(OrderedLog::endSequence)).toList())
+            .thenApply(ends -> ends.stream().allMatch(end -> end == 1));
+    }
+
+    /** Creates the partitions, and then the log of the groups. Also waits for logs that others are creating. */
+    CompletableFuture<?> createMissing(final TopicParts parts)
+    {
+        final LogInfo template = parts.template().orElseThrow();
+        final LogOptions options = TopicLogs.partitionOptions(template);
+        return Futures.all(IntStream.range(0, parts.partitions())
+            .filter(each -> parts.partition(each).filter(log -> log.state() != LogInfo.State.CREATING).isEmpty())
+            .mapToObj(each -> create(names.partition(each), options, template)).toList())
+            .thenCompose(all -> create(names.groups(), TopicLogs.groupsOptions(template), template));
+    }
+
+    private CompletableFuture<LogInfo> create(final String name, final LogOptions options, final LogInfo template)
+    {
+        return logs.createIfAbsent(name, options).thenApply(log ->
+        {
+            if (!TopicLogs.belongsTo(log, template))
+            {
+                throw nameTaken(log);
+            }
+            return log;
+        });
+    }
+
+    /** Creates the missing logs, and returns their names. */
+    CompletableFuture<List<String>> repair()
+    {
+        return list().thenCompose(parts ->
+        {
+            if (parts.isAbsent())
+            {
+                throw noSuchTopic();
+            }
+            if (parts.template().isEmpty())
+            {
+                throw new SynodException(Reason.NO_SUCH_LOG, "no partition of the topic '" + names.topic() +
+                    "' remains: run 'synod topic drop " + names.topic() + "', and create it again");
+            }
+            return markLostOffsets(parts).thenCompose(marked -> createMissing(parts))
+                .thenApply(created -> parts.missing());
+        });
+    }
+
+    /** An offset of release 0.1.0 does not name its log, and would seem to fit the new one once that is long enough. */
+    private CompletableFuture<?> markLostOffsets(final TopicParts parts)
+    {
+        if (parts.groups().isEmpty())
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        return logs.logAsync(names.groups()).thenCompose(log ->
+        {
+            final Store store = Store.on(log);
+            return StoredGroups.read(store, "", Consistency.LINEARIZABLE).thenCompose(stored -> Futures.all(
+                stored.offsets().stream().filter(entry -> entry.offset().logId() == LogPosition.UNKNOWN_LOG &&
+                parts.partition(entry.partition()).isEmpty()).map(entry -> store.commit(markLost(entry))).toList()))
+                .whenComplete((marked, ex) -> store.close());
+        });
+    }
+
+    private static Txn markLost(final StoredGroups.Entry entry)
+    {
+        return Txn.when(Condition.isUnchanged(entry.keys().offset(entry.partition()), entry.revision())).then(
+            entry.keys().putOffset(entry.partition(), GroupOffset.of(GroupOffset.LOST_LOG, entry.offset().sequence())));
+    }
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics.format;
+
+import io.synod.LogPosition;
+
+/**
+ * Where a consumer continues in a partition: a {@link LogPosition}, or the oldest retained record.
+ *
+ * @param logId      the partition's log, or {@link LogPosition#UNKNOWN_LOG} if release 0.1.0 has stored the offset.
+ * @param sequence   the next record, or {@link GroupKeys#BEGINNING}.
+ * @param timeNs     the time of the record before it, or {@link LogPosition#UNKNOWN_TIME}.
+ * @param mayBeAhead whether this is a start that the application chose, for which the consumer waits.
+ */
+public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead)
+{
+    /** Stands for a partition that was lost before its id was stored. It is the main log's id, so it fits none. */
+    public static final int LOST_LOG = 0;
+
+    /** Throws {@link IllegalArgumentException} for a negative sequence. */
+    public GroupOffset
+    {
+        if (sequence < GroupKeys.BEGINNING)
+        {
+            throw new IllegalArgumentException("sequence=" + sequence + " must not be negative");
+        }
+    }
+
+    public static GroupOffset of(final int logId, final long sequence)
+    {
+        return new GroupOffset(logId, sequence, LogPosition.UNKNOWN_TIME, false);
+    }
+
+    public static GroupOffset of(final LogPosition position)
+    {
+        return new GroupOffset(position.logId(), position.nextSequence(), position.timeNs(), false);
+    }
+
+    /** The oldest retained record is looked for from sequence 1. */
+    public LogPosition position()
+    {
+        return new LogPosition(logId, Math.max(1, sequence), timeNs);
+    }
+
+    /** Whether the offset is known to belong to another log than this one. */
+    public boolean isForeignTo(final int partitionLogId)
+    {
+        return logId != LogPosition.UNKNOWN_LOG && logId != partitionLogId;
+    }
+}

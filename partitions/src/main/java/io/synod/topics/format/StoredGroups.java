@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics.format;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.synod.Consistency;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+import io.synod.store.Store;
+
+/** The keys of a topic's consumer groups, as read from its store. */
+public final class StoredGroups
+{
+    private static final Pattern OFFSET = Pattern.compile(GroupKeys.OFFSETS + "([^/]+)/(0|[1-9][0-9]{0,3})");
+
+    private final Map<String, KeyValue> stored = new HashMap<>();
+
+    /** The offset of one group in one partition, and the revision at which it was stored. */
+    public record Entry(GroupKeys keys, int partition, GroupOffset offset, long revision)
+    {
+    }
+
+    private StoredGroups(final List<List<KeyValue>> lists)
+    {
+        lists.forEach(list -> list.forEach(each -> stored.put(each.key(), each)));
+    }
+
+    /** Reads the groups whose name, followed by a slash, starts with the prefix. */
+    public static CompletableFuture<StoredGroups> read(
+        final Store store, final String prefix, final Consistency consistency)
+    {
+        return store.read(Op.list(KeyRange.prefix(GroupKeys.OFFSETS + prefix)), consistency).thenCombine(
+            store.read(Op.list(KeyRange.prefix(GroupKeys.LIVE + prefix)), consistency),
+            (offsets, live) -> new StoredGroups(List.of(offsets.keys(), live.keys())));
+    }
+
+    /** All offsets, by group and partition. */
+    public List<Entry> offsets()
+    {
+        return stored.values().stream().flatMap(this::entryOf)
+            .sorted(Comparator.comparing((Entry entry) -> entry.keys.group()).thenComparingInt(Entry::partition))
+            .toList();
+    }
+
+    private Stream<Entry> entryOf(final KeyValue offset)
+    {
+        final Matcher key = OFFSET.matcher(offset.key());
+        if (!key.matches() || !GroupKeys.isName(key.group(1)))
+        {
+            return Stream.empty();
+        }
+        final GroupKeys keys = new GroupKeys(key.group(1));
+        final int partition = Integer.parseInt(key.group(2));
+        return Stream.of(new Entry(
+            keys, partition, GroupKeys.offsetOf(offset, stored.get(keys.position(partition))), offset.revision()));
+    }
+
+    /** The names of a group's consumers, oldest first. */
+    public List<String> consumers(final GroupKeys keys)
+    {
+        final String prefix = keys.consumerPrefix();
+        return stored.values().stream().filter(each -> each.key().startsWith(prefix))
+            .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::text).toList();
+    }
+
+    /** The name of the consumer that has a partition; empty if none has it. */
+    public String owner(final GroupKeys keys, final int partition)
+    {
+        final KeyValue owner = stored.get(keys.owner(partition));
+        return owner == null ? "" : owner.text();
+    }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics.format;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.synod.LogInfo;
+
+/** The logs of one topic that a listing of the catalog has found, and those that it lacks. */
+public final class TopicParts
+{
+    private final TopicLogs names;
+    private final Map<String, LogInfo> parts = new HashMap<>();
+    /** Partition 0, or else the oldest partition; null if none remains. */
+    private final LogInfo template;
+
+    /** Ignores the logs that do not belong to the topic. */
+    public TopicParts(final TopicLogs names, final List<LogInfo> listed)
+    {
+        this.names = names;
+        final List<LogInfo> own =
+            listed.stream().filter(log -> TopicLogs.owning(log).equals(Optional.of(names))).toList();
+        template = own.stream().filter(log -> TopicLogs.partitionsOf(log) > 0)
+            .min(Comparator.comparing((LogInfo log) -> !log.name().equals(names.partition(0)))
+            .thenComparingInt(LogInfo::id)).orElse(null);
+        own.stream().filter(log -> template == null || log.equals(template) || TopicLogs.belongsTo(log, template))
+            .forEach(log -> parts.put(log.name(), log));
+    }
+
+    /** The topics of which a listing has any log, in the order of their names. */
+    public static List<TopicParts> allIn(final List<LogInfo> listed)
+    {
+        final Map<String, List<LogInfo>> byTopic = new TreeMap<>();
+        listed.forEach(log -> TopicLogs.owning(log)
+            .ifPresent(names -> byTopic.computeIfAbsent(names.topic(), topic -> new ArrayList<>()).add(log)));
+        return byTopic.entrySet().stream().map(each -> new TopicParts(new TopicLogs(each.getKey()), each.getValue()))
+            .toList();
+    }
+
+    public TopicLogs names()
+    {
+        return names;
+    }
+
+    public boolean isAbsent()
+    {
+        return parts.isEmpty();
+    }
+
+    /** A partition, whose options are those of all; empty if none remains. */
+    public Optional<LogInfo> template()
+    {
+        return Optional.ofNullable(template);
+    }
+
+    /** The number of partitions that the topic should have; 0 if none remains to tell. */
+    public int partitions()
+    {
+        return template == null ? 0 : TopicLogs.partitionsOf(template);
+    }
+
+    public Optional<LogInfo> partition(final int partition)
+    {
+        return Optional.ofNullable(parts.get(names.partition(partition)));
+    }
+
+    public Optional<LogInfo> groups()
+    {
+        return Optional.ofNullable(parts.get(names.groups()));
+    }
+
+    /** The names of the missing logs, partitions first. */
+    public List<String> missing()
+    {
+        return Stream.concat(IntStream.range(0, Math.max(1, partitions())).mapToObj(names::partition),
+            Stream.of(names.groups())).filter(name -> !parts.containsKey(name)).toList();
+    }
+}
