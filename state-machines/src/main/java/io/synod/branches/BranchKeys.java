@@ -51,6 +51,18 @@ public record BranchKeys(String application)
         return ROOT + application + "/offsets/" + consumer;
     }
 
+    /** Holds the log position of a consumer's {@link #offset}. It is valid while both keys have the same revision. */
+    public String position(final String consumer)
+    {
+        return ROOT + application + "/positions/" + consumer;
+    }
+
+    /** Exists, forever, for a branch whose record had the verdict commit when it was purged. */
+    public String committed(final String id)
+    {
+        return ROOT + application + "/committed/" + id;
+    }
+
     /** The prefix of the commands that wait to be appended to a log. */
     public String outbox(final String log)
     {
@@ -79,5 +91,17 @@ public record BranchKeys(String application)
     public String branch(final String id)
     {
         return table() + "branch/" + id;
+    }
+
+    /** Holds the record of a foreign branch. Release 0.1.0 ignores this key; it would take the branch for finished. */
+    public String foreign(final String id)
+    {
+        return table() + "foreign/" + id;
+    }
+
+    /** The key that holds a record. */
+    public String of(final BranchRecord record)
+    {
+        return record.isForeign() ? foreign(record.id()) : branch(record.id());
     }
 }

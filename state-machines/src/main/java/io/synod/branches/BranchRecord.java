@@ -7,14 +7,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * What is known about one branch of an XA transaction. A commit decision consists of one record for each branch, all
  * written at one revision. Other records only report a branch that recovery cannot finish.
  *
- * @param id       the name of the process that began the branch, a dot, the transaction, a dot, and the branch.
- * @param resource the name of its database.
- * @param xid      the format id, and the global id and branch qualifier in hexadecimal, separated by colons.
- * @param sinceMs  when the record was created, or when it became {@link State#FINISHED}.
- * @param detail   the error that caused the state; may be empty.
+ * @param id        the name of the process that began the branch, a dot, the transaction, a dot, and the branch.
+ * @param resource  the name of its database.
+ * @param xid       the format id, and the global id and branch qualifier in hexadecimal, separated by colons.
+ * @param database  identifies the database that has prepared the branch, in one line; empty if that is unknown.
+ * @param isForeign whether another application or cluster began the branch. The record's key tells this.
+ * @param sinceMs   when the record was created, or when it became {@link State#FINISHED}.
+ * @param detail    the error that caused the state; may be empty.
  */
 public record BranchRecord(
-    String id, Verdict verdict, State state, String resource, String xid, long sinceMs, String detail)
+    String id,
+    Verdict verdict,
+    State state,
+    String resource,
+    String xid,
+    String database,
+    boolean isForeign,
+    long sinceMs,
+    String detail)
 {
     private static final String FORMAT = "1";
     private static final int FIELDS = 7;
@@ -25,7 +35,7 @@ public record BranchRecord(
     {
         COMMIT,
         ROLLBACK,
-        /** The decision may have been lost in a restore, so an operator must make it. */
+        /** The decision may have been lost in a restore, or is in another store, so an operator must make it. */
         UNKNOWN
     }
 
@@ -56,17 +66,17 @@ public record BranchRecord(
 
     public BranchRecord with(final State newState, final String newDetail)
     {
-        return new BranchRecord(id, verdict, newState, resource, xid, sinceMs, newDetail);
+        return new BranchRecord(id, verdict, newState, resource, xid, database, isForeign, sinceMs, newDetail);
     }
 
     public BranchRecord with(final Verdict newVerdict)
     {
-        return new BranchRecord(id, newVerdict, State.PENDING, resource, xid, sinceMs, "");
+        return new BranchRecord(id, newVerdict, State.PENDING, resource, xid, database, isForeign, sinceMs, "");
     }
 
     public BranchRecord finishedAt(final long nowMs)
     {
-        return new BranchRecord(id, verdict, State.FINISHED, resource, xid, nowMs, detail);
+        return new BranchRecord(id, verdict, State.FINISHED, resource, xid, database, isForeign, nowMs, detail);
     }
 
     /** Whether {@link #parse} has understood the record. If not, it must not be changed. */
@@ -75,30 +85,37 @@ public record BranchRecord(
         return !resource.isEmpty();
     }
 
+    /** The database is part of the Xid's field, which release 0.1.0 preserves without interpreting it. */
     public byte[] toBytes()
     {
-        return String.join("\n", FORMAT, verdict.name(), state.name(), resource, xid, Long.toString(sinceMs),
+        return String.join("\n", FORMAT, verdict.name(), state.name(), resource,
+            database.isEmpty() ? xid : xid + '@' + database, Long.toString(sinceMs),
             detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH))).getBytes(UTF_8);
     }
 
     /** Never fails: a value that this release cannot read yields a record whose verdict is unknown. */
-    public static BranchRecord parse(final String id, final byte[] value)
+    public static BranchRecord parse(final String id, final boolean isForeign, final byte[] value)
     {
         final String[] fields = new String(value, UTF_8).split("\n", FIELDS);
+        if (fields.length != FIELDS || !FORMAT.equals(fields[0]))
+        {
+            return unreadable(id, isForeign);
+        }
         try
         {
-            return fields.length == FIELDS && FORMAT.equals(fields[0]) ? new BranchRecord(id,
-                Verdict.valueOf(fields[1]), State.valueOf(fields[2]), fields[3], fields[4], Long.parseLong(fields[5]),
-                fields[6]) : unreadable(id);
+            final String[] xid = fields[4].split("@", 2);
+            return new BranchRecord(id, Verdict.valueOf(fields[1]), State.valueOf(fields[2]), fields[3], xid[0],
+                xid.length == 1 ? "" : xid[1], isForeign, Long.parseLong(fields[5]), fields[6]);
         }
         catch (final IllegalArgumentException ex)
         {
-            return unreadable(id);
+            return unreadable(id, isForeign);
         }
     }
 
-    private static BranchRecord unreadable(final String id)
+    private static BranchRecord unreadable(final String id, final boolean isForeign)
     {
-        return new BranchRecord(id, Verdict.UNKNOWN, State.FAILED, "", "", 0, "this release cannot read the record");
+        return new BranchRecord(
+            id, Verdict.UNKNOWN, State.FAILED, "", "", "", isForeign, 0, "this release cannot read the record");
     }
 }

@@ -26,7 +26,7 @@ public final class BranchTable
 {
     /** The results of {@link #reason} for branches that need attention. */
     public static final List<String> REASONS =
-        List.of("committing", "unclaimed", "unreachable", "attached", "failed", "restored", "heuristic");
+        List.of("committing", "unclaimed", "unreachable", "attached", "failed", "restored", "foreign", "heuristic");
     /** A live process that commits for less than this is not reported. */
     private static final long NORMAL_COMMIT_MS = 5000;
 
@@ -41,6 +41,7 @@ public final class BranchTable
         this.keys = keys;
         final String ownerPrefix = keys.owner("");
         final String branchPrefix = keys.branch("");
+        final String foreignPrefix = keys.foreign("");
         for (final KeyValue value : all)
         {
             final String key = value.key();
@@ -49,10 +50,11 @@ public final class BranchTable
             {
                 owners.add(key.substring(ownerPrefix.length()));
             }
-            else if (key.startsWith(branchPrefix))
+            else if (key.startsWith(branchPrefix) || key.startsWith(foreignPrefix))
             {
-                final String id = key.substring(branchPrefix.length());
-                records.put(id, BranchRecord.parse(id, value.value()));
+                final boolean isForeign = key.startsWith(foreignPrefix);
+                final String id = key.substring((isForeign ? foreignPrefix : branchPrefix).length());
+                records.putIfAbsent(id, BranchRecord.parse(id, isForeign, value.value()));
             }
         }
     }
@@ -93,7 +95,7 @@ public final class BranchTable
     /** The revision at which an existing record was created. */
     public long created(final String id)
     {
-        return values.get(keys.branch(id)).created();
+        return values.get(keys.of(record(id))).created();
     }
 
     /** See {@link BranchKeys#purged}; 0 if nothing was purged. */
@@ -113,14 +115,15 @@ public final class BranchTable
     /** Writes a record, unless another process has changed it since this table was read. */
     public Txn replace(final BranchRecord record)
     {
-        final String key = keys.branch(record.id());
+        final String key = keys.of(record);
         return Txn.when(isUnchanged(key)).then(Op.put(key, record.toBytes()));
     }
 
-    /** Deletes a record, unless another process has changed it since this table was read. */
+    /** Deletes an existing record, unless another process has changed it since this table was read. */
     public Txn remove(final String id)
     {
-        return Txn.when(isUnchanged(keys.branch(id))).then(Op.delete(keys.branch(id)));
+        final String key = keys.of(record(id));
+        return Txn.when(isUnchanged(key)).then(Op.delete(key));
     }
 
     /** The records that need attention, oldest first. */
@@ -145,6 +148,10 @@ public final class BranchTable
         {
             return record.state().name().toLowerCase(Locale.ROOT);
         }
-        return record.verdict() == Verdict.UNKNOWN ? "restored" : isCommitting(record) ? "committing" : "unclaimed";
+        if (record.verdict() == Verdict.UNKNOWN)
+        {
+            return record.isForeign() ? "foreign" : "restored";
+        }
+        return isCommitting(record) ? "committing" : "unclaimed";
     }
 }

@@ -23,22 +23,33 @@ class BranchRecordTest
         for (int i = 0; i < 5000; i++)
         {
             final BranchRecord record = new BranchRecord("a-1.2.3", Verdict.values()[random.nextInt(3)],
-                State.values()[random.nextInt(State.values().length)], "db", "1:ab:cd", random.nextLong(),
+                State.values()[random.nextInt(State.values().length)], "db", "1:ab:cd",
+                random.nextBoolean() ? "" : "PostgreSQL 7/a@b", false, random.nextLong(),
                 "line\n".repeat(random.nextInt(3)));
             final byte[] bytes = record.toBytes();
-            assertEquals(record, BranchRecord.parse(record.id(), bytes));
+            assertEquals(record, BranchRecord.parse(record.id(), false, bytes));
 
             bytes[random.nextInt(bytes.length)] = (byte)random.nextInt();
             final BranchRecord damaged =
-                BranchRecord.parse(record.id(), Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
+                BranchRecord.parse(record.id(), false, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
             assertTrue(damaged.verdict() == record.verdict() || damaged.verdict() == Verdict.UNKNOWN, "round " + i);
         }
+    }
+
+    /** Release 0.1.0 requires the format 1 and these seven fields, and copies the fifth as it is. */
+    @Test
+    void keepsTheReleasedFormat()
+    {
+        final BranchRecord record = new BranchRecord(
+            "a-1.2.3", Verdict.COMMIT, State.PENDING, "db", "1:ab:cd", "PostgreSQL 7/bank", false, 5, "");
+        assertEquals("1\nCOMMIT\nPENDING\ndb\n1:ab:cd@PostgreSQL 7/bank\n5\n", new String(record.toBytes(), UTF_8));
     }
 
     @Test
     void doesNotGuessAtALaterFormat()
     {
-        final BranchRecord record = BranchRecord.parse("a-1.2.3", "2\nCOMMIT\nPENDING\ndb\nx\n1\n".getBytes(UTF_8));
+        final BranchRecord record =
+            BranchRecord.parse("a-1.2.3", false, "2\nCOMMIT\nPENDING\ndb\nx\n1\n".getBytes(UTF_8));
         assertFalse(record.isReadable());
         assertEquals(Verdict.UNKNOWN, record.verdict());
         assertEquals("a-1", record.owner());

@@ -51,7 +51,7 @@ record Branch(String owner, long transaction, String id, String xid)
         return new Branch(owner, transaction,
             owner + '.' + Long.toUnsignedString(transaction, RADIX) + '.' +
                 Long.toUnsignedString(serialOf(qualifier) - transaction, RADIX),
-            FORMAT_ID + ":" + HexFormat.of().formatHex(global) + ':' + HexFormat.of().formatHex(qualifier));
+            textOf(xid));
     }
 
     static long serialOf(final byte[] uid)
@@ -77,14 +77,31 @@ record Branch(String owner, long transaction, String id, String xid)
         return Long.parseLong(owner.substring(owner.indexOf('-') + 1), RADIX);
     }
 
-    /** Whether the other process belongs to the same application as the owner. */
-    boolean sharesApplicationWith(final String other)
+    /** The id that the owner's application had when the owner took its name. */
+    static String applicationIdOf(final String owner)
     {
-        return owner.regionMatches(0, other, 0, owner.indexOf('-') + 1);
+        return owner.substring(0, owner.indexOf('-'));
     }
 
-    BranchRecord toRecord(final String resource, final Verdict verdict)
+    /** The text of any Xid, as in {@link BranchRecord#xid}. */
+    static String textOf(final Xid xid)
     {
-        return new BranchRecord(id, verdict, State.PENDING, resource, xid, System.currentTimeMillis(), "");
+        return xid.getFormatId() + ":" + hex(xid.getGlobalTransactionId()) + ':' + hex(xid.getBranchQualifier());
+    }
+
+    private static String hex(final byte[] bytes)
+    {
+        return bytes == null ? "" : HexFormat.of().formatHex(bytes);
+    }
+
+    BranchRecord toRecord(final String resource, final String database, final Verdict verdict)
+    {
+        return toRecord(resource, database, verdict, false);
+    }
+
+    BranchRecord toRecord(final String resource, final String database, final Verdict verdict, final boolean isForeign)
+    {
+        return new BranchRecord(
+            id, verdict, State.PENDING, resource, xid, database, isForeign, System.currentTimeMillis(), "");
     }
 }

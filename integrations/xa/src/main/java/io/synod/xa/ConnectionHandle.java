@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
+import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -8,8 +9,9 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The {@link Connection} that an application gets. Closing it closes its statements, but not the physical one. */
@@ -19,8 +21,10 @@ final class ConnectionHandle implements InvocationHandler
 
     private final PooledConnection pooled;
     private final Runnable onClose;
-    private final List<Statement> statements = new ArrayList<>();
+    /** Concurrent, because {@link #cancel} must not wait for a thread that is blocked in the driver. */
+    private final Queue<Statement> statements = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private int created;
 
     ConnectionHandle(final PooledConnection pooled, final Runnable onClose)
     {
@@ -30,6 +34,7 @@ final class ConnectionHandle implements InvocationHandler
 
     Connection proxy()
     {
+        pooled.handles.add(this);
         return (Connection)Proxy.newProxyInstance(
             ConnectionHandle.class.getClassLoader(), new Class<?>[]{Connection.class}, this);
     }
@@ -81,17 +86,37 @@ final class ConnectionHandle implements InvocationHandler
 
     private synchronized void track(final Statement statement) throws SQLException
     {
-        if (statements.size() % PRUNE_AT == PRUNE_AT - 1)
+        if (++created % PRUNE_AT == 0)
         {
-            for (int i = statements.size() - 1; i >= 0; i--)
+            final Iterator<Statement> all = statements.iterator();
+            while (all.hasNext())
             {
-                if (statements.get(i).isClosed())
+                if (all.next().isClosed())
                 {
-                    statements.remove(i);
+                    all.remove();
                 }
             }
         }
         statements.add(statement);
+    }
+
+    /** Cancels the statement that another thread is running, if there is one. */
+    void cancel()
+    {
+        for (final Statement statement : statements)
+        {
+            try
+            {
+                if (!statement.isClosed())
+                {
+                    statement.cancel();
+                }
+            }
+            catch (final SQLException | RuntimeException ex)
+            {
+                DecisionLog.LOG.log(Level.DEBUG, "cannot cancel a statement", ex);
+            }
+        }
     }
 
     boolean isClosed()
@@ -104,6 +129,7 @@ final class ConnectionHandle implements InvocationHandler
         if (isClosed.compareAndSet(false, true))
         {
             closeStatements();
+            pooled.handles.remove(this);
             onClose.run();
         }
     }

@@ -81,7 +81,7 @@ final class Coordinator
      *
      * @throws XAException if no decision could be logged for it, in which case it must not be prepared.
      */
-    Branch join(final Xid xid, final String resource) throws XAException
+    Branch join(final Xid xid, final String resource, final String database) throws XAException
     {
         final Branch branch = Branch.of(xid);
         final Attempt earlier = branch == null ? null : attempts.get(branch.transaction());
@@ -89,9 +89,9 @@ final class Coordinator
         if (branch == null || !branch.owner().equals(current.name()) || !current.lease().isHeld())
         {
             refusals.increment();
-            throw XaErrors.of(XAException.XAER_RMFAIL, DecisionLog.Result.FENCED.cause());
+            throw XaErrors.of(XAException.XAER_RMFAIL, log.fenced().cause());
         }
-        final BranchRecord record = branch.toRecord(resource, Verdict.COMMIT);
+        final BranchRecord record = branch.toRecord(resource, database, Verdict.COMMIT);
         attempts.computeIfAbsent(branch.transaction(), key -> new Attempt(current)).open
             .put(branch.id(), STORE.equals(resource) ? record.finishedAt(record.sinceMs()) : record);
         inFlight.add(branch.id());
@@ -101,7 +101,7 @@ final class Coordinator
     /** Adds a branch whose work is done by the store transaction that logs the decision. */
     Branch join(final Xid xid, final List<Condition> conditions, final List<Op> ops) throws XAException
     {
-        final Branch branch = join(xid, STORE);
+        final Branch branch = join(xid, STORE, "");
         final Attempt attempt = attempts.get(branch.transaction());
         attempt.conditions.addAll(conditions);
         attempt.ops.addAll(ops);

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
 import javax.sql.XADataSource;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
 /** Recovery's connection to a database. It is outside the pool, which blocked transactions may have exhausted. */
@@ -16,6 +17,7 @@ final class DatabaseSource implements Recovery.Source
 
     private final XADataSource source;
     private PooledConnection open;
+    private boolean hasWarned;
 
     DatabaseSource(final XADataSource source)
     {
@@ -34,14 +36,30 @@ final class DatabaseSource implements Recovery.Source
         {
             DecisionLog.LOG.log(Level.DEBUG, "recovery has no timeout with this driver", ex);
         }
+        if (open.dialect == Dialect.OTHER && !hasWarned)
+        {
+            hasWarned = true;
+            DecisionLog.LOG.log(Level.WARNING, "synod-xa is tested only with PostgreSQL and MariaDB, not with " +
+                open.connection.getMetaData().getDatabaseProductName() + ": check the requirements under " +
+                "'Supported databases' in its README");
+        }
         return open.resource;
+    }
+
+    @Override
+    public Listing list(final XAResource resource) throws SQLException, XAException
+    {
+        open.dialect.checkPrimary(open.connection);
+        final Listing listing = Listing.scan(resource, open.database());
+        open.dialect.addHidden(open.connection, listing);
+        return listing;
     }
 
     /** MariaDB can lose a commit or rollback that arrives while it detaches the branch from its connection. */
     @Override
     public long settleMs()
     {
-        return open.isPostgres() ? 0 : SETTLE_MS;
+        return open.dialect == Dialect.POSTGRES ? 0 : SETTLE_MS;
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.synod.branches.BranchTable;
 import io.synod.failure.SynodFailure;
 import io.synod.store.Condition;
 import io.synod.store.HeldLease;
+import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Refusal;
 import io.synod.store.Store;
@@ -39,6 +40,8 @@ final class DecisionLog
     final Store store;
     final BranchKeys keys;
     private volatile boolean isClosed;
+    /** Why the last registration has failed, if waiting does not help; otherwise null. */
+    private volatile String obstacle;
 
     /** What has become of a decision. */
     enum Outcome
@@ -73,17 +76,29 @@ final class DecisionLog
         {
             try
             {
-                return tryToRegister(ttl, timeoutNs - (System.nanoTime() - startNs));
+                final Owner owner = tryToRegister(ttl, timeoutNs - (System.nanoTime() - startNs));
+                obstacle = null;
+                return owner;
             }
             catch (final ExecutionException ex)
             {
                 if (!(ex.getCause() instanceof UnknownOutcomeException ||
                     ex.getCause() instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE))
                 {
+                    obstacle = SynodException.failureOf(ex).filter(failure -> !failure.reason().isTransient())
+                        .map(failure -> XaErrors.describe(ex)).orElse(null);
                     throw ex;
                 }
             }
         }
+    }
+
+    /** The result for a process without a lease. It advises a retry only if one can succeed. */
+    Result fenced()
+    {
+        final String cause = obstacle;
+        return cause == null ? Result.FENCED :
+            new Result(Outcome.ROLLBACK, "this process lost its lease, and cannot register again: " + cause);
     }
 
     private Owner tryToRegister(final Duration ttl, final long timeoutNs)
@@ -125,7 +140,7 @@ final class DecisionLog
     {
         if (!owner.lease().isHeld())
         {
-            return Result.FENCED;
+            return fenced();
         }
         final List<Op> steps = new ArrayList<>(ops);
         records.forEach(record -> steps.add(Op.put(keys.branch(record.id()), record.toBytes())));
@@ -169,7 +184,7 @@ final class DecisionLog
                 {
                     return Result.COMMIT;
                 }
-                return table.purged() > revisionBefore || await(() -> predatesRestore(owner.name())) ?
+                return table.purged() > revisionBefore || !await(this::history).isComplete(owner.name()) ?
                     new Result(Outcome.UNKNOWN, "the cluster no longer knows whether the decision was logged") :
                     Result.FENCED;
             }
@@ -185,10 +200,11 @@ final class DecisionLog
         }
     }
 
-    /** Whether decisions of this owner may have been lost, because the cluster was restored from a backup since. */
-    CompletableFuture<Boolean> predatesRestore(final String owner)
+    /** Reads which owners' decisions the store holds. Call this after the read that has found no decision. */
+    CompletableFuture<History> history()
     {
-        return store.capacity().thenApply(capacity -> Branch.revisionOf(owner) <= capacity.restoredAt());
+        return store.get(keys.id()).thenCombine(store.capacity(), (id, capacity) ->
+            new History(id.map(KeyValue::text).orElse(""), capacity.restoredAt(), capacity.status().revision()));
     }
 
     /** Deletes the records of branches that their owner has committed. If this is lost, recovery does it. */
@@ -208,7 +224,7 @@ final class DecisionLog
             record.verdict() + ", but: " + detail + ". Check its data, then run 'synod xa resolve'");
         try
         {
-            await(() -> store.put(keys.branch(record.id()), record.with(State.HEURISTIC, detail).toBytes()));
+            await(() -> store.put(keys.of(record), record.with(State.HEURISTIC, detail).toBytes()));
             return true;
         }
         catch (final ExecutionException ex)

@@ -33,6 +33,21 @@ final class GuardedResource implements XAResource
         {
         };
 
+        /** See {@link BranchRecord#database}. */
+        default String database()
+        {
+            return "";
+        }
+
+        /**
+         * Whether a branch is prepared even if the driver votes read-only. PostgreSQL's driver votes by the
+         * connection's flag, which does not prevent writes in an XA transaction.
+         */
+        default boolean alwaysPrepares()
+        {
+            return false;
+        }
+
         /** Whether the database would answer a prepare or a commit with a silent rollback. */
         default boolean hasFailed()
         {
@@ -87,17 +102,22 @@ final class GuardedResource implements XAResource
     public int prepare(final Xid xid) throws XAException
     {
         checkNotFailed(xid);
-        branch = coordinator.join(xid, name);
+        branch = coordinator.join(xid, name, link.database());
         boolean hasVoted = false;
         try
         {
             final int vote = delegate.prepare(xid);
             hasVoted = true;
-            if (vote == XA_RDONLY)
+            if (vote != XA_RDONLY)
             {
-                coordinator.leave(take());
+                return vote;
             }
-            return vote;
+            if (link.alwaysPrepares())
+            {
+                return XA_OK;
+            }
+            coordinator.leave(take());
+            return XA_RDONLY;
         }
         catch (final XAException ex)
         {
@@ -194,7 +214,7 @@ final class GuardedResource implements XAResource
         }
         catch (final XAException | RuntimeException ex)
         {
-            onError(xid, prepared.toRecord(name, verdict), coordinator.isExclusive(prepared), ex);
+            onError(xid, prepared.toRecord(name, link.database(), verdict), coordinator.isExclusive(prepared), ex);
         }
         finally
         {
@@ -237,7 +257,7 @@ final class GuardedResource implements XAResource
     {
         try
         {
-            return !Recovery.scan(delegate).containsKey(Branch.of(xid));
+            return !Listing.scan(delegate, link.database()).contains(Branch.of(xid).id());
         }
         catch (final XAException ex)
         {

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchRecord;
 import io.synod.branches.BranchRecord.State;
+import io.synod.branches.BranchRecord.Verdict;
 import io.synod.branches.BranchTable;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
@@ -85,7 +86,10 @@ final class Housekeeper implements Worker.Task
         return purge(now) && now.isLive(coordinator.owner().name());
     }
 
-    /** Raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and never a wrong outcome. */
+    /**
+     * Raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and never a wrong outcome. A decision to
+     * commit leaves {@link BranchKeys#committed} behind, because the scan that missed its branch may have been wrong.
+     */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {
         final long nowMs = System.currentTimeMillis();
@@ -98,6 +102,9 @@ final class Housekeeper implements Worker.Task
         {
             final long purged = old.stream().mapToLong(now::created).reduce(now.purged(), Math::max);
             final List<Op> steps = new ArrayList<>(old.stream().map(now::remove).toList());
+            old.stream().map(now::record)
+                .filter(record -> record.verdict() == Verdict.COMMIT && !Coordinator.STORE.equals(record.resource()))
+                .forEach(record -> steps.add(Op.put(log.keys.committed(record.id()), new byte[0])));
             steps.add(Op.put(log.keys.purged(), Long.toString(purged).getBytes(UTF_8)));
             log.store.commit(Txn.when(now.isUnchanged(log.keys.purged())).then(steps.toArray(Op[]::new))).get();
         }

@@ -4,6 +4,8 @@ package io.synod.xa;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 import javax.sql.XAConnection;
@@ -18,7 +20,11 @@ final class PooledConnection implements GuardedResource.Link
 
     final Connection connection;
     final XAResource resource;
+    final Dialect dialect;
+    /** The handles whose statements may be running. */
+    final Set<ConnectionHandle> handles = ConcurrentHashMap.newKeySet();
     private final XAConnection physical;
+    private final String database;
     private final GuardedResource.Link state;
     private volatile boolean isDiscarded;
     private volatile boolean hasSettings;
@@ -29,8 +35,10 @@ final class PooledConnection implements GuardedResource.Link
         this.physical = physical;
         connection = physical.getConnection();
         resource = physical.getXAResource();
-        state = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName()) ?
-            new PostgresState(connection) : GuardedResource.Link.NONE;
+        dialect = Dialect.of(connection);
+        dialect.configure(connection);
+        database = dialect.identify(connection);
+        state = dialect == Dialect.POSTGRES ? new PostgresState(connection) : GuardedResource.Link.NONE;
     }
 
     static PooledConnection open(final XADataSource source) throws SQLException
@@ -47,9 +55,16 @@ final class PooledConnection implements GuardedResource.Link
         }
     }
 
-    boolean isPostgres()
+    @Override
+    public String database()
     {
-        return state instanceof PostgresState;
+        return database;
+    }
+
+    @Override
+    public boolean alwaysPrepares()
+    {
+        return dialect == Dialect.POSTGRES;
     }
 
     @Override
@@ -99,13 +114,17 @@ final class PooledConnection implements GuardedResource.Link
         }
     }
 
-    /** Aborts first, because a close waits for a statement that another thread is running. */
+    /**
+     * Another thread may be running a statement. The server would notice the closed socket only after it, and keep the
+     * session's locks until then, so the statement is cancelled. A close would wait for it, so an abort comes first.
+     */
     @Override
     public boolean discard()
     {
         if (!isDiscarded)
         {
             isDiscarded = true;
+            handles.forEach(ConnectionHandle::cancel);
             try
             {
                 connection.abort(Runnable::run);

@@ -2,14 +2,13 @@
 package io.synod.xa;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -26,7 +25,7 @@ import io.synod.branches.BranchTable;
  * <p>
  * The order of a round matters. The table is read after the scan, so a missing owner has been fenced, and is not merely
  * new. A record is dropped only if a scan after that read does not list its branch: MariaDB answers XAER_NOTA for a
- * branch that is still attached to another connection.
+ * branch that is still attached to another connection. A scan of another database than the branch's proves nothing.
  */
 final class Recovery implements Worker.Task
 {
@@ -34,7 +33,10 @@ final class Recovery implements Worker.Task
     private final DecisionLog log;
     private final String name;
     private final Source source;
+    private final long foreignAfterNs;
     private final Runnable onChange;
+    /** When each foreign branch was first listed. */
+    private final Map<String, Long> foreignSinceNs = new HashMap<>();
     /** Null if the next round must connect. */
     private XAResource resource;
     private volatile boolean isUnreachable;
@@ -43,6 +45,12 @@ final class Recovery implements Worker.Task
     interface Source
     {
         XAResource open() throws Exception;
+
+        /** Scans what was opened last. */
+        default Listing list(final XAResource resource) throws Exception
+        {
+            return Listing.scan(resource, "");
+        }
 
         /** How long to wait before finishing a branch whose connection may just be closing. */
         default long settleMs()
@@ -56,8 +64,15 @@ final class Recovery implements Worker.Task
         }
     }
 
-    Recovery(final Coordinator coordinator, final String name, final Source source, final Runnable onChange)
+    /** A foreign branch is reported once it has been prepared for {@code foreignAfter}. */
+    Recovery(
+        final Coordinator coordinator,
+        final String name,
+        final Source source,
+        final Duration foreignAfter,
+        final Runnable onChange)
     {
+        foreignAfterNs = foreignAfter.toNanos();
         this.coordinator = coordinator;
         this.log = coordinator.log;
         this.name = name;
@@ -73,23 +88,20 @@ final class Recovery implements Worker.Task
     @Override
     public boolean run() throws Exception
     {
-        final Map<Branch, Xid> prepared = list();
+        final Listing before = list();
+        foreignSinceNs.keySet().removeIf(id -> !before.contains(id));
+        final Map<Branch, Xid> prepared = before.prepared();
         // A branch that is prepared and not in flight now can get no decision from this process after the read.
         prepared.keySet().removeIf(branch -> coordinator.isInFlight(branch.id()));
         final BranchTable table = BranchTable.read(log.store, log.keys).get();
-        final Map<String, BranchRecord> tried = new HashMap<>();
         prepared.keySet().removeIf(branch -> !isOurs(table, branch.owner()));
-        TimeUnit.MILLISECONDS.sleep(prepared.isEmpty() ? 0 : source.settleMs());
-        for (final Map.Entry<Branch, Xid> entry : prepared.entrySet())
-        {
-            tried.put(entry.getKey().id(), finish(recordOf(table, entry.getKey()), entry.getValue()));
-        }
+        final Map<String, BranchRecord> tried = finishAll(table, prepared, before.database);
         final List<BranchRecord> records = recordsOf(table);
         if (tried.isEmpty() && records.isEmpty())
         {
             return true;
         }
-        final Set<String> left = list().keySet().stream().map(Branch::id).collect(Collectors.toSet());
+        final Listing left = list();
         boolean isDone = true;
         for (final BranchRecord record : tried.values())
         {
@@ -103,10 +115,42 @@ final class Recovery implements Worker.Task
         {
             if (!left.contains(record.id()))
             {
-                drop(table, record);
+                onMissing(table, record, left, tried.containsKey(record.id()));
             }
         }
         return isDone;
+    }
+
+    /** Returns, by id, what to report for each branch that is still listed afterwards. */
+    private Map<String, BranchRecord> finishAll(
+        final BranchTable table, final Map<Branch, Xid> prepared, final String database)
+        throws InterruptedException, ExecutionException
+    {
+        final Map<String, BranchRecord> tried = new HashMap<>();
+        if (prepared.isEmpty())
+        {
+            return tried;
+        }
+        final History history = log.history().get();
+        prepared.keySet().removeIf(branch ->
+            table.record(branch.id()) == null && history.isForeign(branch.owner()) && !isOverdue(branch));
+        TimeUnit.MILLISECONDS.sleep(prepared.isEmpty() ? 0 : source.settleMs());
+        for (final Map.Entry<Branch, Xid> entry : prepared.entrySet())
+        {
+            final Branch branch = entry.getKey();
+            final BranchRecord record = table.record(branch.id());
+            tried.put(branch.id(), finish(record != null ? record :
+                branch.toRecord(name, database, verdictOf(branch, history), history.isForeign(branch.owner())),
+                entry.getValue()));
+        }
+        return tried;
+    }
+
+    /** Whether a foreign branch has been prepared for so long that its application is unlikely to finish it. */
+    private boolean isOverdue(final Branch branch)
+    {
+        final long nowNs = System.nanoTime();
+        return nowNs - foreignSinceNs.computeIfAbsent(branch.id(), id -> nowNs) >= foreignAfterNs;
     }
 
     /** Whether this process may act for an owner: for itself, and for one that has been fenced. */
@@ -125,13 +169,15 @@ final class Recovery implements Worker.Task
             .toList();
     }
 
-    /** A branch without a record is rolled back, unless a restore may have lost the record. */
-    private BranchRecord recordOf(final BranchTable table, final Branch branch)
+    /** A branch without a record is rolled back, unless the record was purged, lost or written to another store. */
+    private Verdict verdictOf(final Branch branch, final History history)
         throws InterruptedException, ExecutionException
     {
-        final BranchRecord record = table.record(branch.id());
-        return record != null ? record :
-            branch.toRecord(name, log.predatesRestore(branch.owner()).get() ? Verdict.UNKNOWN : Verdict.ROLLBACK);
+        if (log.store.get(log.keys.committed(branch.id())).get().isPresent())
+        {
+            return Verdict.COMMIT;
+        }
+        return history.isComplete(branch.owner()) ? Verdict.ROLLBACK : Verdict.UNKNOWN;
     }
 
     /** Returns what to report if the branch is still listed afterwards. */
@@ -210,6 +256,24 @@ final class Recovery implements Worker.Task
         }
     }
 
+    /** A branch that is not listed has ended, if this is the database that has prepared it or has just listed it. */
+    private void onMissing(
+        final BranchTable table, final BranchRecord record, final Listing listing, final boolean wasListed)
+        throws InterruptedException, ExecutionException
+    {
+        final Optional<String> other = listing.otherDatabaseOf(record);
+        if (wasListed || other.isEmpty())
+        {
+            drop(table, record);
+        }
+        else if (record.state() == State.PENDING || record.state() == State.UNREACHABLE)
+        {
+            report(table, record.with(State.FAILED, "the branch was prepared in '" + other.get() + "', but in " +
+                "process " + coordinator.owner().name() + " the name '" + name + "' denotes another database, '" +
+                listing.database + "': correct its data source, or check the data and dismiss the branch"));
+        }
+    }
+
     /** Keeps a decision for a while: a fenced owner may still ask for it, and MariaDB may list the branch again. */
     private void drop(final BranchTable table, final BranchRecord record)
         throws InterruptedException, ExecutionException
@@ -219,8 +283,8 @@ final class Recovery implements Worker.Task
         onChange.run();
     }
 
-    /** The application's prepared branches. If the resource is unreachable, its records say so. */
-    private Map<Branch, Xid> list() throws Exception
+    /** If the resource is unreachable, its records say so. */
+    private Listing list() throws Exception
     {
         try
         {
@@ -228,10 +292,9 @@ final class Recovery implements Worker.Task
             {
                 resource = source.open();
             }
-            final Map<Branch, Xid> prepared = scan(resource);
-            prepared.keySet().removeIf(branch -> !branch.sharesApplicationWith(coordinator.owner().name()));
+            final Listing listing = source.list(resource);
             isUnreachable = false;
-            return prepared;
+            return listing;
         }
         catch (final Exception ex)
         {
@@ -247,34 +310,6 @@ final class Recovery implements Worker.Task
             }
             throw ex;
         }
-    }
-
-    /** The prepared branches of all applications that use Synod. */
-    static Map<Branch, Xid> scan(final XAResource resource) throws XAException
-    {
-        final Map<Branch, Xid> prepared = new LinkedHashMap<>();
-        boolean hasMore = add(resource.recover(XAResource.TMSTARTRSCAN), prepared);
-        while (hasMore)
-        {
-            hasMore = add(resource.recover(XAResource.TMNOFLAGS), prepared);
-        }
-        add(resource.recover(XAResource.TMENDRSCAN), prepared);
-        return prepared;
-    }
-
-    /** Some drivers return the list in parts, and others all of it for every call. */
-    private static boolean add(final Xid[] xids, final Map<Branch, Xid> prepared)
-    {
-        final int before = prepared.size();
-        for (final Xid xid : xids == null ? new Xid[0] : xids)
-        {
-            final Branch branch = xid == null ? null : Branch.of(xid);
-            if (branch != null)
-            {
-                prepared.put(branch, xid);
-            }
-        }
-        return prepared.size() > before;
     }
 
     @Override

@@ -60,6 +60,9 @@ import io.synod.store.Store;
  */
 public final class SynodXa implements AutoCloseable
 {
+    /** Another application that is running, with a similar lease, finishes its branches sooner than this. */
+    private static final int FOREIGN_AFTER_TTLS = 3;
+
     private final Coordinator coordinator;
     private final Housekeeper housekeeper;
     private final Worker housekeeping;
@@ -78,7 +81,8 @@ public final class SynodXa implements AutoCloseable
         housekeeping = new Worker("synod-xa", housekeeper, builder.scanIntervalNs);
         builder.sources.forEach((name, source) ->
         {
-            final Recovery recovery = new Recovery(coordinator, name, source.get(), housekeeping::wake);
+            final Recovery recovery = new Recovery(
+                coordinator, name, source.get(), builder.leaseTtl.multipliedBy(FOREIGN_AFTER_TTLS), housekeeping::wake);
             recoveries.put(name, recovery);
             workers.put(name, new Worker("synod-xa-recovery-" + name, recovery, builder.scanIntervalNs));
         });
@@ -307,7 +311,7 @@ public final class SynodXa implements AutoCloseable
          * Adds a database. It need not be reachable yet.
          *
          * @param name   must denote the same database in every process of the application, for as long as branches may
-         *               be in doubt: recovery considers a branch finished when this database does not list it.
+         *               be in doubt. PostgreSQL and MariaDB are supported; the README says what happens with others.
          * @param source the driver's, not a pool. Its user must be able to list and finish the prepared transactions
          *               of the other processes.
          * @return this builder.

@@ -5,6 +5,8 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.failure.Reason;
+
 /** A daemon thread that repeats a task: when it is woken, soon while work remains, and otherwise at an interval. */
 final class Worker
 {
@@ -50,6 +52,7 @@ final class Worker
     {
         long retryNs = FIRST_RETRY_NS;
         boolean isFailing = false;
+        Reason lastReason = null;
         while (!isClosed)
         {
             wakeUps.drainPermits();
@@ -61,11 +64,13 @@ final class Worker
             }
             catch (final Throwable ex)
             {
-                if (!isFailing && !isClosed)
+                final Reason reason = XaErrors.reasonOf(ex);
+                if ((!isFailing || reason != lastReason) && !isClosed)
                 {
                     DecisionLog.LOG.log(Level.WARNING, thread.getName() + " keeps trying: " + XaErrors.describe(ex));
                 }
                 isFailing = true;
+                lastReason = reason;
             }
             await(isDone ? intervalNs : Math.min(intervalNs, retryNs));
             retryNs = isDone ? FIRST_RETRY_NS : Math.min(2 * retryNs, LAST_RETRY_NS);

@@ -6,7 +6,10 @@ import java.util.concurrent.ExecutionException;
 
 import javax.transaction.xa.XAException;
 
+import io.synod.SynodException;
 import io.synod.branches.BranchRecord.Verdict;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 
 /** Creates and classifies XA errors. Drivers disagree on the codes. */
 final class XaErrors
@@ -71,7 +74,20 @@ final class XaErrors
         };
         final Throwable cause = ex.getCause() instanceof SQLException || ex instanceof ExecutionException ?
             ex.getCause() : ex;
-        return name + (cause.getMessage() == null ? cause.toString() : cause.getMessage());
+        return name + (cause.getMessage() == null ? cause.toString() : cause.getMessage()) + advice(reasonOf(ex));
+    }
+
+    /** Null unless Synod has reported the failure. */
+    static Reason reasonOf(final Throwable ex)
+    {
+        return SynodException.failureOf(ex).map(SynodFailure::reason).orElse(null);
+    }
+
+    /** The handle of a named log does not outlive its cluster or its log. */
+    private static String advice(final Reason reason)
+    {
+        return reason == Reason.CLUSTER_REPLACED || reason == Reason.NO_SUCH_LOG ?
+            ". Close this SynodXa, open its store and its logs again, and start a new SynodXa" : "";
     }
 
     private static int codeOf(final Throwable ex)

@@ -32,8 +32,8 @@ public record XaStatus(
      * @param id       the id for {@code synod xa resolve}.
      * @param resource the name of its database.
      * @param verdict  "commit", "rollback" or "unknown".
-     * @param reason   "committing", "unclaimed", "unreachable", "attached", "failed", "restored" or "heuristic";
-     *                 {@code synod xa --help} explains them.
+     * @param reason   "committing", "unclaimed", "unreachable", "attached", "failed", "restored", "foreign" or
+     *                 "heuristic"; {@code synod xa --help} explains them.
      * @param since    when it was decided, or first found.
      * @param detail   the database's error; may be empty.
      */

@@ -6,8 +6,10 @@
  *   SynodXa ---&gt; Narayana ---&gt; DecisionStore ----------------------------&gt; Coordinator ---&gt; DecisionLog
  *           ---&gt; ConnectionPool ---&gt; PooledConnection ---&gt; GuardedResource ---&gt; Coordinator
  *           ---&gt; Housekeeper, Recovery (per resource), Relay (per log) ------&gt; Coordinator
+ *   Recovery ---&gt; DatabaseSource ---&gt; Dialect ---&gt; Listing
  * </pre>
  *
- * May import: {@code io.synod}, {@code io.synod.store}, {@code io.synod.branches}, Narayana and Micrometer.
+ * May import: {@code io.synod}, {@code io.synod.failure}, {@code io.synod.store}, {@code io.synod.branches}, Narayana
+ * and Micrometer.
  */
 package io.synod.xa;

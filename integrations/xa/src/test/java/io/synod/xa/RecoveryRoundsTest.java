@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +34,7 @@ import io.synod.branches.BranchRecord.State;
 import io.synod.branches.BranchTable;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.store.StoreMachine;
 import io.synod.testing.LocalCluster;
@@ -97,7 +100,9 @@ class RecoveryRoundsTest
         {
             resource.close();
         }
-        assertEquals(0, bank.prepared());
+        final int prepared = bank.prepared();
+        rollBackPostgres();
+        assertEquals(0, prepared);
     }
 
     @Test
@@ -151,9 +156,7 @@ class RecoveryRoundsTest
         assertFalse(recover(survivor));
         kill(owner, branches);
         final XAResource hiding = new TappedResource(connect(bank.mariaDb).resource, (method, call) -> null);
-        assertTrue(new Recovery(survivor, Bank.MARIADB, () -> hiding, () ->
-        {
-        }).run());
+        assertTrue(recovery(survivor, Bank.MARIADB, () -> hiding).run());
         purgeAfter(Duration.ofDays(7), survivor);
         assertTrue(recover(survivor));
         assertEquals(1, bank.transfers(account));
@@ -251,11 +254,9 @@ class RecoveryRoundsTest
 
         final Coordinator survivor = process(store);
         assertTrue(recover(survivor, bank.mariaDb));
-        final Recovery gone = new Recovery(survivor, Bank.POSTGRES, () ->
+        final Recovery gone = recovery(survivor, Bank.POSTGRES, () ->
         {
             throw new SQLException("no route\nto host");
-        }, () ->
-        {
         });
         assertThrows(SQLException.class, gone::run);
         final String id = branches.get(0).xid().id();
@@ -295,9 +296,7 @@ class RecoveryRoundsTest
             return call.call();
         });
         final Coordinator survivor = process(store);
-        assertTrue(new Recovery(survivor, Bank.POSTGRES, () -> heuristic, () ->
-        {
-        }).run());
+        assertTrue(recovery(survivor, Bank.POSTGRES, () -> heuristic).run());
         assertEquals(List.of(State.HEURISTIC), atForget);
         recover(survivor);
         synod("xa", "list").check(1, "heuristic rollback: timed out");
@@ -316,11 +315,7 @@ class RecoveryRoundsTest
         branches.get(1).resource().commit(branches.get(1).xid(), false);
         kill(owner, branches);
 
-        members = "0=127.0.0.1:" + LoopbackPorts.find(1)[0];
-        final Path data = directory.resolve("data");
-        Commands.synod(members, "restore", backup, "--id", "0", "--dir", data.toString()).check(0);
-        store = closing(Store.on(closing(SynodNode.builder(0, members, data).stateMachine(new StoreMachine())
-            .option("sessionTimeout", "10min").start())));
+        store = restore(backup, directory);
         fence(owner);
         final Coordinator survivor = process(store);
         recover(survivor);
@@ -335,6 +330,216 @@ class RecoveryRoundsTest
         final Coordinator later = process(store);
         kill(later, prepareBoth(later));
         assertTrue(recover(survivor));
+    }
+
+    /** The driver lists only the branches that its user may finish. */
+    @Test
+    void reportsABranchOfAnotherPostgresUser() throws Exception
+    {
+        bank.postgres.execute("CREATE ROLE successor LOGIN");
+        assertKeepsDecision(bank.postgres.url().replace("user=test", "user=successor"), "permission denied");
+    }
+
+    @Test
+    void reportsABranchInAnotherDatabaseOfTheSameServer() throws Exception
+    {
+        assertKeepsDecision(bank.postgres.url().replace("/postgres?", "/template1?"), "denotes another database");
+    }
+
+    @Test
+    void reportsABranchOnAnotherServer() throws Exception
+    {
+        assertKeepsDecision(bank.mariaDb.url(), "denotes another database");
+    }
+
+    /** A process whose name for PostgreSQL leads to the URL must neither finish the branch's record nor hide it. */
+    private void assertKeepsDecision(final String url, final String explanation) throws Exception
+    {
+        final String id = dieBetweenCommits();
+        final Coordinator survivor = process(store);
+        recovery(survivor, Bank.POSTGRES, url).run();
+        synod("xa", "list").check(1, id, "failed", explanation);
+        assertTrue(recover(survivor));
+        assertEquals(1, bank.transfers(account));
+        synod("xa", "list").check(0);
+    }
+
+    @Test
+    void rejectsAStandby() throws Exception
+    {
+        final String id = dieBetweenCommits();
+        final Coordinator survivor = process(store);
+        restartPostgresAsStandby();
+        bank.mariaDb.execute("SET GLOBAL read_only = 1");
+        try
+        {
+            assertThrows(SQLException.class, recovery(survivor, Bank.POSTGRES, bank.postgres.url())::run);
+            assertTrue(assertThrows(SQLException.class, recovery(survivor, Bank.MARIADB, bank.mariaDb.url())::run)
+                .getMessage().contains("is read-only"));
+            synod("xa", "list").check(1, id, "unreachable", "is a standby");
+        }
+        finally
+        {
+            bank.mariaDb.execute("SET GLOBAL read_only = 0");
+            bank.postgres.execute("SELECT pg_promote()", "ALTER SYSTEM RESET log_line_prefix");
+            recover(survivor);
+        }
+        assertEquals(1, bank.transfers(account));
+    }
+
+    private static void restartPostgresAsStandby() throws Exception
+    {
+        // The restart waits for this message, which a standby words differently.
+        bank.postgres.execute(
+            "ALTER SYSTEM SET log_line_prefix = 'database system is ready to accept connections? '", "CHECKPOINT");
+        Files.createFile(Path.of(bank.postgres.column("SHOW data_directory").get(0), "standby.signal"));
+        bank.postgres.restart();
+        Await.until(() -> bank.postgres.output().contains("accept read-only connections"), bank.postgres::output);
+    }
+
+    /** Nothing tells recovery that a resource of an unknown kind is the wrong one. */
+    @Test
+    void commitsABranchThatReappearsAfterItsRecordWasPurged() throws Exception
+    {
+        dieBetweenCommits();
+        final Coordinator survivor = process(store);
+        assertTrue(recovery(survivor, Bank.POSTGRES, () -> new StoreResource(survivor)).run());
+        assertTrue(recover(survivor, bank.mariaDb));
+        purgeAfter(Duration.ofDays(365), survivor);
+        assertEquals(List.of(), List.copyOf(table().records()));
+        assertTrue(recover(survivor));
+        assertEquals(1, bank.transfers(account));
+    }
+
+    /** Neither driver returns pages, so a tap adds a first page with the branch of another transaction manager. */
+    @Test
+    void scansPastAPageWithoutItsOwnBranches() throws Exception
+    {
+        dieBetweenCommits();
+        final XAResource real = connect(bank.postgres).resource;
+        final AtomicLong pages = new AtomicLong();
+        final XAResource paged = new TappedResource(real, (method, call) -> !"recover".equals(method) ? call.call() :
+            switch ((int)pages.incrementAndGet())
+            {
+                case 1, 2 -> new Xid[]{new TestXid("other", pages.get(), 1)};
+                case 3 -> real.recover(XAResource.TMSTARTRSCAN);
+                default -> new Xid[0];
+            });
+        final Coordinator survivor = process(store);
+        assertTrue(recovery(survivor, Bank.POSTGRES, () -> paged).run());
+        assertEquals(1, bank.transfers(account));
+    }
+
+    @Test
+    void listsTheBranchesOfALostIdAndRollsNoneBack() throws Exception
+    {
+        final Coordinator stale = process(store);
+        final String id = dieBetweenCommits();
+        // This is what a rebuilt cluster holds, or a backup that is older than the application.
+        store.delete(KeyRange.prefix(BranchKeys.ROOT + application + "/")).get();
+        final Coordinator survivor = process(store);
+        recover(stale);
+        recover(survivor);
+        assertEquals(1, bank.prepared());
+        synod("xa", "list").check(0);
+
+        final Recovery impatient = impatient(survivor);
+        impatient.run();
+        synod("xa", "list").check(1, id, "unknown", "foreign");
+        synod("xa", "resolve", id, "commit").check(0);
+        assertTrue(impatient.run());
+        assertEquals(1, bank.transfers(account));
+        recover(survivor);
+        synod("xa", "list").check(0);
+    }
+
+    @Test
+    void leavesTheDecisionAboutAForeignBranchToItsApplication() throws Exception
+    {
+        final String id = dieBetweenCommits();
+        final Recovery renamed = impatient(process(store, application + "-new"));
+        renamed.run();
+        Commands.synod(members, "xa", "resolve", id, "rollback", "--application", application + "-new")
+            .check(1, "belongs to the application '" + application + "'");
+        assertTrue(recover(process(store)));
+        assertEquals(1, bank.transfers(account));
+        renamed.run();
+        Commands.synod(members, "xa", "list", "--application", application + "-new").check(0);
+    }
+
+    @Test
+    void doesNotRollBackTheBranchesOfARestoredCopyOrOfItsOriginal(@TempDir final Path directory) throws Exception
+    {
+        final Store original = store;
+        final Coordinator ofOriginal = process(original);
+        final String backup = directory.resolve("backup").toString();
+        Commands.synod(members, "backup", backup).check(0);
+        final Store copy = restore(backup, directory);
+        final Coordinator ofCopy = process(copy);
+        int transfers = 0;
+        for (final Store deciding : List.of(copy, original))
+        {
+            store = deciding;
+            dieBetweenCommits();
+            impatient(deciding == copy ? ofOriginal : ofCopy).run();
+            assertTrue(recover(deciding == copy ? ofCopy : ofOriginal));
+            assertEquals(++transfers, bank.transfers(account));
+        }
+    }
+
+    private Store restore(final String backup, final Path directory) throws Exception
+    {
+        members = "0=127.0.0.1:" + LoopbackPorts.find(1)[0];
+        final Path data = directory.resolve("data");
+        Commands.synod(members, "restore", backup, "--id", "0", "--dir", data.toString()).check(0);
+        return closing(Store.on(closing(SynodNode.builder(0, members, data).stateMachine(new StoreMachine())
+            .option("sessionTimeout", "10min").start())));
+    }
+
+    /** A process commits a transfer in MariaDB only. Returns the id of the branch that stays prepared in PostgreSQL. */
+    private String dieBetweenCommits() throws Exception
+    {
+        final Coordinator owner = process(store);
+        final List<Prepared> branches = prepareBoth(owner);
+        assertEquals(DecisionLog.Result.COMMIT, owner.decide(branches.get(0).xid().transaction()));
+        branches.get(1).resource().commit(branches.get(1).xid(), false);
+        kill(owner, branches);
+        return branches.get(0).xid().id();
+    }
+
+    private static void rollBackPostgres() throws SQLException
+    {
+        for (final String gid : bank.postgres.column("SELECT gid FROM pg_prepared_xacts"))
+        {
+            bank.postgres.execute("ROLLBACK PREPARED '" + gid + "'");
+        }
+    }
+
+    /** Recovery of PostgreSQL that reports foreign branches as soon as it sees them. */
+    private Recovery impatient(final Coordinator process) throws SQLException
+    {
+        return new Recovery(process, Bank.POSTGRES, source(bank.postgres.url()), Duration.ZERO, () ->
+        {
+        });
+    }
+
+    private Recovery recovery(final Coordinator process, final String name, final String url) throws SQLException
+    {
+        return recovery(process, name, source(url));
+    }
+
+    private static Recovery recovery(final Coordinator process, final String name, final Recovery.Source source)
+    {
+        return new Recovery(process, name, source, LEASE, () ->
+        {
+        });
+    }
+
+    private DatabaseSource source(final String url) throws SQLException
+    {
+        final DatabaseSource source = new DatabaseSource(Bank.source(url));
+        resources.add(source::close);
+        return source;
     }
 
     private Commands synod(final String... words) throws Exception
@@ -410,9 +615,7 @@ class RecoveryRoundsTest
 
     private boolean recover(final Coordinator process, final TestDatabase database) throws Exception
     {
-        return new Recovery(process, nameOf(database), () -> connect(database).resource, () ->
-        {
-        }).run();
+        return recovery(process, nameOf(database), () -> connect(database).resource).run();
     }
 
     private PooledConnection connect(final TestDatabase database) throws SQLException

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
@@ -23,6 +24,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +33,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.jdbc.PgConnection;
 
 import io.synod.Codec;
 import io.synod.LogOptions;
@@ -45,6 +50,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.StoreMachine;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.TestDatabase;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
 import io.synod.topics.ConsumerOptions;
@@ -465,6 +471,69 @@ class SynodXaTest
         assertThrows(RollbackException.class, manager::commit);
         beginTransfer();
         manager.commit();
+        assertEquals(1, bank.transfers(account));
+    }
+
+    /** A server notices a closed socket only after the running statement, which here waits for a lock. */
+    @ParameterizedTest
+    @CsvSource({"postgres, false", "postgres, true", "mariadb, false"})
+    void releasesTheLocksOfATransactionThatTimesOutInAStatement(final String name, final boolean isUnwrapped)
+        throws Exception
+    {
+        final boolean isPostgres = Bank.POSTGRES.equals(name);
+        final TestDatabase database = isPostgres ? bank.postgres : bank.mariaDb;
+        final int blocked = bank.open(1);
+        final String waiting = "SELECT 1 FROM " + (isPostgres ? "pg_stat_activity WHERE query" :
+            "information_schema.processlist WHERE info") + " LIKE 'UPDATE accounts SET balance = balance + %'";
+        try (Connection holder = database.connect())
+        {
+            holder.setAutoCommit(false);
+            holder.createStatement().execute("SELECT 1 FROM accounts WHERE id = " + blocked + " FOR UPDATE");
+            manager.begin();
+            final Transaction transaction = manager.getTransaction();
+            final Connection connection = xa.dataSource(name).getConnection();
+            if (!isUnwrapped)
+            {
+                // Only the cancellation can end the statement in time.
+                execute(name, isPostgres ? "SET client_connection_check_interval = 0" :
+                    "SET innodb_lock_wait_timeout = 3600");
+            }
+            Bank.add(connection, account, 1);
+            final Connection used = isUnwrapped ? connection.unwrap(PgConnection.class) : connection;
+            final FutureTask<SQLException> update =
+                new FutureTask<>(() -> assertThrows(SQLException.class, () -> Bank.add(used, blocked, 1)));
+            new Thread(update).start();
+            Await.until(() -> !database.column(waiting).isEmpty(), () -> "the statement does not wait");
+            // Narayana's timeout does the same: it rolls back on another thread.
+            manager.suspend();
+            final FutureTask<Void> rollback = new FutureTask<>(() ->
+            {
+                transaction.rollback();
+                return null;
+            });
+            new Thread(rollback).start();
+            Await.until(() -> !database.column(
+                "SELECT id FROM accounts WHERE id = " + account + " FOR UPDATE SKIP LOCKED").isEmpty() &&
+                database.column(waiting).isEmpty(), () -> "the session still waits, and holds its lock");
+            rollback.get();
+            update.get();
+        }
+        assertEquals(0, bank.transfers(account));
+    }
+
+    /** The driver prepares the branch, and then votes read-only because of the flag. */
+    @Test
+    void commitsABranchThatPostgresHasPreparedDespiteItsReadOnlyVote() throws Exception
+    {
+        xa.close();
+        xa = SynodXa.builder(store, xa.application())
+            .database(Bank.POSTGRES, Bank.source(bank.postgres.url() + "&readOnly=true"))
+            .database(Bank.MARIADB, Bank.source(bank.mariaDb.url())).leaseTtl(Duration.ofMinutes(10)).start();
+        manager.begin();
+        Bank.add(xa.dataSource(Bank.POSTGRES).getConnection(), account, -1);
+        Bank.add(xa.dataSource(Bank.MARIADB).getConnection(), account, 1);
+        manager.commit();
+        assertEquals(0, bank.prepared());
         assertEquals(1, bank.transfers(account));
     }
 

@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
         "  attached     the connection that prepared it is still open: end it",
         "  failed       the database returns another error; recovery keeps trying",
         "  restored     a restore may have lost its decision: resolve it",
+        "  foreign      another application or cluster began it, and has not finished it",
         "  heuristic    the database ended it, possibly against the verdict"
     })
 public final class XaCommand extends CommandGroup

@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
+import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchRecord;
 import io.synod.branches.BranchRecord.State;
 import io.synod.branches.BranchRecord.Verdict;
 import io.synod.branches.BranchTable;
+import io.synod.failure.Reason;
+import io.synod.store.KeyRange;
 import io.synod.store.Store;
 
 /** Records an operator's decision about a branch. */
@@ -23,8 +28,8 @@ import io.synod.store.Store;
         "Resolves a branch that recovery cannot finish.",
         "'dismiss' stops reporting a branch whose database is gone for good, or whose heuristic outcome you have " +
             "dealt with. The verdict is kept, and is applied if the database returns.",
-        "'commit' and 'rollback' decide a branch that is listed as 'restored', and a running process then finishes " +
-            "it. First check whether the transaction's other branches have committed."
+        "'commit' and 'rollback' decide a branch that is listed as 'restored' or 'foreign', and a running process " +
+            "then finishes it. First check whether the transaction's other branches have committed."
     },
     footer =
     {
@@ -58,7 +63,8 @@ final class XaResolveCommand extends XaStoreCommand
     int run(final Store store, final List<BranchTable> tables)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        final BranchTable table = tables.stream().filter(each -> each.record(id) != null).findFirst().orElse(null);
+        final BranchTable table = tables.stream().filter(each -> each.record(id) != null)
+            .min(Comparator.comparing(each -> each.record(id).isForeign())).orElse(null);
         if (table == null || table.record(id).state() == State.FINISHED)
         {
             return complain("no branch '" + id + "' is in doubt; 'synod xa list' shows those that are");
@@ -74,6 +80,13 @@ final class XaResolveCommand extends XaStoreCommand
             return complain(id + " has the verdict " + word(record.verdict()) + ", which cannot change, because " +
                 "other branches may have followed it; use 'dismiss' if its database is gone for good");
         }
+        final Optional<String> owner = isDismissal || !record.isForeign() ? Optional.empty() :
+            otherApplicationOf(store, record, table.keys().application());
+        if (owner.isPresent())
+        {
+            return complain(id + " belongs to the application '" + owner.get() + "', which knows its verdict: start " +
+                "a process with that name and the database '" + record.resource() + "'");
+        }
         final BranchRecord resolved = !isDismissal ? record.with(Verdict.valueOf(action.toUpperCase(Locale.ROOT))) :
             record.state() == State.HEURISTIC ? record.finishedAt(System.currentTimeMillis()) :
                 record.with(State.DISMISSED, record.detail());
@@ -86,5 +99,30 @@ final class XaResolveCommand extends XaStoreCommand
                 " will finish it");
         out().flush();
         return Exit.OK;
+    }
+
+    /** The application in this store whose id a branch has. Credentials with a key prefix cannot find it. */
+    private Optional<String> otherApplicationOf(final Store store, final BranchRecord record, final String finder)
+        throws InterruptedException, ExecutionException, TimeoutException
+    {
+        try
+        {
+            for (final String name : applications(store, KeyRange.prefix(BranchKeys.ROOT)))
+            {
+                if (!name.equals(finder) && await(store.get(new BranchKeys(name).id()))
+                    .filter(found -> record.owner().startsWith(found.text() + '-')).isPresent())
+                {
+                    return Optional.of(name);
+                }
+            }
+        }
+        catch (final ExecutionException ex)
+        {
+            if (reasonOf(ex) != Reason.NOT_PERMITTED)
+            {
+                throw ex;
+            }
+        }
+        return Optional.empty();
     }
 }

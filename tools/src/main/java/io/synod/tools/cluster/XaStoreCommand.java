@@ -77,7 +77,9 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
             Store store = storeOn(log.of(client, config, timeoutNs)))
         {
             final List<BranchTable> tables = new ArrayList<>();
-            for (final String name : applications(store))
+            final KeyRange range =
+                application == null ? KeyRange.prefix(BranchKeys.ROOT) : KeyRange.of(new BranchKeys(application).id());
+            for (final String name : applications(store, range))
             {
                 tables.add(await(BranchTable.read(store, new BranchKeys(name))));
             }
@@ -87,13 +89,26 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
         catch (final TimeoutException ex)
         {
             return complain(Silence.probe(config).causeOr(
-                "no leader of " + config.members() + " responds; run 'synod doctor'"), Exit.UNREACHABLE);
+                "no leader of " + config.members() + " responds within " + TimeOption.text(timeoutNs) +
+                    "; raise --timeout, or run 'synod doctor'"), Exit.UNREACHABLE);
         }
         catch (final ExecutionException ex)
         {
-            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(null);
+            final Reason reason = reasonOf(ex);
+            if (reason == Reason.NO_STATE_MACHINE)
+            {
+                return complain("this log has no store, so it holds no XA transactions. Select the application's " +
+                    "store with --log or --machine; 'synod log list' shows the logs (" + ex.getCause().getMessage() +
+                    ")");
+            }
             return complain(ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
         }
+    }
+
+    /** Null unless Synod has reported the failure. */
+    static Reason reasonOf(final ExecutionException ex)
+    {
+        return SynodException.failureOf(ex).map(SynodFailure::reason).orElse(null);
     }
 
     private Store storeOn(final OrderedLog chosen)
@@ -101,11 +116,9 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
         return Store.on(machine == null ? chosen : MachineLog.of(chosen, machine));
     }
 
-    private List<String> applications(final Store store)
+    final List<String> applications(final Store store, final KeyRange range)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        final KeyRange range =
-            application == null ? KeyRange.prefix(BranchKeys.ROOT) : KeyRange.of(new BranchKeys(application).id());
         final List<String> names = new ArrayList<>();
         final ReadResult all = await(store.read(Op.list(range).withoutValues(), Consistency.LINEARIZABLE));
         for (final KeyValue found : all.keys())

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.util.Base64;
+import java.util.Optional;
+
+import javax.transaction.xa.Xid;
+
+/** An Xid from {@code pg_prepared_xacts}, where the driver has written its three parts with underscores between. */
+final class PostgresXid implements Xid
+{
+    private final byte[] global;
+    private final byte[] qualifier;
+
+    private PostgresXid(final byte[] global, final byte[] qualifier)
+    {
+        this.global = global;
+        this.qualifier = qualifier;
+    }
+
+    /** Empty unless the transaction is Narayana's. */
+    static Optional<Xid> parse(final String gid)
+    {
+        final String[] parts = gid.split("_", -1);
+        if (parts.length != 3 || !Integer.toString(Branch.FORMAT_ID).equals(parts[0]))
+        {
+            return Optional.empty();
+        }
+        try
+        {
+            return Optional.of(
+                new PostgresXid(Base64.getDecoder().decode(parts[1]), Base64.getDecoder().decode(parts[2])));
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public int getFormatId()
+    {
+        return Branch.FORMAT_ID;
+    }
+
+    @Override
+    public byte[] getGlobalTransactionId()
+    {
+        return global.clone();
+    }
+
+    @Override
+    public byte[] getBranchQualifier()
+    {
+        return qualifier.clone();
+    }
+}
