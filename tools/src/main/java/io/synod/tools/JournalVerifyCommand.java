@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
@@ -31,6 +33,12 @@ final class JournalVerifyCommand extends ToolCommand implements Callable<Integer
             final int exitCode = JournalVerdict.print(journal, out);
             out.println((exitCode == JournalCommand.SOUND ? "sound: " : "damaged: ") + summary.records() +
                 " records in " + journal.segments().size() + " segments, up to position " + journal.tailPosition());
+            final Path logs = opener.directory().resolveSibling("logs");
+            if (Files.isDirectory(logs))
+            {
+                out.flush();
+                complain("only the main log was verified: for the named logs, run this on each directory in " + logs);
+            }
             return exitCode;
         });
     }

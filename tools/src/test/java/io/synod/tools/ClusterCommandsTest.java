@@ -177,7 +177,7 @@ final class ClusterCommandsTest
         Files.writeString(lines, "short\n" + "x".repeat((1 << 20) + 1) + "\nshort too\n", StandardCharsets.US_ASCII);
         final Run refused = Processes.synod("append", "--members", all(), "--file", lines.toString());
         assertEquals(1, refused.exitCode(), refused.err());
-        assertEquals(List.of("502", "refused", "503"), refused.out().lines().toList());
+        assertEquals(List.of("502", "refused"), refused.out().lines().toList());
         assertHolds(refused.err(), "line 2 is refused: 1048577 bytes, a command has at most 1048576");
     }
 

@@ -25,7 +25,7 @@ import io.synod.protocol.ConfigException;
         "Appends each line of standard input or of a file as one command.",
         "Prints each command's sequence number in input order, or 'unknown' or 'refused' if it has none. Prints a " +
             "summary to standard error. Line endings (LF or CRLF) and a leading byte order mark are not part of a " +
-            "command."
+            "command. A refused line, such as one that is too long, stops the command."
     },
     footer = {
         "",
@@ -33,7 +33,7 @@ import io.synod.protocol.ConfigException;
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  echo hello | synod append --members $M",
         "",
-        "Exit codes: 0 every line was appended; 1 some lines were rejected or have an unknown outcome; 2 usage " +
+        "Exit codes: 0 every line was appended; 1 a line was refused or has an unknown outcome; 2 usage " +
             "error; 3 no leader was found, and nothing was appended."
     })
 public final class AppendCommand extends ToolCommand implements Callable<Integer>

@@ -17,7 +17,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 
-/** Appends lines until they end, or until nothing is acknowledged for a timeout. One thread. */
+/** Appends lines until they end, one is refused, or nothing is acknowledged for a timeout. One thread. */
 final class AppendRun implements AckHandler
 {
     private static final long NEWS_NS = 2_000_000_000L;
@@ -104,7 +104,8 @@ final class AppendRun implements AckHandler
             }
             workCount += wasConnected ? offer() : 0;
             tellWait();
-            isOver = isComplete() && appender.inFlight() == 0 || hasTimedOut() || isStopped.getAsBoolean();
+            isOver = (isComplete() || refused > 0) && appender.inFlight() == 0 || hasTimedOut() ||
+                isStopped.getAsBoolean();
             idle.idle(workCount);
         }
         giveUp();
@@ -123,7 +124,7 @@ final class AppendRun implements AckHandler
             return 0;
         }
         int offered = 0;
-        while (offered < AT_ONCE && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)))
+        while (refused == 0 && offered < AT_ONCE && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)))
         {
             pacer.take();
             offered++;
@@ -286,11 +287,19 @@ final class AppendRun implements AckHandler
             acknowledged, tookNs / 1e9, rate, latencies.full(), unknown, refused));
         if (!isComplete())
         {
-            tell("synod append: " + (isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was " +
-                "acknowledged for " + TimeOption.text(timeoutNs) + ", " +
-                silence.get().causeOr("run 'synod doctor' to find the cause")) + "; line " +
-                (next == null ? lineNumber + 1 : lineNumber) + " and those after it were not appended");
+            tell("synod append: " + reasonForStop() + "; line " + (next == null ? lineNumber + 1 : lineNumber) +
+                " and those after it were not appended");
         }
+    }
+
+    private String reasonForStop()
+    {
+        if (refused > 0)
+        {
+            return "stopped at a refused line";
+        }
+        return isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was acknowledged for " +
+            TimeOption.text(timeoutNs) + ", " + silence.get().causeOr("run 'synod doctor' to find the cause");
     }
 
     private int exitCode()

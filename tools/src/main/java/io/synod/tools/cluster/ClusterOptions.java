@@ -46,6 +46,11 @@ public final class ClusterOptions
         return settings.ofMember(Map.of());
     }
 
+    boolean isSetOnCommandLine(final String name)
+    {
+        return settings.isSetOnCommandLine(name);
+    }
+
     /** The options of a member with a gateway. The directory is null if the options file must name it. */
     Properties toMember(final int id, final Path directory)
     {
@@ -60,6 +65,7 @@ public final class ClusterOptions
             throw new ConfigException("--dir is missing: the member needs a directory, as in --dir data/" + id);
         }
         requireMembers(properties);
+        settings.warnIgnored(name -> name.matches(OF_CLIENTS), "with --id: it is for clients");
         properties.keySet().removeIf(name -> ((String)name).matches(OF_CLIENTS));
         return properties;
     }

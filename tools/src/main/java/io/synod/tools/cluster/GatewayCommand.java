@@ -116,6 +116,10 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         public ServerOptions readOptions()
         {
             final ServerOptions options = trial == null ? read() : trial;
+            if (!options.kinds().contains(GatewayKind.ETCD))
+            {
+                warnIgnored("without an etcd gateway", "--cors");
+            }
             usesTls = GatewayOptions.usesTls(options.gateways());
             return options;
         }
@@ -128,15 +132,24 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
                 (given.isEmpty() || !commandLine().getParseResult().hasMatchedOption("--set")))
             {
                 trial = readTrial(ofGateways);
+                warnIgnored("without --members, by the cluster of one", "--keys", "--cluster-name", "--response-host");
                 return trial;
             }
             if (id != null)
             {
+                warnIgnored("with --id: it is for clients", "--response-host");
                 return ServerOptions.ofMember(cluster.toMember(id, directory), GatewayCommand.this::applyAllFlags);
             }
             if (directory != null)
             {
                 throw new ConfigException("--dir=" + directory + " is for a member: add --id to run one");
+            }
+            for (final GatewayKind other : GatewayKind.values())
+            {
+                if (other != kind && cluster.isSetOnCommandLine(other.listen.name()))
+                {
+                    complain("warning: --set " + other.listen.name() + " is ignored without --id");
+                }
             }
             return ServerOptions.ofClient(cluster.toConfig(), kind, ofGateways, GatewayCommand.this::applyAllFlags);
         }

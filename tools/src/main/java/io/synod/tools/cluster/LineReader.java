@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /** Cuts a stream into lines of bytes, without their LF or CRLF. It never waits for more than the line it returns. */
 final class LineReader
@@ -31,6 +30,11 @@ final class LineReader
     byte[] next() throws IOException
     {
         final byte[] bytes = untilLineFeed();
+        if (isFirst && Utf16.isFirstLine(bytes, !isEnded, position < limit ? chunk[position] & 0xFF : Utf16.UNKNOWN))
+        {
+            throw new IOException("the input is UTF-16: save it as UTF-8, or convert it: iconv -f " +
+                Utf16.encodingOf(bytes) + " -t UTF-8");
+        }
         final int from = isFirst ? lengthOfMark(bytes) : 0;
         isFirst = false;
         if (isEnded && from == bytes.length)
@@ -78,13 +82,8 @@ final class LineReader
         return !isEnded;
     }
 
-    private static int lengthOfMark(final byte[] firstLine) throws IOException
+    private static int lengthOfMark(final byte[] firstLine)
     {
-        final int mark = firstLine.length < 2 ? 0 : (firstLine[0] & 0xFF) << 8 | firstLine[1] & 0xFF;
-        if ((mark == 0xFEFF || mark == 0xFFFE) && IntStream.range(2, firstLine.length).anyMatch(i -> firstLine[i] == 0))
-        {
-            throw new IOException("the input is UTF-16: save it as UTF-8, or convert it: iconv -f UTF-16 -t UTF-8");
-        }
         final int length = UTF_8_MARK.length;
         return firstLine.length >= length && Arrays.equals(firstLine, 0, length, UTF_8_MARK, 0, length) ? length : 0;
     }

@@ -190,6 +190,10 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
             "--zookeeper-admin", "--zookeeper-max-session-timeout", "--super-digest");
         requireGateway(!kinds.isEmpty(), "--etcd 127.0.0.1:2379 or --zookeeper 127.0.0.1:2181",
             "--cert-file", "--key-file", "--trusted-ca-file", "--client-cert-auth");
+        if (!kinds.contains(GatewayKind.ETCD))
+        {
+            warnIgnored("without --etcd", "--cors");
+        }
         return options;
     }
 

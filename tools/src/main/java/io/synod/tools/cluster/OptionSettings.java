@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Predicate;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import io.synod.node.Options;
 
@@ -37,6 +41,9 @@ class OptionSettings
         description = "Sets any option of docs/reference/options.md, as in --set timing.heartbeatInterval=20ms.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
+    @Spec
+    private CommandSpec spec;
+
     /**
      * Returns all options that were given for a member. The map has those with a name of their own on the command line;
      * a null value means not given.
@@ -58,8 +65,27 @@ class OptionSettings
         {
             properties.keySet().retainAll(SHARED);
         }
-        GatewayOptions.takeFrom(overridden(properties, commandLine));
+        final Properties ofGateways = GatewayOptions.takeFrom(overridden(properties, commandLine));
+        if (!(spec.commandLine().getCommand() instanceof GatewayCommand))
+        {
+            warnIgnored(ofGateways::containsKey, "by this command: it is for gateways");
+        }
         return properties;
+    }
+
+    boolean isSetOnCommandLine(final String name)
+    {
+        return settings.containsKey(name);
+    }
+
+    /** Warns of each selected option of {@code --set}. A file may have options for other commands. */
+    void warnIgnored(final Predicate<String> isIgnored, final String reason)
+    {
+        final String command = spec.commandLine().getCommandSpec().qualifiedName();
+        final PrintWriter err = spec.commandLine().getErr();
+        settings.keySet().stream().filter(isIgnored)
+            .forEach(name -> err.println(command + ": warning: --set " + name + " is ignored " + reason));
+        err.flush();
     }
 
     private Properties overridden(final Properties properties, final Map<String, String> commandLine)
@@ -76,6 +102,8 @@ class OptionSettings
                 properties.setProperty(name, value);
             }
         });
+        warnIgnored(name -> !settings.get(name).equals(properties.getProperty(name)),
+            "because another option on the command line sets a different value");
         return properties;
     }
 }

@@ -8,9 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -25,8 +29,10 @@ import io.synod.Codec;
 import io.synod.SynodException;
 import io.synod.failure.SynodFailure;
 import io.synod.protocol.ConfigException;
+import io.synod.topics.EncodedRecord;
 import io.synod.topics.Producer;
 import io.synod.topics.RecordId;
+import io.synod.topics.Topic;
 import io.synod.topics.Topics;
 
 /** Sends lines as records. */
@@ -35,7 +41,8 @@ import io.synod.topics.Topics;
     description = {
         "Sends each line of standard input or of a file as one record.",
         "Prints each record's partition and sequence in input order, or 'unknown' or 'refused' if it has none. " +
-            "Records with the same key keep their order. Records without a key go to the partitions in turn."
+            "Records with the same key keep their order. Records without a key go to the partitions in turn. A " +
+            "refused line, such as one that is too long, stops the command."
     })
 final class ProduceCommand extends TopicsTool
 {
@@ -55,12 +62,17 @@ final class ProduceCommand extends TopicsTool
     private String separator;
 
     @Option(names = "--header", paramLabel = "NAME=VALUE", description = "A header of all records; repeatable.")
-    private Map<String, String> headers = new LinkedHashMap<>();
+    private List<String> headerOptions = new ArrayList<>();
 
     @Option(names = "--quiet", description = "Prints nothing for each record.")
     private boolean isQuiet;
 
     private final Queue<CompletableFuture<RecordId>> inFlight = new ArrayDeque<>();
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private final BitSet usedPartitions = new BitSet();
+    private int longestRecord;
+    /** Whether the newest record in flight may be refused, so that no line may follow it yet. */
+    private boolean isProbing;
     private long reported;
     private int exitCode = Exit.OK;
 
@@ -71,11 +83,12 @@ final class ProduceCommand extends TopicsTool
         {
             throw new ConfigException("--separator must not be empty, and cannot be combined with --key");
         }
+        headerOptions.forEach(this::addHeader);
         try (InputStream opened = file == null ? null : Files.newInputStream(file))
         {
-            final Producer<byte[]> producer = await(topics.open(name)).producer(Codec.bytes());
+            final Topic topic = await(topics.open(name));
             final LineFeed lines = LineFeed.of(opened == null ? System.in : opened);
-            sendAll(producer, lines);
+            sendAll(topic, lines);
             return lines.problem() == null ? exitCode : complain(lines.problem().getMessage());
         }
         catch (final IOException ex)
@@ -84,18 +97,33 @@ final class ProduceCommand extends TopicsTool
         }
     }
 
-    private void sendAll(final Producer<byte[]> producer, final LineFeed lines) throws InterruptedException
+    private void addHeader(final String option)
     {
+        final String[] parts = option.split("=", 2);
+        if (parts.length < 2)
+        {
+            throw mistake("--header " + option + " must have the form NAME=VALUE");
+        }
+        final String earlier = headers.put(parts[0], parts[1]);
+        if (earlier != null && !earlier.equals(parts[1]))
+        {
+            throw mistake("--header " + parts[0] + " is given with two values, but a record has one for each name");
+        }
+    }
+
+    private void sendAll(final Topic topic, final LineFeed lines) throws InterruptedException
+    {
+        final Producer<byte[]> producer = topic.producer(Codec.bytes());
         final IdleStrategy idle = new BackoffIdleStrategy();
         final PrintWriter out = Output.buffered(out());
         try
         {
             while (!inFlight.isEmpty() || (exitCode == Exit.OK && !lines.isEnded()))
             {
-                final byte[] line = exitCode == Exit.OK && inFlight.size() < WINDOW ? lines.poll() : null;
+                final byte[] line = maySend() ? lines.poll() : null;
                 if (line != null)
                 {
-                    send(producer, line);
+                    send(topic, encode(producer, line));
                     idle.reset();
                 }
                 else if (!inFlight.isEmpty())
@@ -119,23 +147,44 @@ final class ProduceCommand extends TopicsTool
         }
     }
 
-    private void send(final Producer<byte[]> producer, final byte[] line) throws InterruptedException
+    private boolean maySend()
     {
-        if (separator == null)
-        {
-            inFlight.add(producer.send(key, line, headers));
-            return;
-        }
-        final byte[] mark = separator.getBytes(StandardCharsets.UTF_8);
-        final int at = IntStream.rangeClosed(0, line.length - mark.length)
-            .filter(from -> Arrays.equals(line, from, from + mark.length, mark, 0, mark.length)).findFirst().orElse(-1);
-        if (at < 0)
+        return exitCode == Exit.OK &&
+            (inFlight.isEmpty() || (!isProbing && inFlight.size() < WINDOW && !inFlight.element().isDone()));
+    }
+
+    /**
+     * Only the cluster knows the length limit and the rights, and its refusal would arrive after later lines were
+     * stored. So the first record of each partition, and each record that is longer than all before it, is a probe.
+     */
+    private void send(final Topic topic, final Optional<EncodedRecord> encoded) throws InterruptedException
+    {
+        if (encoded.isEmpty())
         {
             exitCode = complain("line " + (reported + inFlight.size() + 1) + " lacks the separator, so it and the " +
                 "lines after it were not sent");
             return;
         }
-        inFlight.add(producer.sendBinary(
+        final int partition = encoded.get().partition();
+        final byte[] command = encoded.get().command();
+        isProbing = command.length > longestRecord || !usedPartitions.get(partition);
+        longestRecord = Math.max(longestRecord, command.length);
+        usedPartitions.set(partition);
+        inFlight.add(
+            topic.partitionLog(partition).append(command).thenApply(sequence -> new RecordId(partition, sequence)));
+    }
+
+    /** Empty if the line lacks the separator. */
+    private Optional<EncodedRecord> encode(final Producer<byte[]> producer, final byte[] line)
+    {
+        if (separator == null)
+        {
+            return Optional.of(producer.encode(key, line, headers));
+        }
+        final byte[] mark = separator.getBytes(StandardCharsets.UTF_8);
+        final int at = IntStream.rangeClosed(0, line.length - mark.length)
+            .filter(from -> Arrays.equals(line, from, from + mark.length, mark, 0, mark.length)).findFirst().orElse(-1);
+        return at < 0 ? Optional.empty() : Optional.of(producer.encodeBinary(
             Arrays.copyOf(line, at), Arrays.copyOfRange(line, at + mark.length, line.length), headers));
     }
 
@@ -149,7 +198,8 @@ final class ProduceCommand extends TopicsTool
         if (failure != null && exitCode == Exit.OK)
         {
             exitCode = complain("line " + reported + ": " +
-                (failure.getCause() == null ? failure : failure.getCause()).getMessage());
+                (failure.getCause() == null ? failure : failure.getCause()).getMessage() + "; no line after line " +
+                (reported + inFlight.size()) + " was sent");
         }
         if (!isQuiet)
         {

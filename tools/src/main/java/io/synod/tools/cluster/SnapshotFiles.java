@@ -81,6 +81,12 @@ final class SnapshotFiles
             "DIR=" + directory + " has no replica of the log '" + log + "': 'synod log list' shows its members");
     }
 
+    /** Whether the directory has named logs that the command does not look at. */
+    boolean omitsNamedLogs()
+    {
+        return log == null && Files.isDirectory(directory.resolve("logs"));
+    }
+
     PrintWriter out()
     {
         return spec.commandLine().getOut();

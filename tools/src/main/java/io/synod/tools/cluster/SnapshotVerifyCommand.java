@@ -42,6 +42,10 @@ final class SnapshotVerifyCommand extends ToolCommand implements Callable<Intege
             }
         }
         files.out().flush();
+        if (files.omitsNamedLogs())
+        {
+            complain("only the main log was verified: for a named log, add --log NAME");
+        }
         return exitCode;
     }
 

@@ -109,6 +109,8 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
 
     private int readOne(final PrintWriter out)
     {
+        warnIgnored("with --dir, which reads local files and asks no member",
+            "--members", "--cluster-name", "--response-host", "--config", "--keys", "--set", "--timeout");
         try
         {
             final NodeReport report = NodeReport.read(directory);

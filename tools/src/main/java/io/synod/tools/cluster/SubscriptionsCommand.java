@@ -80,6 +80,10 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
             throw mistake(
                 "'" + String.join(" ", words) + "' must be 'remove NAME', 'assign NAME CLIENT', or nothing for a list");
         }
+        if (!words.isEmpty())
+        {
+            warnIgnored("with '" + words.get(0) + "': only the list is printed as JSON", "--json");
+        }
         final ClientConfig config = cluster.toConfig();
         final Duration timeout = Duration.ofNanos(timeoutNs);
         try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))

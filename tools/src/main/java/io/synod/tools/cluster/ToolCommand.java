@@ -41,6 +41,21 @@ public abstract class ToolCommand
         return exitCode;
     }
 
+    /**
+     * Warns of each of these options that was given. It is for combinations that a release accepted, and whose exit
+     * code must stay; a new option that cannot take effect is a {@link #mistake}.
+     */
+    protected final void warnIgnored(final String reason, final String... options)
+    {
+        for (final String option : options)
+        {
+            if (commandLine().getParseResult().hasMatchedOption(option))
+            {
+                complain("warning: " + option + " is ignored " + reason);
+            }
+        }
+    }
+
     /** Makes what to throw when the arguments cannot be right. */
     protected final ParameterException mistake(final String message)
     {

@@ -49,6 +49,9 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
     /** Independent of the interval: a short one must not make healthy members look unreachable. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    /** A client that does no work for longer is given up by its media driver. */
+    private static final long LONGEST_REST_NS = TimeUnit.SECONDS.toNanos(5);
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -56,7 +59,7 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
         names = "--interval",
         paramLabel = "TIME",
         converter = TimeOption.Milliseconds.class,
-        description = "Time between refreshes, up to 5s. A number without a unit is milliseconds. Default: 1s.")
+        description = "Time between refreshes. A number without a unit is milliseconds. Default: 1s.")
     private long intervalNs = TimeUnit.SECONDS.toNanos(1);
 
     @Option(names = "--count", paramLabel = "N", description = "Exits after N refreshes. Default: no limit.")
@@ -65,8 +68,6 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
     @Override
     public Integer call() throws InterruptedException
     {
-        // A client that does no work for longer is given up by its media driver.
-        final long restNs = Math.min(intervalNs, TimeUnit.SECONDS.toNanos(5));
         final ClientConfig config = cluster.toConfig();
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
@@ -74,7 +75,7 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
             long beforeNs = System.nanoTime();
             for (long i = 0; i < count; i++)
             {
-                TimeUnit.NANOSECONDS.sleep(restNs);
+                rest(admin);
                 final List<Answer> now = admin.status(TIMEOUT);
                 final long nowNs = System.nanoTime();
                 if (now.size() == before.size())
@@ -89,6 +90,17 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
             }
             return before.stream().anyMatch(answer -> answer.status() != null) ? Exit.OK : Exit.UNREACHABLE;
         }
+    }
+
+    private void rest(final ClusterAdmin admin) throws InterruptedException
+    {
+        final long endNs = System.nanoTime() + intervalNs;
+        while (endNs - System.nanoTime() > LONGEST_REST_NS)
+        {
+            TimeUnit.NANOSECONDS.sleep(LONGEST_REST_NS);
+            admin.status(TIMEOUT);
+        }
+        TimeUnit.NANOSECONDS.sleep(endNs - System.nanoTime());
     }
 
     private void print(final String clusterName, final ClusterLook look)

@@ -108,6 +108,32 @@ final class LineFeedTest
     }
 
     @Test
+    void utf16WithoutAMarkIsRefusedBeforeItsFirstLine()
+    {
+        for (final Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE))
+        {
+            for (final String text : List.of(
+                "one\ntwo\n", "a\r\nb", "one", "\ntwo", "\u043c\u0438\u0440\n", "\u4e16\u754c\uff01\n"))
+            {
+                final LineFeed feed = LineFeed.of(new ByteArrayInputStream(text.getBytes(charset)));
+                assertNull(next(feed), text);
+                assertTrue(feed.problem().getMessage().contains("iconv -f " + charset.name()), charset + ": " + text);
+            }
+        }
+    }
+
+    @Test
+    void aZeroByteDoesNotMakeALineUtf16()
+    {
+        for (final String line : List.of("a\0b", "a\0", "ab\0", "key\0value\0", "\0\1\0\2\0", "\1\0\2\0"))
+        {
+            final byte[] bytes = (line + "\n" + line).getBytes(StandardCharsets.UTF_8);
+            final LineFeed feed = LineFeed.of(new ByteArrayInputStream(bytes));
+            assertEquals(line, new String(next(feed), StandardCharsets.UTF_8));
+        }
+    }
+
+    @Test
     void whateverEndsTheReadingEndsTheFeed()
     {
         for (final Throwable fault : List.of(new IOException("a"), new IllegalStateException("a"), new Error("a")))

@@ -78,6 +78,8 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     @Mixin
     private UserOption user = new UserOption();
 
+    private boolean hasCopied;
+
     @Override
     public Integer call()
     {
@@ -105,7 +107,9 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final StatusRuntimeException ex)
         {
-            return Endpoints.complain(this, endpoint, ex);
+            final int exitCode = Endpoints.complain(this, endpoint, ex);
+            return hasCopied ? complain("the import is incomplete, and the store may have any of the snapshot's " +
+                "keys: import again into a new cluster", exitCode) : exitCode;
         }
         finally
         {
@@ -142,8 +146,9 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    private static void copy(final EtcdSnapshot found, final Channel channel)
+    private void copy(final EtcdSnapshot found, final Channel channel)
     {
+        hasCopied = true;
         found.leases().forEach((id, ttl) -> grant(id, ttl, channel));
         final KVFutureStub puts = KVGrpc.newFutureStub(channel);
         final Deque<Future<PutResponse>> underWay = new ArrayDeque<>();
