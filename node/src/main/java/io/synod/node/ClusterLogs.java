@@ -161,7 +161,7 @@ final class ClusterLogs implements NamedLogs
         {
             route = new LogRoute(entry.name(), this::lookUp);
             route.update(entry.id(), entry.nodes());
-            log = connector.open(route);
+            log = connector.open(route, entry.options());
         }
 
         /** The route of a dropped log fails too, but it does not stay in the map. */

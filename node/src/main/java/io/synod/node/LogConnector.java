@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests;
@@ -87,10 +88,21 @@ public final class LogConnector
         return open(route, LINGER_NS);
     }
 
+    /** Like {@link #open(LogRoute)}, for a log whose subscriptions depend on its kind of state machine. */
+    NamedLog open(final LogRoute route, final LogOptions options)
+    {
+        return open(route, options.machine().orElse(null), LINGER_NS);
+    }
+
     NamedLog open(final LogRoute route, final long lingerNs)
     {
+        return open(route, null, lingerNs);
+    }
+
+    private NamedLog open(final LogRoute route, final String machine, final long lingerNs)
+    {
         route.belongTo(channels);
-        return new NamedLog(this, route, lingerNs);
+        return new NamedLog(this, route, machine, lingerNs);
     }
 
     /** Asks log 0 for a status, which comes with the list of nodes. The channels then connect to the new ones. */

@@ -40,11 +40,14 @@ public final class NamedLog extends FutureLog
     private final LogHandles handles;
     private final LogRoute route;
     private final LogFutures futures;
+    /** The kind of its state machine; null if it has none. */
+    private final String machine;
     /** Null until it is needed. */
     private volatile Party party;
 
-    NamedLog(final LogConnector connector, final LogRoute route, final long lingerNs)
+    NamedLog(final LogConnector connector, final LogRoute route, final String machine, final long lingerNs)
     {
+        this.machine = machine;
         this.connector = connector;
         this.route = route;
         owner = connector.owner;
@@ -149,8 +152,9 @@ public final class NamedLog extends FutureLog
     {
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
+        final CommandHandler reader = KindReaders.of(machine, this, handler);
         return handles.keep(
-            new RemoteSubscription(connectHandle(), owner.times(), fromSequence, handler, handles::remove));
+            new RemoteSubscription(connectHandle(), owner.times(), fromSequence, reader, handles::remove));
     }
 
     @Override

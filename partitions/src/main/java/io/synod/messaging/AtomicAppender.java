@@ -39,8 +39,8 @@ import io.synod.messaging.codec.FieldWriter;
  * An appender is a named log. A batch is committed once it is in that log, whose leader then delivers the commands,
  * whoever crashes. Readers never see an aborted command, but may see one log's command before another's.
  * <p>
- * <b>Targets</b> must be created with {@link #targetOptions}; they also accept ordinary appends. Consumers of topics
- * need no change. Read any other target through {@link #unwrap}. The sequences that readers see may have gaps.
+ * <b>Targets</b> must be created with {@link #targetOptions}; they also accept ordinary appends. Readers need no
+ * change, but must have {@code synod-partitions} on their class path. The sequences that they see may have gaps.
  * <p>
  * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and {@code read} for the
  * targets. Whoever may append to the appender's log can write to all its targets.
@@ -109,7 +109,8 @@ public final class AtomicAppender
     /**
      * Returns a handler for one subscription to a target. It passes on ordinary commands, and those of atomic appends
      * without their envelopes and duplicates. At the first of these it waits for a query, for at most 30 seconds;
-     * if that fails, the subscription's poll throws {@link SynodException} and can be repeated.
+     * if that fails, the subscription's poll throws {@link SynodException} and can be repeated. The subscriptions of
+     * clients and nodes do this automatically, and doing it twice is harmless.
      *
      * @param target  the log that is subscribed to.
      * @param handler receives the commands.
@@ -235,6 +236,12 @@ public final class AtomicAppender
         public ReplicatedStateMachine create(final MachineContext context)
         {
             return new TargetMachine(context.options().property(TargetMachine.APPENDER).orElse(""));
+        }
+
+        @Override
+        public CommandHandler reader(final OrderedLog log, final CommandHandler handler)
+        {
+            return unwrap(log, handler);
         }
     }
 }

@@ -29,7 +29,12 @@ final class TargetReader implements CommandHandler
     private final LongPredicate counts;
     private final CommandHandler handler;
     private final Map<Integer, Long> received = new HashMap<>();
-    private final UnsafeBuffer unwrapped = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer unwrapped = new Unwrapped();
+
+    /** Marks a command that a reader has passed on, so that a second reader leaves it alone whatever it contains. */
+    private static final class Unwrapped extends UnsafeBuffer
+    {
+    }
 
     TargetReader(final LongPredicate counts, final CommandHandler handler)
     {
@@ -42,7 +47,7 @@ final class TargetReader implements CommandHandler
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
-        if (!Envelope.isOne(buffer, offset, length))
+        if (buffer instanceof Unwrapped || !Envelope.isOne(buffer, offset, length))
         {
             handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             return;
