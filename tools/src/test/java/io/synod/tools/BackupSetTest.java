@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,19 +23,31 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Codec;
+import io.synod.CommandHandler;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.LogPosition;
 import io.synod.OrderedLog;
+import io.synod.PositionException;
+import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.KeyRange;
 import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicConsumer;
+import io.synod.topics.TopicRecord;
+import io.synod.topics.Topics;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.Transaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Backs up a cluster with named logs under load, and restores it onto other members. */
@@ -148,6 +162,76 @@ final class BackupSetTest
         assertEquals(2, single.log("orders").append(new byte[1]).join());
         assertEquals(1, single.append(new byte[1]).join());
         aSetWithAForeignFileIsRejected(all);
+    }
+
+    @Test
+    void noReaderSkipsARecordAfterARestoreAndOpenHandlesSayWhatToDo() throws Exception
+    {
+        final String members = Processes.addresses(1).get(0);
+        final SynodNode old = keep(SynodNode.builder(0, members, directory.resolve("old")).namedLogs().start());
+        final SynodClient client = keep(SynodClient.builder(members).connect());
+        final Topic before = Topics.on(client.logs()).create("t", 1).get();
+        final Path backup = directory.resolve("t.synod");
+        final List<TopicRecord<String>> read = new ArrayList<>();
+        send(before, "a", "b");
+        consume(before, read, 1);
+        synod(0, "backup --timeout 100s --members " + members + " " + backup);
+        send(before, "lost");
+        consume(before, read, 3);
+        final LogPosition kept = read.get(1).logPosition();
+        final LogPosition lost = read.get(2).logPosition();
+        old.close();
+
+        assertHolds(synod(0, "recover --check " + directory.resolve("old")), "only the main log is recovered");
+        assertHolds(synod(0, "restore " + backup + " --id 0 --members " + members + " --dir " +
+            directory.resolve("new")), "consumers receive again");
+        keep(SynodNode.builder(0, members, directory.resolve("new")).namedLogs().start());
+        final Topic after = Topics.on(keep(SynodClient.builder(members).connect()).logs()).open("t").get();
+        send(after, "c", "d");
+        read.clear();
+        consume(after, read, 3);
+        assertEquals(List.of("b", "c", "d"), read.stream().map(TopicRecord::value).toList());
+
+        assertEquals(3, firstSequence(handler -> after.partitionLog(0).subscribe(kept, handler)));
+        final PositionException stop = assertThrows(PositionException.class,
+            () -> firstSequence(handler -> after.partitionLog(0).subscribe(lost, handler)));
+        assertEquals(3, firstSequence(handler -> after.partitionLog(0).subscribe(stop.resumeAt(), handler)));
+
+        assertHolds(assertThrows(SynodException.class, before::groups).getMessage(), "Topics.open");
+        assertHolds(assertThrows(Exception.class, () -> send(before, "e")).getMessage(), "Topics.open");
+        send(Topics.on(client.logs()).open("t").get(), "e");
+    }
+
+    private static void send(final Topic topic, final String... values) throws Exception
+    {
+        for (final String value : values)
+        {
+            topic.producer(Codec.utf8()).send(null, value).get();
+        }
+    }
+
+    private static void consume(final Topic topic, final List<TopicRecord<String>> read, final int total)
+        throws InterruptedException
+    {
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.group("g"), Codec.utf8(), read::add))
+        {
+            while (read.size() < total)
+            {
+                assertEquals(1, consumer.poll(1, Duration.ofSeconds(100)));
+            }
+        }
+    }
+
+    private static long firstSequence(final Function<CommandHandler, Subscription> subscribe)
+        throws InterruptedException
+    {
+        final AtomicLong first = new AtomicLong();
+        try (Subscription subscription =
+            subscribe.apply((sequence, timeNs, sessionId, buffer, offset, length) -> first.set(sequence)))
+        {
+            assertEquals(1, subscription.poll(1, Duration.ofSeconds(100)));
+        }
+        return first.get();
     }
 
     private static void backUpUnderLoad(final OrderedLog main, final PartitionedStore bank, final Runnable backup)

@@ -34,6 +34,8 @@ import io.synod.node.ClusterAdmin;
 import io.synod.node.Options;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
+import io.synod.topics.TopicGap;
+import io.synod.topics.format.TopicParts;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party.Right;
@@ -244,6 +246,12 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             set.finish(whole);
             out().println(target + ": " + whole.describe(named.length()));
             out().flush();
+            TopicParts.allIn(named.logs()).stream().filter(parts -> !parts.missing().isEmpty()).forEach(parts ->
+                complain("warning: in this backup, " + new TopicGap(parts.names().topic(), parts.missing()).problem()));
+            if (memberId != null)
+            {
+                complain("--from applied only to the main log: each named log was copied from its leader");
+            }
             return Exit.OK;
         }
     }

@@ -4,6 +4,7 @@ package io.synod.tools.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ import io.synod.backup.Restore;
 import io.synod.client.AdminRequests;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.BackupClient;
+import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.ConsistentCut;
 import io.synod.messaging.Messaging;
 import io.synod.node.FutureLog;
@@ -76,6 +78,12 @@ final class NamedLogsBackup
         return length;
     }
 
+    /** The logs that {@link #prepare} has found. */
+    List<LogInfo> logs()
+    {
+        return List.copyOf(opened.keySet());
+    }
+
     /** Lists the logs with these names, and those under them, such as a topic's. No names mean all logs. */
     private List<LogInfo> select(final List<String> names) throws IOException, InterruptedException
     {
@@ -91,9 +99,19 @@ final class NamedLogsBackup
             }
             found.forEach(log -> selected.put(log.name(), log));
         }
-        // State machines first, so that the offsets of consumer groups are never ahead of their partitions.
-        return selected.values().stream()
-            .sorted(Comparator.comparing(log -> log.options().machine().isEmpty())).toList();
+        return inCopyOrder(selected.values());
+    }
+
+    /** Logs that may hold positions come first, so that no position is ahead of the copy of the log it points into. */
+    static List<LogInfo> inCopyOrder(final Collection<LogInfo> logs)
+    {
+        return logs.stream().sorted(Comparator.comparing(log -> !mayHoldPositions(log))).toList();
+    }
+
+    /** The state machine of an atomic appender's target only tracks duplicates. */
+    private static boolean mayHoldPositions(final LogInfo log)
+    {
+        return log.options().machine().isPresent() && !AtomicAppender.isTarget(log.options());
     }
 
     /** Finds the logs that {@link #select} lists, and the point to which they will be restored. Call this first. */
@@ -169,7 +187,7 @@ final class NamedLogsBackup
         final Map<Integer, FutureLog> main = hasMainLog ? Map.of(0, client) : Map.of();
         final Map<Integer, FutureLog> machines = new HashMap<>();
         final Map<Integer, FutureLog> plain = new HashMap<>();
-        opened.forEach((info, log) -> (info.options().machine().isPresent() ? machines : plain).put(info.id(), log));
+        opened.forEach((info, log) -> (mayHoldPositions(info) ? machines : plain).put(info.id(), log));
         for (int attempt = 1; !senders.isEmpty(); attempt++)
         {
             // This connects to each log, so that the pause is short, and names a log that has no leader.

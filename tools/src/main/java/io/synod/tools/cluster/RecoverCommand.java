@@ -4,6 +4,7 @@ package io.synod.tools.cluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -16,6 +17,8 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
 import io.synod.diagnosis.StatusWords;
 import io.synod.journal.StorageFault;
+import io.synod.logs.LogDirectories;
+import io.synod.logs.LogPlan;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.Survivor;
@@ -70,6 +73,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
                 write(survivor, out);
             }
             out.flush();
+            warnOfWhatIsLeftOut();
             return Exit.OK;
         }
         catch (final FileAlreadyExistsException existing)
@@ -87,6 +91,19 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         catch (final IOException failed)
         {
             return complain("nothing was written: " + BackupWords.reasonOf(failed));
+        }
+    }
+
+    private void warnOfWhatIsLeftOut()
+    {
+        if (isOnlyChecked && file != null)
+        {
+            complain(file + " was not written, because of --check");
+        }
+        if (Files.isDirectory(new LogDirectories(directory).of(LogPlan.CATALOG)))
+        {
+            complain("warning: only the main log is recovered. Named logs, topics and partitioned stores are left " +
+                "out: restore them from a backup, and keep " + directory);
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -43,6 +44,10 @@ import io.synod.protocol.ConfigException;
     })
 public final class RestoreCommand extends ToolCommand implements Callable<Integer>
 {
+    private static final String READERS = "Everything acknowledged after the backup is lost. Offsets in the cluster " +
+        "go back too, so consumers receive again what they processed after the backup. A reader whose position is " +
+        "stored elsewhere stops with an error if it has read lost commands.";
+
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;
 
@@ -66,6 +71,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         {
             throw new ConfigException("there is no file " + file + ": specify a file written by 'synod backup'");
         }
+        warnOfUnusedOptions();
         final PrintWriter out = out();
         try
         {
@@ -94,6 +100,16 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         }
     }
 
+    private void warnOfUnusedOptions()
+    {
+        final List<String> unused = commandLine().getParseResult().matchedOptions().stream()
+            .map(option -> option.longestName()).filter(option -> !"--check".equals(option)).toList();
+        if (isOnlyChecked && !unused.isEmpty())
+        {
+            complain("--check only reads the backup, and does not use " + String.join(", ", unused));
+        }
+    }
+
     private NodeConfig config()
     {
         return ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
@@ -115,6 +131,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         out.println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
             StatusWords.number(SetRestore.restore(file, config)) + " of the named logs");
         out.println("Restore every member with the same --members, and then start them with namedLogs=true.");
+        out.println(READERS);
     }
 
     private void restore(final PrintWriter out) throws IOException
@@ -124,5 +141,6 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         out.println(config.dataDirectory() + " has all commands up to " +
             StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());
         out.println("Restore every member in this way before you start the first one.");
+        out.println(READERS);
     }
 }
