@@ -181,7 +181,7 @@ public final class Topics
     public CompletableFuture<List<TopicGap>> gaps()
     {
         return logs.list("").thenCompose(all -> Futures.all(TopicParts.allIn(all).stream()
-            .filter(parts -> !parts.missing().isEmpty()).map(this::confirmGap).toList()))
+            .filter(TopicParts::hasGap).map(this::confirmGap).toList()))
             .thenApply(gaps -> gaps.stream().flatMap(Optional::stream).toList());
     }
 
@@ -189,7 +189,7 @@ public final class Topics
     private CompletableFuture<Optional<TopicGap>> confirmGap(final TopicParts listed)
     {
         return logs.find(listed.missing().get(0)).thenCompose(found -> new TopicAssembly(logs, listed.names()).list())
-            .thenApply(parts -> Optional.of(parts).filter(each -> !each.isAbsent() && !each.missing().isEmpty())
+            .thenApply(parts -> Optional.of(parts).filter(TopicParts::hasGap)
             .map(each -> new TopicGap(each.names().topic(), each.missing())))
             .exceptionallyCompose(ex -> Futures.reasonOf(ex) == Reason.NOT_PERMITTED ?
             CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(ex));

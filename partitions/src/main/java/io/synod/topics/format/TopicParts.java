@@ -76,6 +76,14 @@ public final class TopicParts
         return Optional.ofNullable(parts.get(names.groups()));
     }
 
+    /** Whether logs are missing, and no client is in the middle of creating them. */
+    public boolean hasGap()
+    {
+        final boolean isBeingCreated =
+            groups().isEmpty() && parts.values().stream().anyMatch(log -> log.state() == LogInfo.State.CREATING);
+        return !isAbsent() && !missing().isEmpty() && !isBeingCreated;
+    }
+
     /** The names of the missing logs, partitions first. */
     public List<String> missing()
     {

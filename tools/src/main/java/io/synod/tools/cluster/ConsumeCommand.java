@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import picocli.CommandLine.Command;
@@ -20,6 +24,8 @@ import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.lag.PartitionEnd;
 
 /** Prints the records of a topic. */
 @Command(
@@ -72,10 +78,16 @@ final class ConsumeCommand extends TopicsTool
         }
         final ConsumerOptions options = options();
         final Topic topic = await(topics.open(name));
+        if (since != null && group != null && await(topics.groups(name, partitionTimeout())).stream()
+            .anyMatch(status -> status.group().equals(group)))
+        {
+            complain("--since has no effect, because the group exists: use 'synod group reset --to-time' to move it");
+        }
         final PrintWriter out = Output.buffered(out());
         final JsonLines lines = new JsonLines(out);
         try (StopSignal stop = new StopSignal();
-            TopicConsumer consumer = topic.consumer(options, Codec.bytes(), record -> print(record, out, lines)))
+            TopicConsumer consumer =
+                await(() -> topic.consumer(options, Codec.bytes(), record -> print(record, out, lines))))
         {
             long left = limit;
             long activeNs = System.nanoTime();
@@ -85,13 +97,37 @@ final class ConsumeCommand extends TopicsTool
                 left -= printed;
                 activeNs = printed > 0 ? System.nanoTime() : activeNs;
             }
-            return Exit.OK;
+            return left > 0 && !stop.isAsked() ? reportUnavailable(consumer) : Exit.OK;
         }
         catch (final OutputClosed ex)
         {
             // StandardOutput tells a closed pipe from a full disk.
             return Exit.OK;
         }
+    }
+
+    /** An idle consumer has not necessarily read everything: its partitions, or its group, may be unavailable. */
+    private int reportUnavailable(final TopicConsumer consumer) throws InterruptedException
+    {
+        final Topic topic = consumer.topic();
+        final Map<String, CompletableFuture<PartitionEnd>> ends = new LinkedHashMap<>();
+        final TopicLogs names = new TopicLogs(name);
+        consumer.assignments().forEach(each -> ends.put(names.partition(each.partition()),
+            PartitionEnd.of(topic.partitionLog(each.partition()), partitionTimeout())));
+        if (group != null)
+        {
+            ends.put(names.groups(), PartitionEnd.of(topic.groupsLog(), partitionTimeout()));
+        }
+        final List<String> silent = new ArrayList<>();
+        for (final Map.Entry<String, CompletableFuture<PartitionEnd>> end : ends.entrySet())
+        {
+            if (await(end.getValue().handle((found, ex) -> found == null)))
+            {
+                silent.add(end.getKey());
+            }
+        }
+        return silent.isEmpty() ? Exit.OK : complain("records may be missing, because no leader responds for " +
+            String.join(", ", silent) + ": run 'synod doctor'", Exit.UNREACHABLE);
     }
 
     private ConsumerOptions options()

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,8 +25,12 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.topics.ConsumerGroup;
 import io.synod.topics.GroupStatus;
+import io.synod.topics.PartitionStatus;
+import io.synod.topics.TopicGap;
 import io.synod.topics.TopicInfo;
 import io.synod.topics.Topics;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.TopicLogs;
 
 /** Manages consumer groups. */
 @Command(
@@ -37,8 +48,62 @@ import io.synod.topics.Topics;
     })
 public final class ConsumerGroupCommand extends CommandGroup
 {
+    /** A command that shows lag, also while parts of it are unknown. */
+    abstract static class LagTool extends TopicsTool
+    {
+        static String text(final long value)
+        {
+            return value == PartitionStatus.UNKNOWN ? "unknown" : Long.toString(value);
+        }
+
+        static void write(final String field, final long value, final JsonGenerator json) throws IOException
+        {
+            if (value == PartitionStatus.UNKNOWN)
+            {
+                json.writeNullField(field);
+            }
+            else
+            {
+                json.writeNumberField(field, value);
+            }
+        }
+
+        /** Says why each unknown lag is unknown, and returns the exit code. */
+        final int explainUnknown(final Topics topics, final List<GroupStatus> groups) throws InterruptedException
+        {
+            if (groups.stream().noneMatch(group -> group.lag() == PartitionStatus.UNKNOWN))
+            {
+                return Exit.OK;
+            }
+            out().flush();
+            final List<TopicGap> gaps = await(topics.gaps());
+            final Map<String, Integer> causes = new LinkedHashMap<>();
+            for (final GroupStatus group : groups)
+            {
+                for (final PartitionStatus each : group.partitions())
+                {
+                    final String log = new TopicLogs(group.topic()).partition(each.partition());
+                    if (each.offset() == PartitionStatus.UNKNOWN)
+                    {
+                        causes.put("the offset of the group '" + group.group() + "' does not fit " + log + ": stop " +
+                            "its consumers and run 'synod group reset " + group.topic() + " " + group.group() +
+                            " --to-unread'", Exit.FINDING);
+                    }
+                    else if (each.lastSequence() == PartitionStatus.UNKNOWN)
+                    {
+                        gaps.stream().filter(gap -> gap.missingLogs().contains(log)).findFirst().ifPresentOrElse(
+                            gap -> causes.put(gap.toString(), Exit.FINDING),
+                            () -> causes.put(log + " has no leader: run 'synod doctor'", Exit.UNREACHABLE));
+                    }
+                }
+            }
+            causes.forEach(this::complain);
+            return Collections.max(causes.values());
+        }
+    }
+
     @Command(name = "list", description = "Lists consumer groups, with their consumers and their lag in records.")
-    static final class ListAll extends TopicsTool
+    static final class ListAll extends LagTool
     {
         @Parameters(paramLabel = "TOPIC", arity = "0..1", description = "Default: all topics.")
         private String name;
@@ -49,12 +114,36 @@ public final class ConsumerGroupCommand extends CommandGroup
         @Override
         int run(final Topics topics) throws InterruptedException
         {
+            final List<String> names = name != null ? List.of(name) : Stream.concat(
+                await(topics.list()).stream().map(TopicInfo::name), await(topics.gaps()).stream().map(TopicGap::topic))
+                .distinct().sorted().toList();
+            final List<CompletableFuture<List<GroupStatus>>> reads = names.stream()
+                .map(topic -> topics.groups(topic, partitionTimeout()).orTimeout(timeoutNs(), TimeUnit.NANOSECONDS))
+                .toList();
             final List<GroupStatus> groups = new ArrayList<>();
-            for (final String topic :
-                name == null ? await(topics.list()).stream().map(TopicInfo::name).toList() : List.of(name))
+            int exitCode = Exit.OK;
+            for (int index = 0; index < names.size(); index++)
             {
-                groups.addAll(await(topics.open(topic)).groups());
+                try
+                {
+                    groups.addAll(await(reads.get(index)));
+                }
+                catch (final SynodException ex)
+                {
+                    if (name != null)
+                    {
+                        throw ex;
+                    }
+                    exitCode = Math.max(exitCode, complain("the groups of '" + names.get(index) + "' are unknown: " +
+                        ex.getMessage(), ex.reason().isTransient() ? Exit.UNREACHABLE : Exit.FINDING));
+                }
             }
+            print(groups, exitCode == Exit.OK);
+            return Math.max(exitCode, explainUnknown(topics, groups));
+        }
+
+        private void print(final List<GroupStatus> groups, final boolean isComplete)
+        {
             if (isJsonWanted)
             {
                 final JsonLines lines = new JsonLines(out());
@@ -63,25 +152,24 @@ public final class ConsumerGroupCommand extends CommandGroup
                     json.writeStringField("topic", group.topic());
                     json.writeStringField("group", group.group());
                     json.writeNumberField("consumers", group.consumers().size());
-                    json.writeNumberField("lag", group.lag());
+                    write("lag", group.lag(), json);
                 }));
             }
             else if (groups.isEmpty())
             {
-                out().println("there are no consumer groups");
+                out().println(isComplete ? "there are no consumer groups" : "no consumer group could be read");
             }
             else
             {
-                printTable(Stream.concat(Stream.of(List.of("topic", "group", "consumers", "lag")), groups.stream().map(
-                    group -> List.of(group.topic(), group.group(), group.consumers().size() + "", group.lag() + "")))
-                    .toList());
+                printTable(Stream.concat(Stream.of(List.of("topic", "group", "consumers", "lag")),
+                    groups.stream().map(group ->
+                    List.of(group.topic(), group.group(), group.consumers().size() + "", text(group.lag())))).toList());
             }
-            return Exit.OK;
         }
     }
 
     /** A command for one group. */
-    abstract static class OneGroup extends TopicsTool
+    abstract static class OneGroup extends LagTool
     {
         @Parameters(index = "0", paramLabel = "TOPIC", description = TOPIC)
         private String topic;
@@ -94,9 +182,11 @@ public final class ConsumerGroupCommand extends CommandGroup
             return await(topics.open(topic)).group(group);
         }
 
-        final GroupStatus statusOf(final ConsumerGroup found) throws InterruptedException
+        final GroupStatus statusOf(final Topics topics) throws InterruptedException
         {
-            return found.status().orElseThrow(this::noSuchGroup);
+            final String wanted = new GroupKeys(group).group();
+            return await(topics.groups(topic, partitionTimeout())).stream()
+                .filter(status -> status.group().equals(wanted)).findFirst().orElseThrow(this::noSuchGroup);
         }
 
         final SynodException noSuchGroup()
@@ -111,10 +201,9 @@ public final class ConsumerGroupCommand extends CommandGroup
             rows.add(List.of("partition", "consumer", "next", "newest", "lag"));
             status.partitions().forEach(each -> rows.add(List.of(Integer.toString(each.partition()),
                 each.owner().isEmpty() ? "-" : CommandText.escaped(each.owner().getBytes(StandardCharsets.UTF_8)),
-                each.offset() == 0 ? "oldest" : Long.toString(each.offset()), Long.toString(each.lastSequence()),
-                Long.toString(each.lag()))));
+                each.offset() == 0 ? "oldest" : text(each.offset()), text(each.lastSequence()), text(each.lag()))));
             printTable(rows);
-            out().println("consumers: " + status.consumers().size() + "; lag: " + status.lag());
+            out().println("consumers: " + status.consumers().size() + "; lag: " + text(status.lag()));
         }
     }
 
@@ -128,22 +217,22 @@ public final class ConsumerGroupCommand extends CommandGroup
         @Override
         int run(final Topics topics) throws InterruptedException
         {
-            final GroupStatus status = statusOf(groupOf(topics));
+            final GroupStatus status = statusOf(topics);
             if (!isJsonWanted)
             {
                 print(status);
-                return Exit.OK;
+                return explainUnknown(topics, List.of(status));
             }
             final JsonLines lines = new JsonLines(out());
             status.partitions().forEach(each -> lines.print(json ->
             {
                 json.writeNumberField("partition", each.partition());
                 json.writeStringField("consumer", each.owner().isEmpty() ? null : each.owner());
-                json.writeNumberField("next", each.offset());
-                json.writeNumberField("newest", each.lastSequence());
-                json.writeNumberField("lag", each.lag());
+                write("next", each.offset(), json);
+                write("newest", each.lastSequence(), json);
+                write("lag", each.lag(), json);
             }));
-            return Exit.OK;
+            return explainUnknown(topics, List.of(status));
         }
     }
 
@@ -166,29 +255,54 @@ public final class ConsumerGroupCommand extends CommandGroup
             "record at or after a time (2026-03-01T14:30:00Z), or a duration ago (10m, 2h, 7d).")
         private Instant time;
 
+        @Option(names = "--to-unread", description = "Moves only the offsets that do not fit their partition, as " +
+            "after 'synod topic repair', to the first record that the group has not seen.")
+        private boolean isToUnread;
+
         @Override
         int run(final Topics topics) throws InterruptedException
         {
             final List<Start> starts = Stream.of(isToBeginning ? Start.beginning() : null, isToEnd ? Start.now() : null,
                 sequence == null ? null : Start.sequence(sequence), time == null ? null : Start.time(time))
                 .filter(Objects::nonNull).toList();
-            if (starts.size() != 1)
+            if (starts.size() + (isToUnread ? 1 : 0) != 1)
             {
-                throw new ConfigException("give exactly one of --to-beginning, --to-end, --to-sequence and --to-time");
+                throw new ConfigException(
+                    "give exactly one of --to-beginning, --to-end, --to-sequence, --to-time and --to-unread");
+            }
+            if (isToUnread && partition != null)
+            {
+                throw new ConfigException("--to-unread finds the partitions itself: leave out --partition");
             }
             final ConsumerGroup group = groupOf(topics);
             // A mistyped name must not create a group.
-            statusOf(group);
-            if (partition == null)
+            statusOf(topics);
+            if (isToUnread)
             {
-                group.reset(starts.get(0));
+                final List<Integer> moved = await(group::resetToUnread);
+                out().println(moved.isEmpty() ? "all offsets fit their partitions" : "moved in partitions " + moved);
             }
             else
             {
-                group.reset(partition, starts.get(0));
+                await(() -> reset(group, starts.get(0)));
             }
-            print(statusOf(group));
+            final GroupStatus status = statusOf(topics);
+            print(status);
+            explainUnknown(topics, List.of(status));
             return Exit.OK;
+        }
+
+        private ConsumerGroup reset(final ConsumerGroup group, final Start start) throws InterruptedException
+        {
+            if (partition == null)
+            {
+                group.reset(start);
+            }
+            else
+            {
+                group.reset(partition, start);
+            }
+            return group;
         }
     }
 
@@ -199,7 +313,7 @@ public final class ConsumerGroupCommand extends CommandGroup
         int run(final Topics topics) throws InterruptedException
         {
             final ConsumerGroup group = groupOf(topics);
-            if (!group.delete())
+            if (!await(group::delete))
             {
                 throw noSuchGroup();
             }

@@ -3,14 +3,18 @@ package io.synod.tools.cluster;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import io.synod.SynodException;
 import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.LinkWords;
 import io.synod.diagnosis.NamedLogsView;
@@ -21,6 +25,8 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
+import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.KeyFile;
@@ -31,14 +37,17 @@ import io.synod.transport.keys.KeyFile;
     description = {
         "Reports what is wrong with a cluster, what it means and what to do.",
         "It polls the members twice, and detects a missing leader, lagging members, broken links, key files that " +
-            "differ, disks that are stalled or will be full within 12 hours, damaged or full journals, and failing " +
-            "snapshots."
+            "differ, disks that are stalled or will be full within 12 hours, damaged or full journals, failing " +
+            "snapshots, and topics and stores that lack a log."
     },
     footer = {"", "Exit codes: 0 healthy; 1 a problem was found; 2 usage error; 3 no member is reachable."})
 public final class DoctorCommand extends ToolCommand implements Callable<Integer>
 {
     static final String MEANS = "   means  ";
     static final String REMEDY = "   do     ";
+
+    private static final long CATALOG_WAIT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SHORT_CATALOG_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -78,7 +87,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         final PrintWriter out = out();
         final Silence silence = new Silence(now.stream().map(Answer::address).toList(),
             Probes.ask(present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs));
-        final int exitCode = tell(before, now, silence, out);
+        final int exitCode = tell(before, now, silence, present, out);
         if (silence.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
             StatusWords.tellOfKeys(present.transport().keys(), now, out);
@@ -88,8 +97,9 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         return exitCode;
     }
 
-    private static int tell(
-        final List<Answer> before, final List<Answer> now, final Silence silence, final PrintWriter out)
+    private int tell(
+        final List<Answer> before, final List<Answer> now, final Silence silence, final ClientConfig config,
+        final PrintWriter out) throws InterruptedException
     {
         final Probes probes = silence.probes();
         if (now.stream().allMatch(answer -> answer.reach() == Reach.NOBODY) && !probes.areAnyAnswered())
@@ -102,7 +112,11 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
                 "members do not accept this command's credentials, or all of them are stalled by their disks."));
             return Exit.UNREACHABLE;
         }
-        final List<Symptom> symptoms = Diagnosis.of(before, now, probes);
+        final List<Symptom> symptoms = new ArrayList<>(Diagnosis.of(before, now, probes));
+        if (new NamedLogsView(now).isEnabled() && StatusWords.leader(now) != null)
+        {
+            symptoms.addAll(findMissingParts(config, symptoms.isEmpty()));
+        }
         if (symptoms.isEmpty())
         {
             final Answer leader = StatusWords.leader(now);
@@ -121,6 +135,44 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         print(symptoms, out);
         tellErrors(now, out);
         return Exit.FINDING;
+    }
+
+    /** A gap counts if it outlasts the pause, because a topic or store is created and dropped one log at a time. */
+    private List<Symptom> findMissingParts(final ClientConfig config, final boolean isOtherwiseHealthy)
+        throws InterruptedException
+    {
+        final long waitNs = isOtherwiseHealthy ? Math.max(timeoutNs, CATALOG_WAIT_NS) : SHORT_CATALOG_WAIT_NS;
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            final List<String> gaps =
+                new ArrayList<>(MissingParts.find(client.logs(), "").get(waitNs, TimeUnit.NANOSECONDS));
+            if (!gaps.isEmpty())
+            {
+                TimeUnit.NANOSECONDS.sleep(pauseNs);
+                gaps.retainAll(MissingParts.find(client.logs(), "").get(waitNs, TimeUnit.NANOSECONDS));
+            }
+            return gaps.stream().map(DoctorCommand::symptomOf).toList();
+        }
+        catch (final TimeoutException ex)
+        {
+            return List.of(new Symptom("the catalog of named logs gave no result within " + TimeOption.text(waitNs),
+                "logs cannot be looked up, and topics and stores were not checked for missing logs",
+                "fix any other finding; otherwise read the members' logs"));
+        }
+        catch (final ExecutionException | ConfigException | SynodException ex)
+        {
+            complain("topics and stores were not checked for missing logs: " +
+                (ex instanceof ExecutionException ? ex.getCause() : ex).getMessage());
+            return List.of();
+        }
+    }
+
+    /** The sentence has the form "problem: next step". */
+    private static Symptom symptomOf(final String gap)
+    {
+        final String[] parts = gap.split(": ", 2);
+        return new Symptom(parts[0], "a part of it was dropped, or its creation or drop was interrupted",
+            parts[parts.length - 1]);
     }
 
     private static void print(final List<Symptom> symptoms, final PrintWriter out)

@@ -88,7 +88,7 @@ public final class LogCommand extends CommandGroup
 
         @Option(names = "--replicas", paramLabel = "N", description = "From 1 to 9; at most one on each member. " +
             "Default: 3.")
-        private int replicas = LogOptions.DEFAULT_REPLICAS;
+        private Integer replicas;
 
         @Option(names = "--machine", paramLabel = "KIND", description = "Runs a state machine of this kind, such as " +
             "store. Default: none.")
@@ -105,7 +105,8 @@ public final class LogCommand extends CommandGroup
         @Option(names = "--snapshot-interval", paramLabel = "SIZE", description = "Log growth between snapshots.")
         private String snapshotInterval;
 
-        @Option(names = "--if-absent", description = "Succeeds without a change if the log exists.")
+        @Option(names = "--if-absent", description = "Succeeds without a change if the log exists, and warns if " +
+            "its options differ.")
         private boolean mayExist;
 
         @Override
@@ -122,12 +123,18 @@ public final class LogCommand extends CommandGroup
             }
             final LogInfo log =
                 request(logs -> mayExist ? logs.createIfAbsent(name, options) : logs.create(name, options));
+            final List<String> unmet = LogDifferences.of(options, replicas, log.options());
+            if (!unmet.isEmpty())
+            {
+                complain("the log exists with other options, which stay: " + String.join("; ", unmet));
+            }
+            LogDifferences.ofReplicas(replicas, log).ifPresent(this::complain);
             return print("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
         }
 
         private LogOptions options()
         {
-            LogOptions options = LogOptions.defaults().withReplicas(replicas);
+            LogOptions options = replicas == null ? LogOptions.defaults() : LogOptions.defaults().withReplicas(replicas);
             if (machine != null)
             {
                 options = options.withMachine(machine);
@@ -147,7 +154,8 @@ public final class LogCommand extends CommandGroup
 
     @Command(name = "list", description = {
         "Lists the logs by name, with their members.",
-        "A log is 'moving' while it gains or loses a replica. Its files are in logs/ID of each member's directory."
+        "A log is 'moving' while it gains or loses a replica. Its files are in logs/ID of each member's directory. " +
+            "Topics and stores that lack a log are reported on standard error."
     })
     static final class ListAll extends CatalogTool
     {
@@ -160,7 +168,19 @@ public final class LogCommand extends CommandGroup
         @Override
         public Integer call() throws InterruptedException
         {
-            final List<LogInfo> all = request(logs -> logs.list(prefix));
+            final Listing found = request(logs ->
+                logs.list(prefix).thenCombine(MissingParts.find(logs, prefix), Listing::new));
+            print(found.logs());
+            found.gaps().forEach(this::complain);
+            return Exit.OK;
+        }
+
+        private record Listing(List<LogInfo> logs, List<String> gaps)
+        {
+        }
+
+        private int print(final List<LogInfo> all)
+        {
             if (isJsonWanted)
             {
                 final JsonLines lines = new JsonLines(out());
@@ -205,7 +225,9 @@ public final class LogCommand extends CommandGroup
         {
             final StringJoiner limits =
                 new StringJoiner(", ").setEmptyValue(options.machine().isPresent() ? "snapshots" : "unlimited");
-            options.retentionBytes().ifPresent(bytes -> limits.add(StatusWords.bytes(bytes)));
+            // A state machine keeps its state whatever the retention, and "0 B" would suggest otherwise.
+            options.retentionBytes().stream().filter(bytes -> bytes > 0 || options.machine().isEmpty())
+                .forEach(bytes -> limits.add(StatusWords.bytes(bytes)));
             options.retentionAge().ifPresent(age -> limits.add(StatusWords.duration(age.toSeconds())));
             return limits.toString();
         }
@@ -220,7 +242,8 @@ public final class LogCommand extends CommandGroup
         @Override
         public Integer call() throws InterruptedException
         {
-            request(logs -> logs.drop(name));
+            request(logs -> logs.find(name).thenCompose(found -> logs.drop(name).thenApply(dropped -> found)))
+                .flatMap(MissingParts::afterDropOf).ifPresent(consequence -> complain("warning: " + consequence));
             return print("dropped " + name);
         }
     }

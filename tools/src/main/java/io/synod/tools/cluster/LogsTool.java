@@ -78,6 +78,10 @@ abstract class LogsTool extends ToolCommand implements Callable<Integer>
         }
         catch (final ExecutionException ex)
         {
+            if (ex.getCause() instanceof TimeoutException)
+            {
+                throw timedOut();
+            }
             final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
             throw new SynodException(reason, ex.getCause().getMessage(), ex);
         }

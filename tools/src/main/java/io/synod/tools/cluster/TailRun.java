@@ -24,14 +24,7 @@ import io.synod.SynodException;
  * Prints the commands of a log up to an end, which may be far away. {@code out} says when its reader is gone, and
  * {@code timeoutNs} is the longest time without a member that serves.
  */
-record TailRun(
-    OrderedLog log,
-    CommandHandler printer,
-    PrintWriter out,
-    Consumer<String> complaints,
-    BooleanSupplier isStopped,
-    long timeoutNs,
-    boolean isFollowing)
+final class TailRun
 {
     /** Starts with the first command that the log still has. */
     static final long FIRST_KEPT = 0;
@@ -39,6 +32,33 @@ record TailRun(
     private static final int AT_ONCE = 1024;
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final long LONGEST_STEP_NS = 200_000_000L;
+
+    private final OrderedLog log;
+    private final CommandHandler printer;
+    private final PrintWriter out;
+    private final Consumer<String> complaints;
+    private final BooleanSupplier isStopped;
+    private final long timeoutNs;
+    private final boolean isFollowing;
+    /** A poll also counts the duplicates that it leaves out of an atomic appender's target. */
+    private long printed;
+
+    TailRun(
+        final OrderedLog log, final CommandHandler printer, final PrintWriter out, final Consumer<String> complaints,
+        final BooleanSupplier isStopped, final long timeoutNs, final boolean isFollowing)
+    {
+        this.log = log;
+        this.printer = (sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            printer.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            printed++;
+        };
+        this.out = out;
+        this.complaints = complaints;
+        this.isStopped = isStopped;
+        this.timeoutNs = timeoutNs;
+        this.isFollowing = isFollowing;
+    }
 
     /**
      * Prints at most {@code limit} commands from a sequence on, which may be {@link #FIRST_KEPT}. Unless it follows, it
@@ -187,19 +207,18 @@ record TailRun(
         throws InterruptedException
     {
         final long throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
-        long left = limit;
         long nowNs = System.nanoTime();
         long servedNs = nowNs;
         boolean isSilenceTold = false;
-        while (left > 0 && subscription.nextSequence() <= throughSequence && !isStopped.getAsBoolean())
+        while (printed < limit && subscription.nextSequence() <= throughSequence && !isStopped.getAsBoolean())
         {
             final long beforeNs = nowNs;
             nowNs = System.nanoTime();
             // A pause of this process or of its reader does not count for the timeout.
             servedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
             final long next = subscription.nextSequence();
-            final long rest = Math.min(left, throughSequence - next + 1);
-            left -= subscription.poll((int)Math.min(AT_ONCE, rest), POLL_TIMEOUT);
+            final long rest = Math.min(limit - printed, throughSequence - next + 1);
+            subscription.poll((int)Math.min(AT_ONCE, rest), POLL_TIMEOUT);
             // Stop if the reader has closed the pipe, as head and less do.
             if (out.checkError())
             {

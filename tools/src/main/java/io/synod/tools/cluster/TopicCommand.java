@@ -13,16 +13,18 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogOptions;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.Options;
+import io.synod.topics.TopicGap;
 import io.synod.topics.TopicInfo;
 import io.synod.topics.Topics;
+import io.synod.topics.format.TopicLogs;
 
 /** Manages topics. */
 @Command(
     name = "topic",
-    description = "Creates, lists and drops topics, and produces and consumes records.",
+    description = "Creates, lists, repairs and drops topics, and produces and consumes records.",
     subcommands = {
-        TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Drop.class, ProduceCommand.class,
-        ConsumeCommand.class
+        TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Repair.class, TopicCommand.Drop.class,
+        ProduceCommand.class, ConsumeCommand.class
     },
     footer = {
         "",
@@ -33,7 +35,7 @@ import io.synod.topics.Topics;
     })
 public final class TopicCommand extends CommandGroup
 {
-    @Command(name = "create", description = "Creates a topic, unless it exists with the same number of partitions.")
+    @Command(name = "create", description = "Creates a topic, unless it exists. Fails if it exists with other options.")
     static final class Create extends TopicsTool
     {
         @Parameters(paramLabel = "TOPIC", description = TOPIC)
@@ -44,7 +46,7 @@ public final class TopicCommand extends CommandGroup
         private int partitions;
 
         @Option(names = "--replicas", paramLabel = "N", description = "Replicas of each partition. Default: 3.")
-        private int replicas = LogOptions.DEFAULT_REPLICAS;
+        private Integer replicas;
 
         @Option(names = "--retention-bytes", paramLabel = "SIZE", description = "Retains at least this much of " +
             "each partition, for example 1g. Without either retention option, no record is deleted.")
@@ -57,7 +59,7 @@ public final class TopicCommand extends CommandGroup
         @Override
         int run(final Topics topics) throws InterruptedException
         {
-            LogOptions options = LogOptions.defaults().withReplicas(replicas);
+            LogOptions options = replicas == null ? LogOptions.defaults() : LogOptions.defaults().withReplicas(replicas);
             if (retentionBytes != null)
             {
                 options = options.withRetentionBytes(Options.size("--retention-bytes", retentionBytes));
@@ -66,12 +68,23 @@ public final class TopicCommand extends CommandGroup
             {
                 options = options.withRetentionAge(Duration.ofNanos(Options.duration("--retention-age", retentionAge)));
             }
+            final String first = new TopicLogs(name).partition(0);
+            final LogOptions wanted = options;
+            final List<String> unmet = await(logs().find(first)).filter(log -> TopicLogs.partitionsOf(log) > 0)
+                .map(log -> LogDifferences.of(wanted, replicas, log.options())).orElse(List.of());
+            if (!unmet.isEmpty())
+            {
+                return complain("the topic '" + name + "' exists with other options, which cannot change: " +
+                    String.join("; ", unmet));
+            }
             printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
+            await(logs().find(first)).flatMap(log -> LogDifferences.ofReplicas(replicas, log))
+                .ifPresent(this::complain);
             return Exit.OK;
         }
     }
 
-    @Command(name = "list", description = "Lists the topics.")
+    @Command(name = "list", description = "Lists the topics, and reports those that lack a log on standard error.")
     static final class ListAll extends TopicsTool
     {
         private static final List<String> HEADER = List.of("topic", "partitions", "replicas", "retention");
@@ -83,6 +96,7 @@ public final class TopicCommand extends CommandGroup
         int run(final Topics topics) throws InterruptedException
         {
             final List<TopicInfo> all = await(topics.list());
+            final List<TopicGap> gaps = await(topics.gaps());
             if (isJsonWanted)
             {
                 final JsonLines lines = new JsonLines(out());
@@ -92,17 +106,31 @@ public final class TopicCommand extends CommandGroup
                     json.writeNumberField("id", topic.id());
                     json.writeNumberField("partitions", topic.partitions());
                     json.writeNumberField("replicas", topic.options().replicas());
+                    json.writeArrayFieldStart("missing");
+                    for (final String log : missingLogs(topic, gaps))
+                    {
+                        json.writeString(log);
+                    }
+                    json.writeEndArray();
                 }));
             }
             else if (all.isEmpty())
             {
-                out().println("there are no topics");
+                out().println(gaps.isEmpty() ? "there are no topics" : "there are no complete topics");
             }
             else
             {
                 printTable(Stream.concat(Stream.of(HEADER), all.stream().map(ListAll::rowOf)).toList());
             }
+            out().flush();
+            gaps.forEach(gap -> complain(gap.toString()));
             return Exit.OK;
+        }
+
+        private static List<String> missingLogs(final TopicInfo topic, final List<TopicGap> gaps)
+        {
+            return gaps.stream().filter(gap -> gap.topic().equals(topic.name()))
+                .flatMap(gap -> gap.missingLogs().stream()).toList();
         }
 
         private static List<String> rowOf(final TopicInfo topic)
@@ -112,6 +140,30 @@ public final class TopicCommand extends CommandGroup
             topic.options().retentionAge().ifPresent(age -> retention.add(StatusWords.duration(age.toSeconds())));
             return List.of(topic.name(), Integer.toString(topic.partitions()),
                 Integer.toString(topic.options().replicas()), retention.toString());
+        }
+    }
+
+    @Command(name = "repair", description = "Replaces the dropped logs of a topic with empty ones.")
+    static final class Repair extends TopicsTool
+    {
+        @Parameters(paramLabel = "TOPIC", description = TOPIC)
+        private String name;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            final List<String> created = await(topics.repair(name));
+            if (created.isEmpty())
+            {
+                out().println("the topic " + name + " lacks no log");
+                return Exit.OK;
+            }
+            out().println("created empty logs: " + String.join(", ", created) + ". What they held before is lost.");
+            out().println(created.contains(new TopicLogs(name).groups()) ?
+                "All groups have lost their offsets, and begin at their configured start." :
+                "For each group, stop its consumers and run 'synod group reset " + name + " GROUP --to-unread'.");
+            out().println("Applications must open the topic again.");
+            return Exit.OK;
         }
     }
 
