@@ -31,6 +31,13 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- For backup and restore. -->
+            <groupId>io.synod</groupId>
+            <artifactId>synod-tools</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.postgresql</groupId>
             <artifactId>postgresql</artifactId>
             <scope>test</scope>

@@ -74,6 +74,9 @@ enum Dialect
 
     OTHER("0", "", "");
 
+    /** Release 0.1.0 neither creates nor writes this column, so it is optional and may be null. */
+    static final String POSITION_COLUMN = "log_position varchar(64)";
+
     /** The first key of the sink's advisory locks in PostgreSQL: "Synd" in ASCII. */
     private static final int ADVISORY_KEY = 0x53796e64;
 
@@ -135,7 +138,7 @@ enum Dialect
     {
         execute(connection, "create table " + table + " (sink varchar(255)" + nameOptions + " not null, " +
             "partition_id integer not null, next_sequence bigint not null, last_time_ns bigint not null, " +
-            "session_id bigint not null, primary key (sink, partition_id))" + tableOptions);
+            "session_id bigint not null, " + POSITION_COLUMN + ", primary key (sink, partition_id))" + tableOptions);
     }
 
     /** Makes sure that no statement of the open transaction waits for a lock forever. */

@@ -42,32 +42,42 @@ import io.synod.topics.TopicRecord;
  * <b>Failures.</b> The sink retries without a limit after lost connections, deadlocks, timeouts and a full disk, and
  * reports the cause in {@link #obstacle}. After any other exception of the handler, it splits the batch until it has
  * found the record. It then stops with a {@link SinkException}, unless {@link SinkBuilder#skipFailedRecords} is set.
- * It also stops if retention has deleted its next record, or the log was replaced. It never skips silently.
+ * It also stops if retention has deleted its next record, if the log was replaced, or if a restore has lost records
+ * that it had written. After any other restore it can continue; see {@link SinkBuilder#reopenFrom}. It never skips
+ * silently.
  * <p>
  * Any thread may call these methods.
  */
 public final class JdbcSink implements AutoCloseable
 {
+    private static final long RECHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final SinkSettings<?> settings;
     private final SinkLoop<?> loop;
     private final Progress progress;
+    private final Confirmations confirmations;
     private final Thread thread;
     /** Completes with the failure, or null. Has no application callbacks. */
     private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> completion = new CompletableFuture<>();
 
-    private JdbcSink(final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress)
+    private JdbcSink(
+        final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress,
+        final Confirmations confirmations)
     {
         this.settings = settings;
         this.loop = loop;
         this.progress = progress;
+        this.confirmations = confirmations;
         thread = new Thread(this::run, "synod-sink-" + settings.name());
         thread.setDaemon(true);
     }
 
-    static JdbcSink start(final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress)
+    static JdbcSink start(
+        final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress,
+        final Confirmations confirmations)
     {
-        final JdbcSink sink = new JdbcSink(settings, loop, progress);
+        final JdbcSink sink = new JdbcSink(settings, loop, progress, confirmations);
         sink.thread.start();
         return sink;
     }
@@ -77,7 +87,8 @@ public final class JdbcSink implements AutoCloseable
      *
      * @param name  identifies the sink's offset in the database: 1 to 255 printable ASCII characters, without spaces,
      *              single quotes or backslashes.
-     * @param log   the log. Closing it stops the sink.
+     * @param log   the log. Closing it stops the sink. From the target of an atomic appender, the sink gets each
+     *              appended command once, without its envelope.
      * @param codec decodes the commands.
      * @param <T>   the type of the values.
      */
@@ -127,14 +138,19 @@ public final class JdbcSink implements AutoCloseable
         return completion;
     }
 
-    /** Returns the database error that the sink is retrying after, for a health check; empty once it writes again. */
+    /** Returns the error that the sink is retrying after, for a health check; empty once the sink works again. */
     public Optional<Throwable> obstacle()
     {
         return Optional.ofNullable(progress.obstacle);
     }
 
     /**
-     * Waits until a command of a log is committed in the database, or skipped.
+     * Waits until a command of a log is committed in the database, or skipped. Commands before the sink's
+     * {@linkplain SinkBuilder#from start} count as skipped.
+     * <p>
+     * A restore or a new log reuses sequences, so this method also asks the cluster whether the sink's offset still
+     * belongs to the log. It allows a second for that, even if the timeout is shorter. The sequence refers to the log
+     * as it is then: do not pass the sequence of a command that a restore has lost.
      *
      * @return false if the timeout expired first.
      * @throws InterruptedException if this thread is interrupted.
@@ -147,8 +163,8 @@ public final class JdbcSink implements AutoCloseable
     }
 
     /**
-     * Like {@link #awaitWritten(long, Duration)}, for a record of a topic. An instance follows only the partitions that
-     * are assigned to it.
+     * Like {@link #awaitWritten(long, Duration)}, for a record of a topic. If another instance writes the partition,
+     * this one notices within about a second.
      *
      * @throws InterruptedException if this thread is interrupted.
      */
@@ -156,13 +172,24 @@ public final class JdbcSink implements AutoCloseable
         throws InterruptedException
     {
         final boolean isHandler = Thread.currentThread() == thread;
-        if (progress.await(partition, sequence, isHandler ? 0 : Math.max(0, TimeUnit.NANOSECONDS.convert(timeout))))
+        final long timeoutNs = isHandler ? 0 : Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        final long startNs = System.nanoTime();
+        long leftNs = timeoutNs;
+        do
         {
-            return true;
+            final Offset offset = progress.await(partition, sequence, leftNs);
+            leftNs = timeoutNs - (System.nanoTime() - startNs);
+            if (offset != null && confirmations.confirm(partition, sequence, offset, leftNs))
+            {
+                return true;
+            }
+            TimeUnit.NANOSECONDS.sleep(offset == null ? 0 : Math.min(RECHECK_NS, leftNs));
+            leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
+        while (leftNs > 0 && !stopped.isDone());
         if (stopped.isDone())
         {
-            throw new SynodException(Reason.CLOSED, settings + " has stopped before record " + sequence +
+            throw new SynodException(Reason.CLOSED, settings + " has stopped, and cannot confirm record " + sequence +
                 (stopped.join() == null ? "" : ": " + stopped.join()), stopped.join());
         }
         if (isHandler)

@@ -6,17 +6,23 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.Codec;
 import io.synod.CommandHandler;
+import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
 import io.synod.Message;
+import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.PositionException;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.messaging.AtomicAppender;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.UnwrapIfTarget;
+import io.synod.node.NamedLog;
 
 /** A log, as a single partition that is always assigned. */
 final class LogSource<T> extends Source<Message<T>>
 {
-    private final OrderedLog log;
+    private volatile OrderedLog log;
     private final Codec<T> codec;
     private Receiver<Message<T>> receiver;
     private CommandHandler handler;
@@ -45,10 +51,23 @@ final class LogSource<T> extends Source<Message<T>>
     void open(final Receiver<Message<T>> newReceiver)
     {
         receiver = newReceiver;
-        handler = counting(codec).handler(
-            message -> receiver.onItem(0, new Item<>(message.sequence(), message.timeNs(), message, null)),
-            failure -> receiver.onItem(0, new Item<>(failure.sequence(), Offset.NO_TIME, null, failure)));
+        final Codec<T> counting = counting(codec);
+        handler = (sequence, timeNs, sessionId, buffer, offset, length) -> counting.handler(
+            message -> receiver.onItem(0, new Item<>(sequence, timeNs, message, null)),
+            failure -> receiver.onItem(0, new Item<>(sequence, timeNs, null, failure)))
+            .onCommand(sequence, timeNs, sessionId, buffer, offset, length);
         receiver.onAssigned(0);
+    }
+
+    @Override
+    void reopen(final NamedLogs logs) throws InterruptedException
+    {
+        if (!(log instanceof NamedLog named))
+        {
+            throw new SynodException(Reason.UNSUPPORTED, "after a restore, the sink cannot open a " +
+                log.getClass().getName() + " again: open the log again, and start a new sink");
+        }
+        log = await(logs.logAsync(named.route().name()));
     }
 
     @Override
@@ -68,6 +87,11 @@ final class LogSource<T> extends Source<Message<T>>
             receiver.onTruncated(0, ex.firstSequence());
             return 0;
         }
+        catch (final PositionException ex)
+        {
+            receiver.onInvalid(0, ex);
+            return 0;
+        }
     }
 
     @Override
@@ -75,7 +99,14 @@ final class LogSource<T> extends Source<Message<T>>
     {
         close();
         subscription = log.subscribe(sequence == Offset.OLDEST ? Start.beginning() : Start.sequence(sequence),
-            AtomicAppender.unwrap(log, handler));
+            new UnwrapIfTarget(log, handler));
+    }
+
+    @Override
+    void seek(final int partition, final LogPosition position)
+    {
+        close();
+        subscription = log.subscribe(position, new UnwrapIfTarget(log, handler));
     }
 
     @Override

@@ -5,13 +5,17 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntToLongFunction;
+import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
@@ -32,12 +36,19 @@ final class OffsetTable
         WON, MOVED, LOCKED
     }
 
+    /** A change of an offset that an operator may make. */
+    record Move(int partition, Offset from, Offset to)
+    {
+    }
+
     private final DataSource dataSource;
     private final String table;
     private final SinkSettings<?> settings;
     /** Null while disconnected. */
     private volatile Connection connection;
     private Dialect dialect;
+    /** As of the last read. A sink reads before it writes on a new connection. */
+    private boolean hasPositionColumn;
     /** Null unless one is open. */
     private Transaction transaction;
     /** The last transaction has got as far as its commit. */
@@ -51,7 +62,7 @@ final class OffsetTable
     }
 
     /** Creates the table and the rows that are missing. Other instances may be doing the same. */
-    void create(final int partitions, final IntToLongFunction firstSequences) throws SQLException
+    void create(final int partitions, final IntFunction<Offset> firstOffsets) throws SQLException
     {
         connect().setAutoCommit(true);
         if (settings.skipHandler() != null)
@@ -71,8 +82,13 @@ final class OffsetTable
         {
             if (!stored.containsKey(partition))
             {
-                insert(partition, firstSequences.applyAsLong(partition));
+                insert(partition, firstOffsets.apply(partition));
             }
+        }
+        if (!hasPositionColumn)
+        {
+            SinkLoop.LOGGER.log(Level.INFO, settings + " recognizes its log only by the time of the last record. To " +
+                "store the log's id too, run: alter table " + table + " add " + Dialect.POSITION_COLUMN);
         }
     }
 
@@ -81,7 +97,7 @@ final class OffsetTable
         try
         {
             dialect.createTable(connection, table);
-            return Map.of();
+            return readAll();
         }
         catch (final SQLException notCreated)
         {
@@ -97,12 +113,14 @@ final class OffsetTable
         }
     }
 
-    private void insert(final int partition, final long nextSequence) throws SQLException
+    private void insert(final int partition, final Offset first) throws SQLException
     {
         try
         {
             Dialect.execute(connection, "insert into " + table + " (sink, partition_id, next_sequence, last_time_ns, " +
-                "session_id) values ('" + settings.name() + "', " + partition + ", " + nextSequence + ", 0, 0)");
+                "session_id" + (hasPositionColumn ? ", log_position" : "") + ") values ('" + settings.name() + "', " +
+                partition + ", " + first.nextSequence() + ", " + first.lastTimeNs() + ", 0" +
+                (hasPositionColumn ? ", '" + first.text() + "'" : "") + ")");
         }
         catch (final SQLException ex)
         {
@@ -137,11 +155,17 @@ final class OffsetTable
         try (Statement select = connection.createStatement();
             ResultSet rows = select.executeQuery("select * from " + table + where))
         {
+            final ResultSetMetaData columns = rows.getMetaData();
+            hasPositionColumn = false;
+            for (int column = 1; column <= columns.getColumnCount(); column++)
+            {
+                hasPositionColumn |= columns.getColumnLabel(column).equalsIgnoreCase("log_position");
+            }
             final Map<Integer, Offset> offsets = new HashMap<>();
             while (rows.next())
             {
-                offsets.put(rows.getInt("partition_id"),
-                    new Offset(rows.getLong("next_sequence"), rows.getLong("last_time_ns")));
+                offsets.put(rows.getInt("partition_id"), Offset.of(rows.getLong("next_sequence"),
+                    rows.getLong("last_time_ns"), hasPositionColumn ? rows.getString("log_position") : null));
             }
             return offsets;
         }
@@ -182,13 +206,18 @@ final class OffsetTable
     private boolean move(final int partition, final Offset expected, final Offset next) throws SQLException
     {
         try (PreparedStatement move = row(partition).prepare(connection,
-            "update " + table + " set next_sequence = ?, last_time_ns = ?, session_id = " + dialect.sessionId,
-            " and next_sequence = ? and last_time_ns = ?"))
+            "update " + table + " set next_sequence = ?, last_time_ns = ?, session_id = " + dialect.sessionId +
+            (hasPositionColumn ? ", log_position = ?" : ""), " and next_sequence = ? and last_time_ns = ?"))
         {
-            move.setLong(1, next.nextSequence());
-            move.setLong(2, next.lastTimeNs());
-            move.setLong(3, expected.nextSequence());
-            move.setLong(4, expected.lastTimeNs());
+            int index = 1;
+            move.setLong(index++, next.nextSequence());
+            move.setLong(index++, next.lastTimeNs());
+            if (hasPositionColumn)
+            {
+                move.setString(index++, next.text());
+            }
+            move.setLong(index++, expected.nextSequence());
+            move.setLong(index, expected.lastTimeNs());
             move.setQueryTimeout((int)LOCK_WAIT.toSeconds());
             return move.executeUpdate() == 1;
         }
@@ -284,11 +313,25 @@ final class OffsetTable
         return dialect.endLockHolder(connection, row(partition), offset.nextSequence());
     }
 
-    /** The statement with which an operator moves an offset. */
-    String sqlToMove(final int partition, final Object nextSequence)
+    /** The statement with which an operator moves offsets. It leaves an offset alone that has moved meanwhile. */
+    String sqlToMove(final List<Move> moves)
     {
-        return "update " + table + " set next_sequence = " + nextSequence + ", last_time_ns = 0" +
-            row(partition).where();
+        return "update " + table + " set next_sequence = " + byPartition(moves, move -> move.to().nextSequence()) +
+            ", last_time_ns = " + byPartition(moves, move -> move.to().lastTimeNs()) + " where sink = '" +
+            settings.name() + "' and partition_id in " +
+            moves.stream().map(move -> Integer.toString(move.partition())).collect(Collectors.joining(", ", "(", ")")) +
+            " and next_sequence = " + byPartition(moves, move -> move.from().nextSequence()) +
+            " and last_time_ns = " + byPartition(moves, move -> move.from().lastTimeNs());
+    }
+
+    private static String byPartition(final List<Move> moves, final ToLongFunction<Move> value)
+    {
+        if (moves.stream().mapToLong(value).distinct().count() == 1)
+        {
+            return Long.toString(value.applyAsLong(moves.get(0)));
+        }
+        return moves.stream().map(move -> " when " + move.partition() + " then " + value.applyAsLong(move))
+            .collect(Collectors.joining("", "case partition_id", " end"));
     }
 
     /** Rolls back first, because some drivers and pools commit on close. */

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import io.synod.PositionException;
 import io.synod.failure.Reason;
+import io.synod.jdbc.OffsetTable.Move;
 import io.synod.jdbc.Source.Item;
 
 /**
@@ -39,6 +41,8 @@ final class PartitionWriter<R>
     private boolean isInStep;
     /** The log has nothing before this sequence. */
     private long firstSequence;
+    /** Why the offset does not fit the log, or null. */
+    private PositionException invalid;
     /** Halved after a failure, which isolates a bad record, and doubled after a success. */
     private int batchLimit;
     private int failedAttempts;
@@ -81,10 +85,14 @@ final class PartitionWriter<R>
         }
         else if (!isReading || !isInStep)
         {
-            // The last written record is read again, to compare its time.
-            final long last = offset.nextSequence() - 1;
-            final boolean canCompare = offset.lastTimeNs() != Offset.NO_TIME && last >= Math.max(1, firstSequence);
-            source.seek(partition, canCompare ? last : offset.nextSequence());
+            if (offset.isStart() || settings.isChosenStart(offset))
+            {
+                source.seek(partition, offset.nextSequence());
+            }
+            else
+            {
+                source.seek(partition, offset.position());
+            }
             isReading = true;
             isInStep = true;
         }
@@ -93,16 +101,7 @@ final class PartitionWriter<R>
     /** Returns the number of pending records. */
     int add(final Item<R> item)
     {
-        if (item.sequence() >= offset.nextSequence())
-        {
-            pending.add(item);
-        }
-        else if (item.timeNs() != offset.lastTimeNs() && item.undecodable() == null)
-        {
-            throw failure(Reason.CLUSTER_REPLACED, offset.nextSequence(), "the record before it is not the one that " +
-                "was written. The cluster was restored, the topic was created again, or the sink's name was used for " +
-                "another log. Reconcile the database, then run: " + offsets.sqlToMove(partition, "SEQUENCE"), null);
-        }
+        pending.add(item);
         return pending.size();
     }
 
@@ -114,10 +113,18 @@ final class PartitionWriter<R>
         isOffsetCertain = false;
     }
 
+    /** This stops the sink only if the offset in the database is still the same. */
+    void onInvalid(final PositionException cause)
+    {
+        invalid = cause;
+        isInStep = false;
+        isOffsetCertain = false;
+    }
+
     /** Takes the result of a periodic read; null if the row is missing. A database failover may move an offset back. */
     void onStored(final Offset stored)
     {
-        if (isOffsetCertain && !offset.equals(stored))
+        if (isOffsetCertain && !offset.isAt(stored))
         {
             isOffsetCertain = false;
         }
@@ -152,7 +159,7 @@ final class PartitionWriter<R>
     private void load() throws SQLException
     {
         final Offset stored = offsets.read(partition);
-        if (stored.equals(offset))
+        if (stored.isAt(offset))
         {
             isStandingBy = false;
         }
@@ -167,11 +174,16 @@ final class PartitionWriter<R>
             backoff.begin(STANDBY_CHECK);
             return;
         }
+        if (invalid != null)
+        {
+            final Move move = new Move(partition, stored, Positions.of(source.log(partition), invalid.resumeAt()));
+            throw InvalidOffsets.explain(settings, source, offsets, move, invalid);
+        }
         isOffsetCertain = true;
         if (pending.isEmpty() && stored.nextSequence() != Offset.OLDEST && stored.nextSequence() < firstSequence)
         {
             throw failure(Reason.TRUNCATED, stored.nextSequence(), "retention has deleted all records before " +
-                firstSequence + ". To accept the loss, run: " + offsets.sqlToMove(partition, firstSequence), null);
+                firstSequence + ". To accept the loss, run: " + sqlToMove(stored, firstSequence), null);
         }
     }
 
@@ -180,10 +192,11 @@ final class PartitionWriter<R>
         offset = newOffset;
         failedAttempts = 0;
         givenUp = null;
+        invalid = null;
         backoff.reset();
         fence.onUnlocked();
         source.onOffset(partition, offset.nextSequence());
-        progress.onOffset(partition, offset.nextSequence());
+        progress.onOffset(partition, offset);
     }
 
     /** Returns whether it has committed. */
@@ -196,7 +209,8 @@ final class PartitionWriter<R>
         final List<R> records = givenUp != null ? List.of() : pending.stream().limit(batchLimit)
             .takeWhile(item -> item.undecodable() == null).map(Item::record).toList();
         final int count = Math.max(1, records.size());
-        final Offset next = new Offset(pending.get(count - 1).sequence() + 1, pending.get(count - 1).timeNs());
+        final Item<R> last = pending.get(count - 1);
+        final Offset next = new Offset(source.log(partition).logId(), last.sequence() + 1, last.timeNs());
         isOffsetCertain = false;
         final long startNs = System.nanoTime();
         if (!begin(next))
@@ -215,7 +229,7 @@ final class PartitionWriter<R>
         }
         if (givenUp != null)
         {
-            SinkLoop.LOGGER.log(Level.WARNING, settings + " has skipped " + nameOf(givenUp.sequence()),
+            SinkLoop.LOGGER.log(Level.WARNING, settings + " has skipped " + source.nameOf(partition, last.sequence()),
                 givenUp.getCause());
         }
         progress.consecutiveSkips = givenUp == null ? 0 : progress.consecutiveSkips + 1;
@@ -274,7 +288,7 @@ final class PartitionWriter<R>
             throw failure(Reason.REJECTED, sequence, "a statement of the handler committed the offset, and then the " +
                 "handler failed (" + cause + "). Remove that statement, delete what the handler has written for " +
                 "records " + sequence + " to " + (next.nextSequence() - 1) + ", and run: " +
-                offsets.sqlToMove(partition, sequence), cause);
+                offsets.sqlToMove(List.of(new Move(partition, next, offset))), cause);
         }
         if (!isRolledBack || SqlFailures.isTransient(cause))
         {
@@ -311,7 +325,7 @@ final class PartitionWriter<R>
         if (settings.skipHandler() == null)
         {
             throw failure(reason, sequence, problem + ". Fix the cause and start the sink again. To skip the record, " +
-                "use skipFailedRecords, or run: " + offsets.sqlToMove(partition, sequence + 1), cause);
+                "use skipFailedRecords, or run: " + sqlToMove(offset, sequence + 1), cause);
         }
         if (progress.consecutiveSkips >= settings.maxConsecutiveSkips())
         {
@@ -324,12 +338,13 @@ final class PartitionWriter<R>
 
     private SinkException failure(final Reason reason, final long sequence, final String why, final Throwable cause)
     {
-        return new SinkException(
-            reason, settings + " cannot write " + nameOf(sequence) + ": " + why, partition, sequence, cause);
+        return new SinkException(reason, settings + " cannot write " + source.nameOf(partition, sequence) + ": " + why,
+            partition, sequence, cause);
     }
 
-    private String nameOf(final long sequence)
+    private String sqlToMove(final Offset from, final long nextSequence)
     {
-        return "record " + sequence + (source.partitions() == 1 ? "" : " of partition " + partition);
+        return offsets.sqlToMove(
+            List.of(new Move(partition, from, Positions.before(source.log(partition), nextSequence))));
     }
 }

@@ -3,24 +3,26 @@ package io.synod.jdbc;
 
 import java.util.concurrent.TimeUnit;
 
-/** What the thread of a sink shares with other threads. */
+/** What the parts of a sink share, and what its thread shares with other threads. */
 final class Progress
 {
     volatile boolean isClosing;
     volatile Throwable obstacle;
     /** The records skipped since the last one written, in any partition. Only the sink's thread uses it. */
     int consecutiveSkips;
-    private final long[] nextSequences;
+    /** As last seen in the database, and not checked against the log; null before that. */
+    private final Offset[] offsets;
     private boolean isStopped;
 
     Progress(final int partitions)
     {
-        nextSequences = new long[partitions];
+        offsets = new Offset[partitions];
     }
 
-    synchronized void onOffset(final int partition, final long nextSequence)
+    /** The offset is null if its row is missing. */
+    synchronized void onOffset(final int partition, final Offset offset)
     {
-        nextSequences[partition] = nextSequence;
+        offsets[partition] = offset;
         notifyAll();
     }
 
@@ -30,22 +32,27 @@ final class Progress
         notifyAll();
     }
 
-    /** Returns whether the record is written, once it is, or the sink has stopped, or the time is up. */
-    synchronized boolean await(final int partition, final long sequence, final long timeoutNs)
+    /** Returns the offset once it is past a record; or null if the sink stops or the time is up before that. */
+    synchronized Offset await(final int partition, final long sequence, final long timeoutNs)
         throws InterruptedException
     {
-        if (partition < 0 || partition >= nextSequences.length)
+        if (partition < 0 || partition >= offsets.length)
         {
             throw new IllegalArgumentException(
-                "there is no partition " + partition + ": use 0 to " + (nextSequences.length - 1));
+                "there is no partition " + partition + ": use 0 to " + (offsets.length - 1));
         }
         final long startNs = System.nanoTime();
         long leftNs = timeoutNs;
-        while (nextSequences[partition] <= sequence && !isStopped && leftNs > 0)
+        while (!isPast(partition, sequence) && !isStopped && leftNs > 0)
         {
             TimeUnit.NANOSECONDS.timedWait(this, leftNs);
             leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
-        return nextSequences[partition] > sequence;
+        return isPast(partition, sequence) ? offsets[partition] : null;
+    }
+
+    private boolean isPast(final int partition, final long sequence)
+    {
+        return offsets[partition] != null && offsets[partition].nextSequence() > sequence;
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.synod.NamedLogs;
 import io.synod.Start;
 import io.synod.SynodException;
 
@@ -27,6 +28,7 @@ public final class SinkBuilder<R>
     private int maxConsecutiveSkips = 100;
     private Duration stallTimeout = Duration.ofSeconds(10);
     private SkipHandler<R> skipHandler;
+    private NamedLogs logs;
 
     SinkBuilder(final String name, final Supplier<Source<R>> sources)
     {
@@ -140,6 +142,19 @@ public final class SinkBuilder<R>
     }
 
     /**
+     * Lets the sink open its topic or named log again after the cluster was restored from a backup, which ends the old
+     * handles. It then continues if its offsets are still valid. Without this option, a restore stops such a sink. The
+     * sink of the main log does not need it.
+     *
+     * @param namedLogs the result of {@code logs()} of the client that opened the topic or log.
+     */
+    public SinkBuilder<R> reopenFrom(final NamedLogs namedLogs)
+    {
+        logs = Objects.requireNonNull(namedLogs, "namedLogs must not be null");
+        return this;
+    }
+
+    /**
      * Stores the sink's first offsets if it is new, and starts it.
      *
      * @param dataSource provides the sink's one connection, and a new one after a failure. Configure a socket timeout
@@ -157,7 +172,7 @@ public final class SinkBuilder<R>
         Objects.requireNonNull(dataSource, "dataSource must not be null");
         Objects.requireNonNull(handler, "handler must not be null");
         final SinkSettings<R> settings = new SinkSettings<>(
-            name, batchSize, attempts, maxConsecutiveSkips, stallTimeout.toNanos(), handler, skipHandler);
+            name, start, batchSize, attempts, maxConsecutiveSkips, stallTimeout.toNanos(), handler, skipHandler, logs);
         final Source<R> source = sources.get();
         final Progress progress = new Progress(source.partitions());
         final OffsetTable offsets = new OffsetTable(dataSource, table, settings);
@@ -165,8 +180,8 @@ public final class SinkBuilder<R>
         JdbcSink sink = null;
         try
         {
-            loop.open(start);
-            sink = JdbcSink.start(settings, loop, progress);
+            loop.open();
+            sink = JdbcSink.start(settings, loop, progress, new Confirmations(source));
             return sink;
         }
         finally

@@ -11,7 +11,8 @@ import io.synod.failure.Reason;
  * <li>{@link Reason#REJECTED} if the handler kept failing;</li>
  * <li>{@link Reason#UNDECODABLE} if the codec failed;</li>
  * <li>{@link Reason#TRUNCATED} if retention has deleted the record;</li>
- * <li>{@link Reason#CLUSTER_REPLACED} if the log is not the one that the stored offset belongs to.</li>
+ * <li>{@link Reason#CLUSTER_REPLACED} if the stored offset belongs to another log, follows records that a restore has
+ * lost, or is beyond the end of the log. The cause is a {@link io.synod.PositionException}.</li>
  * </ul>
  */
 public final class SinkException extends SynodException

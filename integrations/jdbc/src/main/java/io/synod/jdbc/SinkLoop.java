@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
-import io.synod.Start;
+import io.synod.PositionException;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
@@ -39,6 +40,8 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     private int fullest;
     /** A handler may have waited for the rows of a stalled instance. Then ending its session comes first. */
     private boolean hasTimedOut;
+    /** Another cluster has taken over, and the source has not been opened in it yet. */
+    private boolean isReplaced;
 
     SinkLoop(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets, final Progress progress)
     {
@@ -48,9 +51,9 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         this.progress = progress;
     }
 
-    void open(final Start start) throws SQLException, InterruptedException
+    void open() throws SQLException, InterruptedException
     {
-        offsets.create(source.partitions(), partition -> source.sequenceOf(partition, start));
+        offsets.create(source.partitions(), partition -> Positions.of(source.log(partition), settings.start()));
         source.open(this);
     }
 
@@ -58,27 +61,73 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     {
         while (!progress.isClosing)
         {
-            if (backoff.isOver())
-            {
-                write();
-            }
             try
             {
+                if (isReplaced)
+                {
+                    reopen();
+                }
+                if (backoff.isOver())
+                {
+                    write();
+                }
                 read();
+            }
+            catch (final SinkException ex)
+            {
+                throw ex;
             }
             catch (final SynodException ex)
             {
-                if (ex.reason() != Reason.CLOSED)
+                if (ex.reason() == Reason.CLOSED)
                 {
-                    throw ex;
+                    return;
                 }
-                return;
+                onLogFailure(ex);
             }
             catch (final InterruptedException ignored)
             {
                 // A handler may leave its thread interrupted, which does not stop the sink.
             }
         }
+    }
+
+    /** Throws unless the sink can continue. */
+    private void onLogFailure(final SynodException cause)
+    {
+        if (cause.reason() == Reason.NO_SUCH_LOG)
+        {
+            throw new SynodException(Reason.NO_SUCH_LOG, settings + " has lost its log: " + cause.getMessage() +
+                ". Once the log or topic exists again, open it and start a new sink. That reports the SQL statement " +
+                "that moves the offsets to the new log", cause);
+        }
+        if (cause.reason() != Reason.CLUSTER_REPLACED && !cause.reason().isTransient())
+        {
+            throw cause;
+        }
+        isReplaced |= cause.reason() == Reason.CLUSTER_REPLACED;
+        if (isReplaced && source.needsLookup() && settings.logs() == null)
+        {
+            throw new SynodException(Reason.CLUSTER_REPLACED, settings + " has lost its log, because the members now " +
+                "belong to a new cluster, perhaps restored from a backup. Open the log or topic again and start a " +
+                "new sink, which checks its offsets. With SinkBuilder.reopenFrom, a sink does that itself", cause);
+        }
+        progress.obstacle = cause;
+        LOGGER.log(Level.WARNING, settings + " reads its log again after: " + cause.getMessage());
+        LockSupport.parkNanos(IDLE_WAIT.toNanos());
+    }
+
+    /** Starts over in a restored cluster. The new writers check their offsets, as they do at startup. */
+    private void reopen() throws InterruptedException
+    {
+        source.close();
+        writers.clear();
+        if (source.needsLookup())
+        {
+            source.reopen(settings.logs());
+        }
+        source.open(this);
+        isReplaced = false;
     }
 
     private void read() throws InterruptedException
@@ -98,6 +147,10 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     private void refresh() throws SQLException
     {
         final Map<Integer, Offset> stored = offsets.readAll();
+        for (int partition = 0; partition < source.partitions(); partition++)
+        {
+            progress.onOffset(partition, stored.get(partition));
+        }
         writers.values().forEach(writer -> writer.onStored(stored.get(writer.partition())));
         untilRefresh.begin(REFRESH_INTERVAL);
         if (writers.values().stream().noneMatch(PartitionWriter::hasPending))
@@ -198,6 +251,12 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     public void onTruncated(final int partition, final long firstSequence)
     {
         writers.get(partition).onTruncated(firstSequence);
+    }
+
+    @Override
+    public void onInvalid(final int partition, final PositionException cause)
+    {
+        writers.get(partition).onInvalid(cause);
     }
 
     /** Any thread may call this, to end a statement that hangs. */

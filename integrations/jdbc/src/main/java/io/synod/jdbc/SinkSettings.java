@@ -1,11 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.jdbc;
 
-/** What a {@link SinkBuilder} has collected. The skip handler is null if records must not be skipped. */
+import io.synod.LogPosition;
+import io.synod.NamedLogs;
+import io.synod.Start;
+
+/** What a {@link SinkBuilder} has collected. The skip handler and the logs are null unless they were set. */
 record SinkSettings<R>(
-    String name, int batchSize, int attempts, int maxConsecutiveSkips, long stallTimeoutNs, BatchHandler<R> handler,
-    SkipHandler<R> skipHandler)
+    String name, Start start, int batchSize, int attempts, int maxConsecutiveSkips, long stallTimeoutNs,
+    BatchHandler<R> handler, SkipHandler<R> skipHandler, NamedLogs logs)
 {
+    /** Whether the sink is still at the sequence that the application chose, which the log need not have reached. */
+    boolean isChosenStart(final Offset offset)
+    {
+        return start.kind() == Start.Kind.SEQUENCE && start.sequence() == offset.nextSequence() &&
+            offset.lastTimeNs() == LogPosition.UNKNOWN_TIME;
+    }
+
     @Override
     public String toString()
     {

@@ -2,12 +2,19 @@
 package io.synod.jdbc;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 import io.synod.Codec;
+import io.synod.LogPosition;
+import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.Start;
-import io.synod.Subscription;
+import io.synod.PositionException;
 import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 
 /** The partitions that a sink reads. A newly assigned partition is paused. One thread makes all calls. */
 abstract class Source<R>
@@ -27,21 +34,36 @@ abstract class Source<R>
         void onItem(int partition, Item<R> item);
 
         void onTruncated(int partition, long firstSequence);
+
+        void onInvalid(int partition, PositionException cause);
     }
 
     private long bytesRead;
 
     abstract int partitions();
 
+    /** Any thread may call this. */
     abstract OrderedLog log(int partition);
 
     abstract void open(Receiver<R> receiver) throws InterruptedException;
+
+    /** Whether a restore ends the source's handles, as it does for all named logs. */
+    final boolean needsLookup()
+    {
+        return log(0).logId() != 0;
+    }
+
+    /** Looks the logs up again after a restore, while the source is closed. */
+    abstract void reopen(NamedLogs logs) throws InterruptedException;
 
     /** Returns 0 if there was nothing to deliver. */
     abstract int poll(int limit, Duration timeout) throws InterruptedException;
 
     /** Resumes a partition at a sequence, or at {@link Offset#OLDEST}. */
     abstract void seek(int partition, long sequence);
+
+    /** Resumes a partition at a position. If it does not fit the log, a poll reports that, and delivers nothing. */
+    abstract void seek(int partition, LogPosition position);
 
     abstract void pause(int partition);
 
@@ -50,23 +72,30 @@ abstract class Source<R>
 
     abstract void close();
 
-    final long sequenceOf(final int partition, final Start start)
+    static <T> T await(final CompletableFuture<T> lookup) throws InterruptedException
     {
-        if (start.kind() == Start.Kind.BEGINNING)
+        try
         {
-            return Offset.OLDEST;
+            return lookup.get(Positions.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         }
-        try (Subscription lookup = log(partition).subscribe(start, Codec.bytes(), Source::ignore))
+        catch (final TimeoutException ex)
         {
-            // A time before the oldest retained record is reported as 1.
-            final long sequence = lookup.nextSequence();
-            return start.kind() == Start.Kind.TIME && sequence == 1 ? Offset.OLDEST : sequence;
+            throw new SynodException(Reason.TIMED_OUT, "the catalog of the new cluster does not respond", ex);
+        }
+        catch (final ExecutionException ex)
+        {
+            throw new SynodException(SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED),
+                ex.getCause().getMessage(), ex.getCause());
+        }
+        finally
+        {
+            lookup.cancel(false);
         }
     }
 
-    private static void ignore(final Object message)
+    final String nameOf(final int partition, final long sequence)
     {
-        // The subscription is never polled.
+        return "record " + sequence + (partitions() == 1 ? "" : " of partition " + partition);
     }
 
     final long bytesRead()

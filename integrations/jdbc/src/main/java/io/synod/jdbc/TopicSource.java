@@ -2,15 +2,17 @@
 package io.synod.jdbc;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.Codec;
+import io.synod.LogPosition;
+import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.PositionException;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
@@ -19,23 +21,23 @@ import io.synod.topics.PartitionException;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
+import io.synod.topics.Topics;
 
 /** The partitions of a topic that its consumer group assigns to this instance. */
 final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentListener
 {
-    /** A partition is paused by reading from a sequence that it will never reach. */
-    private static final long NEVER = 1L << 60;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Topic topic;
+    private volatile Topic topic;
     private final ConsumerOptions options;
     private final Codec<T> codec;
-    private final Map<Integer, Assignment> assignments = new HashMap<>();
+    private final Map<Integer, PartitionCursor> cursors = new HashMap<>();
     /** Offsets that the group has not been given yet. */
     private final Map<Integer, Long> unreported = new HashMap<>();
     private long reportedAtNs = System.nanoTime();
     private Receiver<TopicRecord<T>> receiver;
     private TopicConsumer consumer;
+    private int delivered;
 
     TopicSource(final Topic topic, final ConsumerOptions options, final Codec<T> codec)
     {
@@ -60,11 +62,29 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     void open(final Receiver<TopicRecord<T>> newReceiver) throws InterruptedException
     {
         receiver = newReceiver;
+        cursors.clear();
+        unreported.clear();
         consumer = topic.consumer(options.withManualCommit().withListener(this), counting(codec), record ->
         {
-            final long timeNs = ChronoUnit.NANOS.between(Instant.EPOCH, record.time());
-            receiver.onItem(record.partition(), new Item<>(record.sequence(), timeNs, record, null));
+            if (cursors.get(record.partition()).onRecord(record.sequence()))
+            {
+                delivered++;
+                receiver.onItem(
+                    record.partition(), new Item<>(record.sequence(), record.logPosition().timeNs(), record, null));
+            }
         });
+    }
+
+    @Override
+    void reopen(final NamedLogs logs) throws InterruptedException
+    {
+        final Topic restored = await(Topics.on(logs).open(topic.name()));
+        if (restored.partitions() != topic.partitions())
+        {
+            throw new SynodException(Reason.NO_SUCH_LOG, "the " + topic + " of the new cluster has " +
+                restored.partitions() + " partitions instead of " + topic.partitions());
+        }
+        topic = restored;
     }
 
     @Override
@@ -72,8 +92,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     {
         for (final Assignment assignment : gained)
         {
-            assignments.put(assignment.partition(), assignment);
-            assignment.seek(NEVER);
+            cursors.put(assignment.partition(), new PartitionCursor(assignment, log(assignment.partition())));
             receiver.onAssigned(assignment.partition());
         }
     }
@@ -84,7 +103,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         report();
         for (final Assignment assignment : lost)
         {
-            assignments.remove(assignment.partition());
+            cursors.remove(assignment.partition()).cancelLookup();
             receiver.onRevoked(assignment.partition());
         }
     }
@@ -96,22 +115,38 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         {
             report();
         }
+        delivered = 0;
         try
         {
-            return consumer.poll(limit, timeout);
+            consumer.poll(limit, timeout);
         }
         catch (final PartitionException ex)
         {
-            if (ex.reason() == Reason.TRUNCATED)
+            if (cursors.get(ex.partition()).onFailure(ex))
             {
-                receiver.onTruncated(ex.partition(), ex.resumeSequence());
+                onFailure(ex.partition(), ex);
             }
-            else
-            {
-                receiver.onItem(ex.partition(), new Item<>(ex.sequence(), Offset.NO_TIME, null, ex));
-                seek(ex.partition(), ex.resumeSequence());
-            }
-            return 0;
+        }
+        return delivered;
+    }
+
+    private void onFailure(final int partition, final PartitionException failure)
+    {
+        if (failure.reason() == Reason.TRUNCATED)
+        {
+            receiver.onTruncated(partition, failure.resumeSequence());
+        }
+        else if (failure.reason() == Reason.INVALID_POSITION && failure.getCause() instanceof PositionException invalid)
+        {
+            // The offsets of the other partitions are probably invalid too.
+            unreported.clear();
+            receiver.onInvalid(partition, invalid);
+        }
+        else
+        {
+            final Offset after = Positions.before(log(partition), failure.resumeSequence());
+            receiver.onItem(partition, new Item<>(failure.sequence(), after.lastTimeNs(), null, failure));
+            seek(partition, after.position());
         }
     }
 
@@ -119,7 +154,14 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     @SuppressWarnings("FutureReturnValueIgnored")
     private void report()
     {
-        unreported.forEach((partition, nextSequence) -> assignments.get(partition).commit(nextSequence));
+        try
+        {
+            unreported.forEach((partition, nextSequence) -> cursors.get(partition).assignment().commit(nextSequence));
+        }
+        catch (final SynodException ex)
+        {
+            SinkLoop.LOGGER.log(System.Logger.Level.DEBUG, "cannot report offsets to the group", ex);
+        }
         unreported.clear();
         reportedAtNs = System.nanoTime();
     }
@@ -127,13 +169,19 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     @Override
     void seek(final int partition, final long sequence)
     {
-        assignments.get(partition).seek(sequence);
+        cursors.get(partition).seek(sequence);
+    }
+
+    @Override
+    void seek(final int partition, final LogPosition position)
+    {
+        cursors.get(partition).seek(position);
     }
 
     @Override
     void pause(final int partition)
     {
-        seek(partition, NEVER);
+        cursors.get(partition).pause();
     }
 
     @Override
@@ -145,9 +193,11 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     @Override
     void close()
     {
-        if (consumer != null)
+        final TopicConsumer ended = consumer;
+        consumer = null;
+        if (ended != null)
         {
-            consumer.close();
+            ended.close();
         }
     }
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.jdbc;
 
+import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,6 +12,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +26,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Codec;
 import io.synod.Message;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -290,6 +294,48 @@ abstract class AnyDatabaseTests extends SinkFixture
             }
             assertWritesAll(stalling);
         }
+    }
+
+    @Test
+    void usesTheTableOfRelease010AndSharesItWithThatRelease() throws Exception
+    {
+        database.execute("drop table if exists synod_offsets");
+        try (InputStream sql = getClass().getResourceAsStream(
+            "/released/" + database.toString().toLowerCase(Locale.ROOT) + "-0.1.0.sql"))
+        {
+            database.execute(new String(sql.readAllBytes(), StandardCharsets.UTF_8).strip().split(";"));
+        }
+        try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+        {
+            // The row is from another cluster.
+            assertEquals(4, assertInstanceOf(SinkException.class, failureOf(sink)).sequence());
+        }
+        moveLikeRelease010();
+        append(3);
+        try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+            database.execute("alter table synod_offsets add log_position varchar(64)");
+            Ledger.await("the new column", () -> sink.awaitWritten(append("more"), Ledger.LONG) &&
+                database.column("select log_position from synod_offsets").get(0) != null);
+            assertTrue(database.column("select log_position from synod_offsets").get(0).startsWith(last + 1 + "@0/"));
+        }
+        // What release 0.1.0 leaves in the new column is outdated, and may even name another log.
+        database.execute("update synod_offsets set log_position = replace(log_position, '@0/', '@7/')");
+        last = client.append("old", Codec.utf8()).get();
+        moveLikeRelease010();
+        append(3);
+        try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+        }
+    }
+
+    /** Moves the offset past the last command, and sets only the columns that release 0.1.0 knows. */
+    private void moveLikeRelease010() throws SQLException
+    {
+        database.execute("update synod_offsets set next_sequence = " + (last + 1) + ", last_time_ns = " +
+            Positions.before(client, last + 1).lastTimeNs() + ", session_id = 1 where sink = 'ledger'");
     }
 
     /** A query for the sessions that are running the handler's update of the total. */

@@ -161,6 +161,27 @@ class PostgresSinkTest extends AnyDatabaseTests
     }
 
     @Test
+    void anIdleSinkStopsAtAnOffsetBeyondTheEnd() throws Exception
+    {
+        append(1);
+        try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+            assertTrue(sink.awaitWritten(last, Duration.ZERO));
+            database.execute("update synod_offsets set next_sequence = next_sequence + 5");
+            final Throwable failure =
+                assertThrows(SynodException.class, () -> sink.awaitWritten(last + 1, Ledger.LONG)).getCause();
+            assertTrue(failure.getMessage().contains("beyond the end"), failure::getMessage);
+            follow(failure);
+        }
+        append(1);
+        try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
+        {
+            assertWritesAll(sink);
+        }
+    }
+
+    @Test
     void stopsAtAGapAndAtAnotherLog() throws Exception
     {
         try (LocalCluster other = LocalCluster.builder(1).option("segmentLength", "1m").option("retention.bytes", "1m")

@@ -3,6 +3,7 @@ package io.synod.jdbc;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,11 +21,13 @@ import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
+import io.synod.topics.PartitionStatus;
 import io.synod.topics.RecordId;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -33,6 +36,8 @@ import io.synod.topics.Topics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @Tag("slow")
@@ -131,6 +136,77 @@ class TopicSinkTest extends SinkFixture
     }
 
     @Test
+    void confirmsNothingOfAShorterNewTopicAndNamesOneStatementToContinue() throws Exception
+    {
+        final Topics topics = Topics.on(client.logs());
+        topic = topics.create("shorter", PARTITIONS).get();
+        final RecordId unwritten;
+        try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
+        {
+            send(31);
+            assertAllInOrder();
+            topics.drop("shorter").get();
+            topic = topics.create("shorter", PARTITIONS).get();
+            unwritten = send(6);
+            assertEquals(Reason.NO_SUCH_LOG, assertUnconfirmed(sink, unwritten).reason());
+        }
+        try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
+        {
+            final SynodException failure = assertUnconfirmed(sink, unwritten);
+            assertEquals(Reason.CLUSTER_REPLACED, failure.reason());
+            follow(failure);
+        }
+        try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
+        {
+            assertTrue(sink.awaitWritten(unwritten.partition(), unwritten.sequence(), Ledger.LONG));
+            assertAllInOrder();
+        }
+    }
+
+    private static SynodException assertUnconfirmed(final JdbcSink sink, final RecordId record)
+    {
+        return assertInstanceOf(SynodException.class, assertThrows(SynodException.class,
+            () -> sink.awaitWritten(record.partition(), record.sequence(), Ledger.LONG)).getCause());
+    }
+
+    @Test
+    void waitsForAStartThatTheTopicHasNotReached() throws Exception
+    {
+        topic = Topics.on(client.logs()).create("ahead", PARTITIONS).get();
+        send(6);
+        try (JdbcSink sink = ofTopic().from(Start.sequence(5)).start(dataSource, Ledger::writeRecords))
+        {
+            Ledger.await("the assignment", () -> topic.group("ledger").status().orElseThrow().partitions().stream()
+                .allMatch(partition -> partition.offset() == PartitionStatus.UNKNOWN));
+            send(12);
+            texts.subList(0, 12).clear();
+            assertAllInOrder();
+            assertFalse(sink.completion().isDone());
+        }
+    }
+
+    @Test
+    void losesNothingOfPartitionsThatWerePausedDuringAnOutage() throws Exception
+    {
+        topic = Topics.on(client.logs()).create("outage", PARTITIONS).get();
+        send(600);
+        final AtomicInteger calls = new AtomicInteger();
+        try (JdbcSink sink = ofTopic().batchSize(50).start(dataSource, (connection, records) ->
+        {
+            if (calls.incrementAndGet() % 8 == 1)
+            {
+                throw new SQLTransientException("not now");
+            }
+            Ledger.writeRecords(connection, records);
+        }))
+        {
+            send(300);
+            assertAllInOrder();
+            assertFalse(sink.completion().isDone());
+        }
+    }
+
+    @Test
     void quietPartitionsWriteAgainWhatADatabaseFailoverHasLost() throws Exception
     {
         topic = Topics.on(client.logs()).create("failover", PARTITIONS).get();
@@ -174,6 +250,18 @@ class TopicSinkTest extends SinkFixture
             {
                 assertWritesAll(sink);
             }
+        }
+    }
+
+    @Test
+    void theSinkOfAnotherLogAlsoGetsCommandsThatLookLikeEnvelopes() throws Exception
+    {
+        last = client.append("\u00f5SynodMs-".getBytes(StandardCharsets.ISO_8859_1)).get();
+        texts.add("9 bytes");
+        try (JdbcSink sink = JdbcSink.ofLog("ledger", client, Codec.bytes()).from(Start.sequence(first)).start(
+            dataSource, (connection, all) -> Ledger.write(connection, List.of(all.get(0).value().length + " bytes"))))
+        {
+            assertWritesAll(sink);
         }
     }
 

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
+
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+
+/**
+ * Confirms that a record is written. An offset past its sequence is not enough: the record may be in a new or restored
+ * log that the sink has not noticed yet. So the offset is checked against the log, after the caller has asked.
+ */
+final class Confirmations
+{
+    private static final long MIN_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A restore stops a cluster, writes new directories and elects a new leader, which takes longer than this. */
+    private static final long SAME_CLUSTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Source<?> source;
+    private final LastCheck[] checks;
+
+    /** Callers that wait for the lock at the same time share a check, which bounds the open subscriptions. */
+    private static final class LastCheck
+    {
+        private final ReentrantLock lock = new ReentrantLock();
+        private long startNs;
+        private long nextSequence;
+    }
+
+    Confirmations(final Source<?> source)
+    {
+        this.source = source;
+        checks = IntStream.range(0, source.partitions()).mapToObj(each -> new LastCheck()).toArray(LastCheck[]::new);
+    }
+
+    /** Returns false if the offset is invalid, or the log cannot be read now. The sink's thread reports why. */
+    boolean confirm(final int partition, final long sequence, final Offset offset, final long timeoutNs)
+        throws InterruptedException
+    {
+        final long askedNs = System.nanoTime();
+        final long limitNs = Math.max(MIN_CHECK_NS, Math.min(timeoutNs, Positions.TIMEOUT.toNanos()));
+        final LastCheck last = checks[partition];
+        if (!last.lock.tryLock(limitNs, TimeUnit.NANOSECONDS))
+        {
+            return false;
+        }
+        try
+        {
+            if (last.nextSequence > sequence && last.startNs - askedNs > 0)
+            {
+                return true;
+            }
+            final long startNs = System.nanoTime();
+            final OrderedLog log = source.log(partition);
+            if (!followsClosely(last, log, offset) && !Positions.check(log, offset, limitNs - (startNs - askedNs)))
+            {
+                return false;
+            }
+            last.startNs = startNs;
+            last.nextSequence = offset.nextSequence();
+            return true;
+        }
+        catch (final SynodException ex)
+        {
+            return false;
+        }
+        finally
+        {
+            last.lock.unlock();
+        }
+    }
+
+    /** A full check opens a subscription. Right after a successful one, a single request to the leader is enough. */
+    private static boolean followsClosely(final LastCheck last, final OrderedLog log, final Offset offset)
+    {
+        final long leftNs = SAME_CLUSTER_NS - (System.nanoTime() - last.startNs);
+        return last.nextSequence > 1 && leftNs > 0 && Positions.hasReached(log, offset.nextSequence(), leftNs);
+    }
+}

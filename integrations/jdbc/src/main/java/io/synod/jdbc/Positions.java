@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.jdbc;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.FromPosition;
+import io.synod.LogPosition;
+import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
+import io.synod.PositionException;
+import io.synod.Start;
+import io.synod.Subscription;
+
+/** Looks up and checks offsets in a log. Any thread may call these methods, and they block. */
+final class Positions
+{
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration POLL_WAIT = Duration.ofMillis(1);
+
+    private Positions()
+    {
+    }
+
+    static Offset of(final OrderedLog log, final Start start)
+    {
+        if (start.kind() == Start.Kind.BEGINNING)
+        {
+            return before(log, Offset.OLDEST);
+        }
+        final long sequence;
+        try (Subscription lookup = log.subscribe(start, Positions::ignore))
+        {
+            sequence = lookup.nextSequence();
+        }
+        if (start.kind() == Start.Kind.SEQUENCE && sequence > 1 && !hasReached(log, sequence, TIMEOUT.toNanos()))
+        {
+            return new Offset(log.logId(), sequence, LogPosition.UNKNOWN_TIME);
+        }
+        // A time before the oldest retained record is reported as 1.
+        return before(log, start.kind() == Start.Kind.TIME && sequence == 1 ? Offset.OLDEST : sequence);
+    }
+
+    /** Whether the log has all records before a sequence; false if its leader does not respond in time. */
+    static boolean hasReached(final OrderedLog log, final long sequence, final long timeoutNs)
+    {
+        try
+        {
+            return log.endSequence().orTimeout(timeoutNs, TimeUnit.NANOSECONDS).join() >= sequence;
+        }
+        catch (final CompletionException unknown)
+        {
+            return false;
+        }
+    }
+
+    /** Returns the offset at which a record is next. It has no time if the previous record cannot be read. */
+    static Offset before(final OrderedLog log, final long sequence)
+    {
+        final AtomicLong time = new AtomicLong(LogPosition.UNKNOWN_TIME);
+        if (sequence > 1)
+        {
+            try (Subscription previous =
+                log.subscribe(sequence - 1, (found, timeNs, sessionId, buffer, offset, length) -> time.set(timeNs)))
+            {
+                previous.poll(1, TIMEOUT);
+            }
+            catch (final InterruptedException ex)
+            {
+                Thread.currentThread().interrupt();
+            }
+            catch (final LogTruncatedException deleted)
+            {
+                time.set(LogPosition.UNKNOWN_TIME);
+            }
+        }
+        return new Offset(log.logId(), sequence, time.get());
+    }
+
+    /**
+     * Checks that an offset belongs to the log as it is now.
+     *
+     * @return false if the cluster has not responded in time.
+     * @throws PositionException if it does not belong to the log.
+     */
+    static boolean check(final OrderedLog log, final Offset offset, final long timeoutNs) throws InterruptedException
+    {
+        if (offset.isStart())
+        {
+            return true;
+        }
+        final long startNs = System.nanoTime();
+        try (FromPosition subscription = new FromPosition(log, offset.position(), Positions::ignore))
+        {
+            while (!subscription.isChecked() && System.nanoTime() - startNs < timeoutNs)
+            {
+                subscription.poll(1, POLL_WAIT);
+            }
+            return subscription.isChecked();
+        }
+        catch (final LogTruncatedException ex)
+        {
+            // The log has grown far past the offset.
+            return true;
+        }
+    }
+
+    private static void ignore(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        // Only the position of the subscription matters.
+    }
+}
