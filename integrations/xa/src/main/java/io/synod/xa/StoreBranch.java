@@ -7,11 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import io.synod.LogPosition;
 import io.synod.branches.BranchKeys;
 import io.synod.store.Condition;
 import io.synod.store.Op;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The part of a JTA transaction that changes the store: {@link SynodXa#storeBranch}. Nothing is sent before the commit.
@@ -25,8 +24,8 @@ public final class StoreBranch
     private final StoreResource resource;
     private final BranchKeys keys;
     private final Set<String> logs;
-    /** The offsets that this branch advances, each with its latest value. */
-    private final Map<String, Long> offsets = new HashMap<>();
+    /** The offsets that this branch advances, each with its latest value: a Long or a LogPosition. */
+    private final Map<String, Object> offsets = new HashMap<>();
 
     StoreBranch(final StoreResource resource, final BranchKeys keys, final Set<String> logs)
     {
@@ -36,8 +35,33 @@ public final class StoreBranch
     }
 
     /**
-     * Advances a consumer's offset, if it still has the expected value at the commit. So of two processes that handle
-     * the same record, only one commits. Resume from {@link SynodXa#offset} after a start and after a failed commit.
+     * Advances a consumer's position in a log or a partition, if it still has the expected value at the commit. So of
+     * two processes that handle the same record, only one commits. Resume from {@link SynodXa#position} after a start
+     * and after a failed commit.
+     *
+     * @param consumer any name, for example of a group and a partition.
+     * @param from     the result of {@link SynodXa#position}, or the {@code to} of the last committed transaction.
+     * @param to       the position after the last record handled. Its sequence may be lower than that of {@code from}
+     *                 only if the consumer has continued in a restored or new log.
+     * @return this branch.
+     */
+    public synchronized StoreBranch advance(final String consumer, final LogPosition from, final LogPosition to)
+    {
+        Objects.requireNonNull(consumer, "consumer must not be null");
+        Objects.requireNonNull(from, "from must not be null");
+        Objects.requireNonNull(to, "to must not be null");
+        // A new or restored log reuses sequences, but its commands are more recent.
+        final boolean isLater = to.nextSequence() > from.nextSequence() || to.timeNs() > from.timeNs();
+        checkAdvance(consumer, from, to, isLater && to.nextSequence() > Offsets.START.nextSequence());
+        return move(consumer, to, Offsets.isAt(keys, consumer, from), Offsets.moveTo(keys, consumer, to));
+    }
+
+    /**
+     * Advances an offset that is a bare number, if it still has the expected value at the commit. Resume from
+     * {@link SynodXa#offset} after a start and after a failed commit.
+     * <p>
+     * For a Synod log or topic use {@link #advance(String, LogPosition, LogPosition)}: a consumer that resumes at a
+     * bare sequence can skip records after the log was restored, or dropped and created again.
      *
      * @param consumer any name, for example of a group and a partition.
      * @param from     the current offset; 0 for a consumer that has none yet.
@@ -46,18 +70,26 @@ public final class StoreBranch
      */
     public synchronized StoreBranch advance(final String consumer, final long from, final long to)
     {
-        final String key = keys.offset(Objects.requireNonNull(consumer, "consumer must not be null"));
-        final Long earlier = offsets.get(consumer);
-        if (from < 0 || to <= from || earlier != null && earlier != from)
+        Objects.requireNonNull(consumer, "consumer must not be null");
+        checkAdvance(consumer, from, to, from >= 0 && to > from);
+        return move(consumer, to, List.of(Offsets.isAt(keys, consumer, from)), Offsets.moveTo(keys, consumer, to));
+    }
+
+    private void checkAdvance(final String consumer, final Object from, final Object to, final boolean isForward)
+    {
+        final Object earlier = offsets.get(consumer);
+        if (!isForward || earlier != null && !earlier.equals(from))
         {
             throw new IllegalArgumentException("the offset of '" + consumer + "' cannot advance from " + from + " to " +
                 to + (earlier == null ? "" : ": this transaction has advanced it to " + earlier));
         }
-        // Conditions see the state before the transaction, so only the first advance has one.
-        resource.add(
-            earlier != null ? List.of() :
-                List.of(from == 0 ? Condition.isMissing(key) : Condition.hasValue(key, text(from))),
-            List.of(Op.put(key, text(to))));
+    }
+
+    private StoreBranch move(
+        final String consumer, final Object to, final List<Condition> conditions, final List<Op> ops)
+    {
+        // Conditions see the state before the transaction, so only the first advance has any.
+        resource.add(offsets.containsKey(consumer) ? List.of() : conditions, ops);
         offsets.put(consumer, to);
         return this;
     }
@@ -105,10 +137,5 @@ public final class StoreBranch
     {
         resource.add(List.of(), List.of(Objects.requireNonNull(op, "op must not be null")));
         return this;
-    }
-
-    private static byte[] text(final long offset)
-    {
-        return Long.toString(offset).getBytes(UTF_8);
     }
 }

@@ -29,6 +29,7 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
+import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
@@ -64,6 +65,7 @@ public final class SynodXa implements AutoCloseable
     private static final int FOREIGN_AFTER_TTLS = 3;
 
     private final Coordinator coordinator;
+    private final Offsets offsets;
     private final Housekeeper housekeeper;
     private final Worker housekeeping;
     private final Map<String, Recovery> recoveries = new LinkedHashMap<>();
@@ -77,6 +79,7 @@ public final class SynodXa implements AutoCloseable
         coordinator =
             new Coordinator(log, owner, name -> Optional.ofNullable(workers.get(name)).ifPresent(Worker::wake));
         Narayana.connect(coordinator);
+        offsets = new Offsets(log.store, log.keys);
         housekeeper = new Housekeeper(coordinator, builder.leaseTtl, Narayana::rename, this::wakeAll);
         housekeeping = new Worker("synod-xa", housekeeper, builder.scanIntervalNs);
         builder.sources.forEach((name, source) ->
@@ -200,16 +203,42 @@ public final class SynodXa implements AutoCloseable
     }
 
     /**
-     * Reads a consumer's offset, linearizably.
+     * Reads a consumer's position, linearizably. Pass it to {@link OrderedLog#subscribe(LogPosition,
+     * io.synod.CommandHandler)} or {@code Assignment.seek}, which check that it belongs to the log. Logs a warning if
+     * {@link #mayRepeat}.
      *
-     * @param consumer as given to {@link StoreBranch#advance}.
+     * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
+     * @return the position that the last committed transaction has set, or sequence 1 if there was none. An offset that
+     *         was set as a number yields a position that knows only its sequence.
+     */
+    public CompletableFuture<LogPosition> position(final String consumer)
+    {
+        return offsets.position(Objects.requireNonNull(consumer, "consumer must not be null"));
+    }
+
+    /**
+     * Reads a consumer's offset as a bare number, linearizably. For a Synod log or topic use {@link #position}. Logs a
+     * warning if {@link #mayRepeat}.
+     *
+     * @param consumer as given to {@link StoreBranch#advance(String, long, long)}.
      * @return the offset that the last committed transaction has set; 0 if there was none.
      */
     public CompletableFuture<Long> offset(final String consumer)
     {
-        Objects.requireNonNull(consumer, "consumer must not be null");
-        return coordinator.log.store.get(coordinator.log.keys.offset(consumer))
-            .thenApply(found -> found.map(value -> Long.parseLong(value.text())).orElse(0L));
+        return offsets.offset(Objects.requireNonNull(consumer, "consumer must not be null"));
+    }
+
+    /**
+     * Finds out whether a consumer's offset may have gone back in a restore of the store. The databases do not go back,
+     * so the consumer would then repeat the records that it handled after the backup. Ask before you resume.
+     *
+     * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
+     * @return whether the store was restored, and no transaction has advanced this offset since. That includes a new
+     *         consumer, which the store cannot tell from one that is missing in the backup.
+     */
+    public CompletableFuture<Boolean> mayRepeat(final String consumer)
+    {
+        return offsets.mayRepeat(Objects.requireNonNull(consumer, "consumer must not be null"));
     }
 
     /** The name of the application. */

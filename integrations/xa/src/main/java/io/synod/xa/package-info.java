@@ -6,6 +6,7 @@
  *   SynodXa ---&gt; Narayana ---&gt; DecisionStore ----------------------------&gt; Coordinator ---&gt; DecisionLog
  *           ---&gt; ConnectionPool ---&gt; PooledConnection ---&gt; GuardedResource ---&gt; Coordinator
  *           ---&gt; Housekeeper, Recovery (per resource), Relay (per log) ------&gt; Coordinator
+ *           ---&gt; Offsets &lt;--- StoreBranch
  *   Recovery ---&gt; DatabaseSource ---&gt; Dialect ---&gt; Listing
  * </pre>
  *

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.Connection;
@@ -12,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 import javax.transaction.xa.XAException;
@@ -39,7 +42,9 @@ import org.postgresql.jdbc.PgConnection;
 
 import io.synod.Codec;
 import io.synod.LogOptions;
+import io.synod.LogPosition;
 import io.synod.OrderedLog;
+import io.synod.PositionException;
 import io.synod.Subscription;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchTable;
@@ -54,6 +59,7 @@ import io.synod.testkit.TestDatabase;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
 import io.synod.topics.ConsumerOptions;
+import io.synod.topics.PartitionException;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
@@ -64,6 +70,7 @@ import io.synod.xa.example.SpringExample;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -365,33 +372,100 @@ class SynodXaTest
 
     /** The second consumer starts where the first one's last transaction ended, although the group knows nothing. */
     @Test
-    void consumesATopicExactlyOnce() throws Exception
+    void consumesATopicExactlyOnceAndNoticesThatItWasReplaced() throws Exception
     {
-        final Topic topic = Topics.on(client.logs()).create("orders", 1, LogOptions.defaults().withReplicas(1)).get();
+        final Topics topics = Topics.on(client.logs());
+        final Topic topic = topics.create("orders", 1, LogOptions.defaults().withReplicas(1)).get();
         for (int round = 1; round <= 2; round++)
         {
             topic.producer(Codec.utf8()).send("key", "order").get();
-            final long offset = xa.offset("billing/0").get();
-            final List<TopicRecord<String>> records = new ArrayList<>();
-            final ConsumerOptions options = ConsumerOptions.group("billing").withManualCommit()
-                .withLease(Duration.ofMinutes(10)).withListener(new AssignmentListener()
-                {
-                    @Override
-                    public void onAssigned(final List<Assignment> assignments)
-                    {
-                        assignments.forEach(assignment -> assignment.seek(offset));
-                    }
-                });
-            try (TopicConsumer consumer = topic.consumer(options, Codec.utf8(), records::add))
-            {
-                Await.until(() -> consumer.poll(10, Duration.ofMillis(100)) > 0, () -> "no record");
-            }
+            final LogPosition from = xa.position("billing/0").get();
+            final List<TopicRecord<String>> records = poll(topic, assignment -> assignment.seek(from));
             assertEquals(1, records.size());
             beginTransfer();
-            xa.storeBranch().advance("billing/0", offset, records.get(0).sequence() + 1);
+            xa.storeBranch().advance("billing/0", from, records.get(0).logPosition());
             manager.commit();
             assertEquals(round, bank.transfers(account));
         }
+
+        topics.drop("orders").get();
+        final Topic second = topics.create("orders", 1, LogOptions.defaults().withReplicas(1)).get();
+        for (int i = 0; i < 3; i++)
+        {
+            second.producer(Codec.utf8()).send("key", "new order").get();
+        }
+        final LogPosition stale = xa.position("billing/0").get();
+        assertInstanceOf(PositionException.class,
+            assertThrows(PartitionException.class, () -> poll(second, assignment -> assignment.seek(stale)))
+                .getCause());
+        final LogPosition first = poll(second, assignment -> assignment.seek(1)).get(0).logPosition();
+        advance("billing/0", stale, first);
+        assertEquals(first, xa.position("billing/0").get());
+    }
+
+    private static List<TopicRecord<String>> poll(final Topic topic, final Consumer<Assignment> seek) throws Exception
+    {
+        final List<TopicRecord<String>> records = new ArrayList<>();
+        final ConsumerOptions options = ConsumerOptions.group("billing").withManualCommit()
+            .withLease(Duration.ofMinutes(10)).withListener(new AssignmentListener()
+            {
+                @Override
+                public void onAssigned(final List<Assignment> assignments)
+                {
+                    assignments.forEach(seek);
+                }
+            });
+        try (TopicConsumer consumer = topic.consumer(options, Codec.utf8(), records::add))
+        {
+            Await.until(() -> consumer.poll(10, Duration.ofMillis(100)) > 0, () -> "no record");
+        }
+        return records;
+    }
+
+    private void advance(final String consumer, final LogPosition from, final LogPosition to) throws Exception
+    {
+        manager.begin();
+        xa.storeBranch().advance(consumer, from, to);
+        manager.commit();
+    }
+
+    /** A process of that release reads and writes an offset as the methods for numbers do. */
+    @Test
+    void continuesWithTheKeysOfRelease010AndBesideItsProcesses() throws Exception
+    {
+        final Properties released = new Properties();
+        try (InputStream in = SynodXaTest.class.getResourceAsStream("/store-0.1.0.properties"))
+        {
+            released.load(in);
+        }
+        for (final String key : released.stringPropertyNames())
+        {
+            store.put(key, released.getProperty(key).getBytes(UTF_8)).get();
+        }
+        Commands.synod(cluster.members(), "xa", "list", "--application", "released")
+            .check(1, "commit   unreachable", "Connection refused");
+        xa.close();
+        open(store, "released");
+        Await.until(() -> BranchTable.read(store, new BranchKeys("released")).get().inDoubt().isEmpty(), xa::status);
+
+        final LogPosition bare = xa.position("billing").get();
+        assertEquals(LogPosition.ofSequence(3), bare);
+        final LogPosition sameSequence = new LogPosition(7, 3, 1000);
+        advance("billing", bare, sameSequence);
+        assertRollsBack("no longer holds", () -> advance("billing", bare, new LogPosition(7, 4, 2000)));
+        assertEquals(sameSequence, xa.position("billing").get());
+        assertEquals("3", store.get("xa/released/offsets/billing").get().orElseThrow().text());
+
+        manager.begin();
+        assertThrows(IllegalArgumentException.class,
+            () -> xa.storeBranch().advance("billing", sameSequence, new LogPosition(7, 2, 500)));
+        xa.storeBranch().advance("billing", 3, 5);
+        manager.commit();
+        assertRollsBack("no longer holds", () -> advance("billing", sameSequence, new LogPosition(7, 4, 2000)));
+        assertEquals(LogPosition.ofSequence(5), xa.position("billing").get());
+        advance("billing", LogPosition.ofSequence(5), new LogPosition(7, 6, 3000));
+        assertEquals(6, xa.offset("billing").get());
+        assertFalse(xa.mayRepeat("billing").get());
     }
 
     @Test
@@ -596,6 +670,8 @@ class SynodXaTest
             manager.commit();
             assertEquals(1, bank.transfers(account));
             Commands.synod(cluster.members(), "xa", "list", "--log", "xa").check(0, "named: 0 in doubt, 1 process");
+            client.logs().create("plain", LogOptions.defaults().withReplicas(1)).get();
+            Commands.synod(cluster.members(), "xa", "list", "--log", "plain").check(1, "has no store", "--log");
             xa.close();
         }
     }

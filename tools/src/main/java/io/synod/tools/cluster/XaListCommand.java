@@ -3,13 +3,18 @@ package io.synod.tools.cluster;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchRecord;
 import io.synod.branches.BranchTable;
 import io.synod.diagnosis.StatusWords;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
 import io.synod.store.Store;
 
 /** Lists the branches that are in doubt. */
@@ -19,7 +24,8 @@ import io.synod.store.Store;
     {
         "Lists the branches that are in doubt or have a heuristic outcome, with their age and the reason.",
         "A prepared branch without a decision is listed only once a running process has failed to roll it back. " +
-            "'synod xa --help' explains the reasons."
+            "'synod xa --help' explains the reasons.",
+        "After a restore, the text output also names the consumers whose offset may have gone back."
     },
     footer =
     {
@@ -41,6 +47,7 @@ final class XaListCommand extends XaStoreCommand
 
     @Override
     int run(final Store store, final List<BranchTable> tables)
+        throws InterruptedException, ExecutionException, TimeoutException
     {
         if (tables.isEmpty() && !isJsonWanted)
         {
@@ -56,6 +63,7 @@ final class XaListCommand extends XaStoreCommand
             else
             {
                 print(table, records);
+                printRestoredOffsets(store, table.keys());
             }
         }
         out().flush();
@@ -77,6 +85,25 @@ final class XaListCommand extends XaStoreCommand
             if (!record.detail().isEmpty())
             {
                 out().println("    " + printable(record.detail()));
+            }
+        }
+    }
+
+    private void printRestoredOffsets(final Store store, final BranchKeys keys)
+        throws InterruptedException, ExecutionException, TimeoutException
+    {
+        final long restoredAt = await(store.capacity()).restoredAt();
+        if (restoredAt == 0)
+        {
+            return;
+        }
+        final String prefix = keys.offset("");
+        for (final KeyValue offset : await(store.list(KeyRange.prefix(prefix))))
+        {
+            if (offset.revision() <= restoredAt)
+            {
+                out().println("  consumer '" + printable(offset.key().substring(prefix.length())) + "' has the " +
+                    "offset " + printable(offset.text()) + " from a backup, and may repeat records");
             }
         }
     }

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.xa;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.synod.LogPosition;
+import io.synod.branches.BranchKeys;
+import io.synod.store.Condition;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * How consumers' offsets are stored. The offset key holds a bare number, which is all that release 0.1.0 reads and
+ * writes. The position key adds the log and the time. It is stale once the offset has been written without it.
+ */
+final class Offsets
+{
+    /** The position of a consumer without an offset. */
+    static final LogPosition START = LogPosition.ofSequence(1);
+
+    private final Store store;
+    private final BranchKeys keys;
+    /** The restore that each consumer was last warned of. */
+    private final Map<String, Long> announced = new ConcurrentHashMap<>();
+
+    Offsets(final Store store, final BranchKeys keys)
+    {
+        this.store = store;
+        this.keys = keys;
+    }
+
+    CompletableFuture<Long> offset(final String consumer)
+    {
+        return read(consumer).thenApply(found -> found.map(value -> Long.parseLong(value.text())).orElse(0L));
+    }
+
+    CompletableFuture<LogPosition> position(final String consumer)
+    {
+        final String key = keys.position(consumer);
+        return read(consumer).thenCompose(offset -> store.get(key).thenCompose(position ->
+        {
+            if (position.isEmpty())
+            {
+                return CompletableFuture.completedFuture(offset.map(found -> bare(consumer, found)).orElse(START));
+            }
+            final long revision = offset.map(KeyValue::revision).orElse(0L);
+            if (position.get().revision() == revision)
+            {
+                return CompletableFuture.completedFuture(LogPosition.parse(position.get().text()));
+            }
+            // Unless a commit came between the reads, the position is stale, and would fail the next advance.
+            return store.commit(Txn.when(Condition.isUnchanged(keys.offset(consumer), revision),
+                Condition.isUnchanged(key, position.get().revision())).then(Op.delete(key)))
+                .thenCompose(ignored -> position(consumer));
+        }));
+    }
+
+    private static LogPosition bare(final String consumer, final KeyValue offset)
+    {
+        final long sequence = Long.parseLong(offset.text());
+        if (sequence <= START.nextSequence())
+        {
+            throw new IllegalStateException("the offset " + sequence + " of '" + consumer + "' is not the sequence " +
+                "after a command: read it with offset(), and advance it as a number");
+        }
+        return LogPosition.ofSequence(sequence);
+    }
+
+    CompletableFuture<Boolean> mayRepeat(final String consumer)
+    {
+        return store.get(keys.offset(consumer)).thenCompose(offset -> checkRestore(consumer, offset));
+    }
+
+    private CompletableFuture<Optional<KeyValue>> read(final String consumer)
+    {
+        return store.get(keys.offset(consumer))
+            .thenCompose(offset -> checkRestore(consumer, offset).thenApply(ignored -> offset));
+    }
+
+    /** Returns whether a restore may have lost later values of the offset, and logs that once for each restore. */
+    private CompletableFuture<Boolean> checkRestore(final String consumer, final Optional<KeyValue> offset)
+    {
+        return store.capacity().thenApply(capacity ->
+        {
+            final Long restoredAt = capacity.restoredAt();
+            final boolean mayRepeat = restoredAt != 0 && offset.map(KeyValue::revision).orElse(0L) <= restoredAt;
+            if (mayRepeat && !restoredAt.equals(announced.put(consumer, restoredAt)))
+            {
+                DecisionLog.LOG.log(Level.WARNING, "the store was restored from a backup in which the consumer '" +
+                    consumer + "' has " + offset.map(found -> "the offset " + found.text()).orElse("no offset") +
+                    ". If it committed transactions after that backup, their records are delivered again, although " +
+                    "the databases have their changes: check for repeats");
+            }
+            return mayRepeat;
+        });
+    }
+
+    static Condition isAt(final BranchKeys keys, final String consumer, final long offset)
+    {
+        final String key = keys.offset(consumer);
+        return offset == 0 ? Condition.isMissing(key) : Condition.hasValue(key, text(offset));
+    }
+
+    /** The number alone is not enough, because it can recur after a restore or in a new log. */
+    static List<Condition> isAt(final BranchKeys keys, final String consumer, final LogPosition position)
+    {
+        final String key = keys.position(consumer);
+        return List.of(isAt(keys, consumer, position.equals(START) ? 0 : position.nextSequence()),
+            isBare(position) ? Condition.isMissing(key) : Condition.hasValue(key, text(position)));
+    }
+
+    static List<Op> moveTo(final BranchKeys keys, final String consumer, final long offset)
+    {
+        return List.of(Op.put(keys.offset(consumer), text(offset)));
+    }
+
+    static List<Op> moveTo(final BranchKeys keys, final String consumer, final LogPosition position)
+    {
+        final String key = keys.position(consumer);
+        return List.of(Op.put(keys.offset(consumer), text(position.nextSequence())),
+            isBare(position) ? Op.delete(key) : Op.put(key, text(position)));
+    }
+
+    private static boolean isBare(final LogPosition position)
+    {
+        return position.equals(LogPosition.ofSequence(position.nextSequence()));
+    }
+
+    private static byte[] text(final Object value)
+    {
+        return value.toString().getBytes(UTF_8);
+    }
+}
