@@ -23,7 +23,7 @@ public interface MachineContext
 
     /**
      * Returns this node's access to the named logs. Never wait for a log in a method of the state machine: the state
-     * machines of all named logs share one thread.
+     * machines of all named logs share a thread, and a call that waits delays the others.
      */
     NamedLogs logs();
 
@@ -32,7 +32,8 @@ public interface MachineContext
 
     /**
      * Returns an executor for background work of this replica, which runs its tasks one at a time. Other replicas share
-     * it, so tasks must not block, and it must not be shut down. In a simulation it runs in virtual time.
+     * it, so tasks must not block, and it must not be shut down. The node logs and counts what a task throws; a
+     * periodic task that throws is not run again. In a simulation the executor runs in virtual time.
      */
     default ScheduledExecutorService executor()
     {

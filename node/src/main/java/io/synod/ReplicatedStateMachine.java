@@ -50,7 +50,8 @@ public interface ReplicatedStateMachine
      * Returns whether {@link #onCommand} and {@link #digest} take only a few microseconds for this command, in any
      * state, and produce a short result. A lightly loaded member applies such commands on its replica thread, which
      * saves a thread handoff. If a short command blocks or runs long, the member stops sending heartbeats, and its
-     * peers may elect a new leader.
+     * peers may elect a new leader. In a named log, an application's commands never run on the replica thread, because
+     * all logs depend on it.
      * <p>
      * This method also runs on the replica thread, possibly before earlier commands are applied, and must have no side
      * effects. If it throws, the command is not short.

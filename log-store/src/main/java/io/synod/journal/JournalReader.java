@@ -50,6 +50,15 @@ public final class JournalReader implements AutoCloseable
         segments.releaseTruncated();
     }
 
+    /**
+     * Keeps the last entry's body mapped when the journal closes. The caller must not read again, and must close this
+     * reader itself. For any thread.
+     */
+    public void detach()
+    {
+        onClose.accept(this);
+    }
+
     /** Unmaps the files. To be called by the thread that reads, or after that thread has stopped reading. */
     @Override
     public void close()

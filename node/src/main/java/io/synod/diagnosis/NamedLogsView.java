@@ -169,9 +169,10 @@ public final class NamedLogsView
                 case NO_LEADER -> new Wording("no leader", "the log accepts no commands until it elects a leader",
                     "run this again; if it persists, check the other findings and the logs of its members");
                 case STUCK -> new Wording("state machine stuck",
-                    "this replica applies no commands and answers no queries; other logs keep working",
+                    "until the call returns, this replica cannot apply commands, take a snapshot or do background " +
+                        "work, depending on the call; the state machines of other logs keep working",
                     "if the call is only slow, the log resumes automatically; otherwise drop the log, or fix its " +
-                        "state machine, and restart the members; their logs have the stack trace");
+                        "state machine, and restart the members; 'synod status --dir DIR' has the stack trace");
                 case ALARM, UNKNOWN_LAG, LAG -> new Wording("alarm", "the log rejects or delays some commands",
                     "remove the cause; the log resumes automatically");
             };

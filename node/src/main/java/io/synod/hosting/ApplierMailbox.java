@@ -145,6 +145,12 @@ public final class ApplierMailbox implements ReplySink
         return new ApplierMailbox(reports, replica, applier, USUAL, true);
     }
 
+    /** Leaves all commands to the applier's thread. Call this after the applier is created, before the replica runs. */
+    public void keepOffReplicaThread()
+    {
+        shortWork = decided -> false;
+    }
+
     boolean isSmall()
     {
         return isSmall;

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.synod.logs.HostedLog;
 import io.synod.logs.LogHost;
+import io.synod.logs.LogThreads;
 import io.synod.member.Metric;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
@@ -27,7 +28,7 @@ final class NamedLogNumbers
     {
     }
 
-    static void visitTotals(final NamedLogsStatus status, final MetricVisitor out)
+    static void visitTotals(final NamedLogsStatus status, final LogThreads threads, final MetricVisitor out)
     {
         gauge("synod_named_logs", "Named logs in the cluster.", status.logs(), out);
         gauge("synod_named_logs_moving", "Named logs that are being created or moved.", status.moving(), out);
@@ -43,6 +44,10 @@ final class NamedLogNumbers
             unknownLags(status), out);
         out.begin(COUNTER, "synod_named_commands_total", "Commands for named logs received from clients.");
         out.add(Map.of(), status.commands());
+        gauge("synod_named_detached_threads", "Threads that a slow or stuck state machine of a named log occupies.",
+            threads.appliers().detachedThreads(), out);
+        out.begin(COUNTER, "synod_named_errors_total", "Errors in named logs that did not stop a replica.");
+        out.add(Map.of(), threads.errors());
     }
 
     private static void gauge(final String name, final String help, final Number value, final MetricVisitor out)
@@ -89,6 +94,8 @@ final class NamedLogNumbers
                 metric.prometheusName().replace("synod_", "synod_named_log_"), metric.help());
             byName.forEach((name, log) -> out.add(Map.of("log", name), log.metrics().get(metric)));
         }
+        out.begin(COUNTER, "synod_named_log_errors_total", "Errors that did not stop the replica.");
+        byName.forEach((name, log) -> out.add(Map.of("log", name), log.errors()));
         out.begin(GAUGE, "synod_named_log_troubled", "1 for each log that needs attention.");
         status.notes().stream().filter(note -> !note.kind().isLag()).forEach(note -> out.add(
             Map.of("log", note.log(), "kind", note.kind().name().toLowerCase(Locale.ROOT)), 1));

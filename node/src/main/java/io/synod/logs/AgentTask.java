@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.Agent;
 
 /** Runs the syncer, feeder or applier of one log. The agent's first exception is a fault of that log. */
-final class AgentTask extends Task
+class AgentTask extends Task
 {
     /** Longer than the agents' own intervals for digests and for heartbeats to subscribers. */
     private static final long LINGER_NS = 500_000_000L;
@@ -36,7 +36,7 @@ final class AgentTask extends Task
     /** Returns a future that completes when the agent is closed. */
     CompletableFuture<Void> stop()
     {
-        isStopping = true;
+        requestStop();
         if (agent == null)
         {
             stopped.complete(null);
@@ -45,13 +45,29 @@ final class AgentTask extends Task
         return stopped;
     }
 
+    final void requestStop()
+    {
+        isStopping = true;
+    }
+
+    final boolean isStopping()
+    {
+        return isStopping;
+    }
+
+    /** Completes the future of {@link #stop}. */
+    final void onStopped()
+    {
+        stopped.complete(null);
+    }
+
     @Override
     int work(final long nowNs)
     {
         if (isStopping)
         {
             isEnded = true;
-            onThreadEnd();
+            closeAgent();
             return 0;
         }
         final Agent present = agent;
@@ -101,6 +117,11 @@ final class AgentTask extends Task
     @Override
     void onThreadEnd()
     {
+        closeAgent();
+    }
+
+    final void closeAgent()
+    {
         try
         {
             if (agent != null)
@@ -114,7 +135,7 @@ final class AgentTask extends Task
         }
         finally
         {
-            stopped.complete(null);
+            onStopped();
         }
     }
 }

@@ -5,8 +5,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -27,6 +31,7 @@ import io.synod.member.MemberDuty;
 import io.synod.member.MemberMetrics;
 import io.synod.member.MemberWiring;
 import io.synod.member.Metric;
+import io.synod.member.RevocableReader;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
@@ -43,6 +48,10 @@ public final class HostedLog
     /** The value in {@link #lags} of a reader whose lag cannot be measured. */
     public static final long UNKNOWN_LAG = -1;
 
+    /** Further errors of a replica within an hour are only counted, because the node's error log has a fixed size. */
+    private static final int MAX_LOGGED_ERRORS = 20;
+    private static final long ERRORS_PERIOD_NS = TimeUnit.HOURS.toNanos(1);
+
     private final LogPlan plan;
     private final HostContext context;
     private final LogThreads threads;
@@ -51,12 +60,17 @@ public final class HostedLog
     private final AgentTask syncer;
     private final AgentTask feeder;
     private final AgentTask applier;
+    private final ReplicaExecutor executor;
+    private final AtomicLong errors = new AtomicLong();
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<String, Long> lags = new ConcurrentHashMap<>();
+    private long recentErrors;
+    private long recentErrorsNs;
     private volatile boolean isRestored;
+    private volatile boolean isMachineTrusted;
     private volatile MappedJournal journal;
     private volatile Member member;
     private volatile MemberDuty duty;
@@ -69,7 +83,10 @@ public final class HostedLog
         replica = new ReplicaTask(threads, router, plan.id(), this::onRunningFault);
         syncer = new AgentTask(threads.syncers, this::onRunningFault);
         feeder = new AgentTask(threads.feeders, this::onRunningFault);
-        applier = new AgentTask(threads.appliers, this::onRunningFault);
+        // The catalog must work whatever the other state machines do, so it runs where no application code does.
+        applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::onRunningFault) :
+            new ApplierTask(threads.appliers, this::onRunningFault, this::report);
+        executor = new ReplicaExecutor(threads.background, this::report);
         // From now on the first frames of other founders are kept.
         replica.wake();
     }
@@ -83,7 +100,7 @@ public final class HostedLog
         journal.shareForces(threads.writeAhead, replica::wake);
         journal.syncer().onNeeded(syncer::wake);
         member = new Member(config, journal, metrics,
-            new MemberWiring(context.streams(), replica, syncer, feeder, this::report,
+            new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots, this::report,
             plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name())));
         final ApplierMailbox mailbox =
             machine == null ? null : ApplierMailbox.small(this::report, replica, applier);
@@ -98,9 +115,36 @@ public final class HostedLog
         feeder.start(member.newFeeder(machine != null, clock, replica::wake));
         if (machine != null)
         {
-            applier.start(member.newApplier(machine, mailbox, context.divergences(), clock));
+            startApplier(machine, mailbox, clock);
         }
         replica.start(member, duty);
+    }
+
+    private void startApplier(final ReplicatedStateMachine machine, final ApplierMailbox mailbox, final NanoClock clock)
+    {
+        final RevocableReader reader = member.newRevocableReader();
+        final Agent agent = member.newApplier(reader, machine, mailbox, context.divergences(), clock);
+        if (!isMachineTrusted)
+        {
+            mailbox.keepOffReplicaThread();
+        }
+        if (applier instanceof ApplierTask watched)
+        {
+            watched.start(agent, reader);
+        }
+        else
+        {
+            applier.start(agent);
+        }
+    }
+
+    /**
+     * Lets the replica thread apply the state machine's short commands. No watchdog can replace that thread, so this
+     * is only for Synod's own state machines. Call it while the state machine is created.
+     */
+    public void trustMachine()
+    {
+        isMachineTrusted = true;
     }
 
     /** Ends the attempt to open the replica; {@code failure} is null if it has succeeded. */
@@ -124,7 +168,45 @@ public final class HostedLog
 
     private void report(final Throwable error)
     {
-        context.reports().accept(new IllegalStateException("log " + plan.name() + ": " + error.getMessage(), error));
+        threads.errors.incrementAndGet();
+        errors.incrementAndGet();
+        final long count = countRecentError(System.nanoTime());
+        if (count <= MAX_LOGGED_ERRORS)
+        {
+            context.reports().accept(new IllegalStateException("log " + plan.name() + ": " + error.getMessage() +
+                (count == MAX_LOGGED_ERRORS ? "; for an hour, further errors of this log are only counted" : ""),
+                error));
+        }
+    }
+
+    private synchronized long countRecentError(final long nowNs)
+    {
+        if (recentErrors == 0 || nowNs - recentErrorsNs > ERRORS_PERIOD_NS)
+        {
+            recentErrors = 0;
+            recentErrorsNs = nowNs;
+        }
+        return ++recentErrors;
+    }
+
+    /** The number of errors that did not stop the replica. */
+    public long errors()
+    {
+        return errors.get();
+    }
+
+    /** See {@link io.synod.MachineContext#executor}. */
+    public ScheduledExecutorService executor()
+    {
+        return executor;
+    }
+
+    /** Says where the application's code has been stuck for some seconds; null if it has not. */
+    String stall(final long nowNs)
+    {
+        final String inApplier = applier instanceof ApplierTask watched ? watched.stall() : null;
+        final String inSnapshot = inApplier != null || member == null ? inApplier : member.snapshotStall();
+        return inSnapshot != null ? inSnapshot : executor.stall(nowNs);
     }
 
     /** A disk that fails, or a JVM without memory, is not one log's problem. */

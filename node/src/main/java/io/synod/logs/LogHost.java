@@ -62,7 +62,7 @@ public final class LogHost
         nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
-        threads = new LogThreads(context.node());
+        threads = new LogThreads(context);
         router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread);
     }
 
@@ -241,7 +241,7 @@ public final class LogHost
 
     /**
      * Whether the replicas have caught up since the node started. Failed replicas do not count, and after half a minute
-     * neither do those without a leader: one log without a majority must not keep the node from being ready.
+     * neither do those that have no leader or are stuck: one log must not keep the node from being ready.
      */
     public boolean hasCaughtUp()
     {
@@ -250,7 +250,8 @@ public final class LogHost
             final boolean isEarly = System.nanoTime() - startNs < START_NS;
             hasCaughtUp = isStarted && logs.values().stream().allMatch(log -> log.fault() != null ||
                 log.metrics().get(Metric.CAUGHT_UP) == 1 ||
-                !isEarly && log.opened().isDone() && log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE);
+                !isEarly && log.opened().isDone() &&
+                (log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE || log.stall(System.nanoTime()) != null));
         }
         return hasCaughtUp;
     }
@@ -281,10 +282,11 @@ public final class LogHost
         }
     }
 
-    /** Whether the caller is a handler of a subscription to one of the journals. */
+    /** Whether the caller is a state machine, or a handler of a subscription to one of the journals. */
     public boolean isHandling()
     {
-        return logs.values().stream().map(HostedLog::member).anyMatch(member -> member != null && member.isHandling());
+        return threads.appliers.isInside() ||
+            logs.values().stream().map(HostedLog::member).anyMatch(member -> member != null && member.isHandling());
     }
 
     /** Rejects further changes, and hands over the leadership of all logs. Each latch opens when one is done. */

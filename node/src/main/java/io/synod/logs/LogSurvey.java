@@ -33,6 +33,9 @@ public final class LogSurvey implements Runnable
     /** An election that ends within this time is not reported. */
     private static final long LEADERLESS_NS = 2_000_000_000L;
 
+    /** The name in a note about all logs. No log can have it. */
+    private static final String ALL_LOGS = "(all)";
+
     /** Log 0 reports the alarms that concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
@@ -88,6 +91,12 @@ public final class LogSurvey implements Runnable
             }
         }
         leaderlessSinceNs = leaderless;
+        if (host.threads().appliers.isExhausted())
+        {
+            troubles.put(ALL_LOGS, new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +
+                " threads for state machines are stuck, so no other state machine of a named log runs: drop the " +
+                "stuck logs, and restart the member", 0));
+        }
         countCommands(open);
         final List<HostedLog> led = open.stream().filter(HostedLog::isLeader).toList();
         final Stream<LogNote> lags = led.stream().flatMap(log -> log.lags().entrySet().stream()
@@ -139,6 +148,11 @@ public final class LogSurvey implements Runnable
         {
             return log.isRemoved() ? null :
                 new LogNote(LogNote.Kind.STOPPED, name, String.valueOf(log.fault().getMessage()), 0);
+        }
+        final String stall = log.stall(nowNs);
+        if (stall != null)
+        {
+            return new LogNote(LogNote.Kind.STUCK, name, stall, 0);
         }
         if (log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE && (log.takesPart() || !log.plan().isJoining()))
         {

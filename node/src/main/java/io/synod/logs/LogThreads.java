@@ -4,8 +4,10 @@ package io.synod.logs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.Agent;
@@ -13,7 +15,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.journal.WriteAhead;
-import io.synod.member.MemberConfig;
+import io.synod.member.SnapshotThreads;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.Sleeper;
 
@@ -36,7 +38,12 @@ public final class LogThreads
 
     final Scheduler syncers;
     final Scheduler feeders;
-    final Scheduler appliers;
+    final ApplierThreads appliers;
+    final SnapshotThreads snapshots;
+    /** Runs the tasks of {@link io.synod.MachineContext#executor}. Has no thread while there are none. */
+    final ScheduledExecutorService background;
+    /** Counts the errors that have not stopped a replica. */
+    final AtomicLong errors = new AtomicLong();
     /** Opens, forms, closes and deletes replicas. Has no threads while it is idle. */
     final ThreadPoolExecutor disk;
     private final List<SharedAgent> agents = new ArrayList<>();
@@ -46,17 +53,28 @@ public final class LogThreads
     /** Null until the host starts. */
     volatile WriteAhead writeAhead;
 
-    LogThreads(final MemberConfig node)
+    LogThreads(final HostContext context)
     {
-        memberId = node.memberId();
-        appliers = addThread("applier", () -> 0);
+        memberId = context.node().memberId();
+        final SharedSleeper applier = new SharedSleeper();
+        appliers =
+            new ApplierThreads(applier.scheduler, applier, "synod-logs-applier-" + memberId, context.nodeFaults());
+        snapshots = new SnapshotThreads(memberId);
+        background = ReplicaExecutor.newThread(memberId);
         feeders = addThread("feeder", () -> 0);
         syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work());
         disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), new Daemon("synod-logs-disk-" + memberId),
+            new LinkedBlockingQueue<>(), task -> newDiskThread(task, context),
             // When the node closes, it closes all logs itself.
             new ThreadPoolExecutor.DiscardPolicy());
         disk.allowCoreThreadTimeOut(true);
+    }
+
+    private Thread newDiskThread(final Runnable task, final HostContext context)
+    {
+        final Thread thread = new Daemon("synod-logs-disk-" + memberId).newThread(task);
+        thread.setUncaughtExceptionHandler((ended, error) -> context.reports().accept(error));
+        return thread;
     }
 
     /** {@code afterVisits} completes the work of the tasks that were just visited. */
@@ -97,6 +115,26 @@ public final class LogThreads
         {
             super.sleep(scheduler.hasTimers() ? mostNs : LONG_SLEEP_NS);
         }
+    }
+
+    /** The threads of the state machines, which the process must start and close. */
+    public ApplierThreads appliers()
+    {
+        return appliers;
+    }
+
+    /** The number of errors in all named logs that have not stopped a replica. */
+    public long errors()
+    {
+        return errors.get();
+    }
+
+    /** Watches the threads that run the application's code. Call this every 20 ms. */
+    public void look()
+    {
+        final long nowNs = clock.nanoTime();
+        appliers.look(nowNs);
+        snapshots.look(nowNs);
     }
 
     /** The agents, each for a thread of its own, in the order in which they must be closed. */

@@ -6,6 +6,7 @@
  *   LogHost ---&gt; HostedLog ---&gt; ReplicaTask     a Member's duty; on the replica thread once it takes part
  *      |                    ---&gt; AgentTask       its syncer, feeder and applier
  *      +-------&gt; LogThreads ---&gt; Scheduler      for each thread: visits the tasks that have work
+ *      |                     ---&gt; ApplierThreads  runs each ApplierTask, and replaces a thread that is stuck
  *      +-------&gt; ReplicaRouter ---&gt; SleepingReplicas   pulses, and the replica thread's Scheduler; no threads
  *      +-------&gt; LogDirectories                  logs/&lt;id&gt;, each with its LogPlan
  * </pre>

@@ -23,6 +23,8 @@ public final class HostedState implements Closeable
     /** What the machine threw when the snapshot was taken, or null. */
     private final Throwable failure;
     private boolean isClosed;
+    /** Null unless the machine is writing. */
+    private volatile MachineOutput writing;
 
     private HostedState(
         final HostPart host,
@@ -110,6 +112,7 @@ public final class HostedState implements Closeable
         host.write(new DataOutputStream(buffered));
         try
         {
+            writing = buffered;
             snapshot.writeTo(buffered);
         }
         catch (final Throwable ex)
@@ -117,7 +120,18 @@ public final class HostedState implements Closeable
             buffered.throwFailure();
             throw failed("wrote", ex);
         }
+        finally
+        {
+            writing = null;
+        }
         buffered.finish();
+    }
+
+    /** A number that grows while the machine writes; negative before and after that. For any thread. */
+    public long progress()
+    {
+        final MachineOutput output = writing;
+        return output == null ? -1 : output.writes();
     }
 
     /**

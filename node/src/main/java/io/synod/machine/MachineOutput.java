@@ -3,6 +3,7 @@ package io.synod.machine;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.agrona.LangUtil;
 
@@ -17,6 +18,7 @@ final class MachineOutput extends OutputStream
     private final byte[] buffer = new byte[1 << 16];
     private int size;
     private Throwable failure;
+    private final AtomicLong writes = new AtomicLong();
 
     MachineOutput(final OutputStream out)
     {
@@ -61,12 +63,19 @@ final class MachineOutput extends OutputStream
         try
         {
             out.write(bytes, offset, length);
+            writes.incrementAndGet();
         }
         catch (final IOException | RuntimeException | Error ex)
         {
             failure = ex;
             throw ex;
         }
+    }
+
+    /** How often the buffer was passed on. For any thread. */
+    long writes()
+    {
+        return writes.get();
     }
 
     /** Throws what the stream behind this one has thrown, if it has. */

@@ -16,6 +16,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.backup.RestoreMark;
 import io.synod.failure.Reason;
+import io.synod.feed.EntryReader;
 import io.synod.handle.OpenHandles;
 import io.synod.hosting.ApplierAgent;
 import io.synod.hosting.ApplierMailbox;
@@ -75,7 +76,7 @@ public final class Member implements AutoCloseable
         metrics.links(wiring.streams().peers()::links);
         links = new AeronResponseLinks(wiring, config);
         life = journal.life();
-        snapshots = new MemberSnapshots(config, wiring.reports());
+        snapshots = new MemberSnapshots(config, wiring.writers(), wiring.reports());
         // The syncer's thread may make a file before the replica's thread says so.
         journal.syncer().leave(snapshots.store.lackingReserve());
     }
@@ -209,11 +210,34 @@ public final class Member implements AutoCloseable
         final DivergenceReports divergences,
         final NanoClock clock)
     {
-        return new ApplierAgent(entries(journal.newReader()), machine, mailbox,
+        return newApplier(entries(journal.newReader()), machine, mailbox, divergences, clock);
+    }
+
+    /** As the other method of this name, with a given reader of the journal. */
+    public Agent newApplier(
+        final EntryReader reader,
+        final ReplicatedStateMachine machine,
+        final ApplierMailbox mailbox,
+        final DivergenceReports divergences,
+        final NanoClock clock)
+    {
+        return new ApplierAgent(reader, machine, mailbox,
             () -> metrics.get(Metric.DECIDED_THROUGH),
             sequence -> metrics.set(Metric.APPLIED_SEQUENCE, sequence), divergences,
             config.memberId(), config.desk().maxInFlight(), SkipList.read(config.directory()),
             snapshots.store, clock);
+    }
+
+    /** Returns a reader for an applier that may have to be abandoned. */
+    public RevocableReader newRevocableReader()
+    {
+        return new RevocableReader(entries(journal.newReader()));
+    }
+
+    /** Says where the state machine is stuck in writing a snapshot; null if it is not. For any thread. */
+    public String snapshotStall()
+    {
+        return snapshots.writer.stall();
     }
 
     /**

@@ -41,18 +41,18 @@ final class MemberSnapshots implements AutoCloseable
     final Consumer<Throwable> reports;
     final SnapshotStore store;
     private final SnapshotMailbox mailbox = new SnapshotMailbox();
-    private final SnapshotThread writer;
+    final SnapshotThreads.Lane writer;
     /** Last sequence that the application needs no longer. */
     final AtomicLong released = new AtomicLong();
 
     /** Opens the files. The member's journal must be locked already. */
-    MemberSnapshots(final MemberConfig config, final Consumer<Throwable> reports)
+    MemberSnapshots(final MemberConfig config, final SnapshotThreads writers, final Consumer<Throwable> reports)
     {
         this.config = config;
         this.reports = reports;
         store = SnapshotStore.open(
             new DiskSnapshotStorage(config.directory()), config.journal().durability() == Durability.FLUSHED);
-        writer = new SnapshotThread(config.memberId());
+        writer = writers.newLane(reports);
         // DiskReport sets the reserve of a named log, once the log is long enough to be truncated.
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }

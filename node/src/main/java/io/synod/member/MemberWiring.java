@@ -13,10 +13,17 @@ import io.synod.transport.aeron.Sleeper;
  * @param peers   takes the frames for other members.
  * @param syncer  woken when there are records to sync.
  * @param feeder  woken when there is something to send to subscribers or peers.
+ * @param writers writes the snapshots.
  * @param reports takes errors that do not stop the member.
  * @param scope   determines which credentials reach the log.
  */
 public record MemberWiring(
-    NodeStreams streams, FrameSink peers, Sleeper syncer, Sleeper feeder, Consumer<Throwable> reports, LogScope scope)
+    NodeStreams streams,
+    FrameSink peers,
+    Sleeper syncer,
+    Sleeper feeder,
+    SnapshotThreads writers,
+    Consumer<Throwable> reports,
+    LogScope scope)
 {
 }

@@ -2,6 +2,7 @@
 package io.synod.node;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Collectors;
 
 import io.synod.LogOptions;
 import io.synod.MachineContext;
@@ -26,6 +29,8 @@ final class NamedMachines
     private final int memberId;
     private final NamedLogs logs;
     private final Map<String, MachineKind> kinds = new TreeMap<>();
+    /** The names of Synod's own kinds, which run no code of the application. */
+    private final Set<String> builtIn;
     private final Set<Limited> limited = ConcurrentHashMap.newKeySet();
 
     /** A kind that is given takes the place of a provider with the same name. */
@@ -34,7 +39,10 @@ final class NamedMachines
         this.memberId = memberId;
         this.logs = logs;
         ServiceLoader.load(MachineKind.class).forEach(kind -> kinds.putIfAbsent(kind.name(), kind));
+        builtIn = kinds.values().stream().filter(kind -> kind.getClass().getName().startsWith("io.synod."))
+            .map(MachineKind::name).collect(Collectors.toCollection(HashSet::new));
         given.forEach(kind -> kinds.put(kind.name(), kind));
+        given.forEach(kind -> builtIn.remove(kind.name()));
     }
 
     /** Returns null for a log without a state machine. */
@@ -53,6 +61,10 @@ final class NamedMachines
         }
         final ReplicatedStateMachine machine = Objects.requireNonNull(
             kind.create(new Context(log)), () -> "the kind '" + name + "' returned no state machine");
+        if (builtIn.contains(name))
+        {
+            log.trustMachine();
+        }
         if (machine.limit() != null)
         {
             final Limited upkeep = new Limited(log, machine.limit());
@@ -164,6 +176,12 @@ final class NamedMachines
         public boolean isLeader()
         {
             return log.isLeader();
+        }
+
+        @Override
+        public ScheduledExecutorService executor()
+        {
+            return log.executor();
         }
 
         @Override

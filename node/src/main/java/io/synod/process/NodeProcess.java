@@ -46,6 +46,7 @@ import io.synod.member.MemberMetrics;
 import io.synod.member.MemberWiring;
 import io.synod.member.Metric;
 import io.synod.member.NodeStreams;
+import io.synod.member.SnapshotThreads;
 import io.synod.member.StartRules;
 import io.synod.protocol.MemberSet;
 import io.synod.server.LogScope;
@@ -274,8 +275,8 @@ public final class NodeProcess implements AutoCloseable
             streams = NodeStreams.open(memberConfig, driver);
             member = new Member(memberConfig, journal,
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
-                new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(), errorLog::record,
-                LogScope.DEFAULT));
+                new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
+                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine);
             process.startThreads();
             isStarted = true;
@@ -301,6 +302,12 @@ public final class NodeProcess implements AutoCloseable
         for (int i = runners.size() - 1; i >= 0; i--)
         {
             threads.add(AgentRunner.startOnThread(runners.get(i)));
+        }
+        if (host != null)
+        {
+            host.threads().appliers().start(
+                sleeper -> WokenIdleStrategy.of(config.idleStrategies().get(), sleeper), () -> faults.fault() != null);
+            observer.onLook(host.threads()::look);
         }
         observer.start();
     }
@@ -454,6 +461,10 @@ public final class NodeProcess implements AutoCloseable
     /** What threads of this node use must stay mapped as long as one of them lives: the JVM would crash. */
     private void closeFiles()
     {
+        if (host != null)
+        {
+            host.threads().appliers().close();
+        }
         for (final Thread thread : threads)
         {
             if (!awaitEnd(thread))

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 import org.agrona.BufferUtil;
+import org.agrona.CloseHelper;
 
 import io.synod.journal.StorageFault;
 import io.synod.machine.HostedState;
@@ -15,7 +16,7 @@ import io.synod.snapshot.SnapshotWriter;
 import io.synod.transport.client.SnapshotOutcome;
 
 /** Writes one snapshot, on a thread that may take its time. */
-final class SnapshotJob implements Runnable
+final class SnapshotJob implements SnapshotWork
 {
     private final SnapshotStore store;
     private final long neededFrom;
@@ -91,6 +92,26 @@ final class SnapshotJob implements Runnable
             outcome = result;
             onWritten.run();
         }
+    }
+
+    @Override
+    public boolean holdsMachine()
+    {
+        return machine != null && !machine.isFrozen();
+    }
+
+    @Override
+    public long progress()
+    {
+        return machine == null ? -1 : machine.progress();
+    }
+
+    @Override
+    public void discard()
+    {
+        BufferUtil.free(log.sessions());
+        outcome = SnapshotOutcome.FAILED;
+        CloseHelper.close(reports::accept, machine);
     }
 
     private SnapshotWriter create() throws IOException

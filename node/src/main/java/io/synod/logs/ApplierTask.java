@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import org.agrona.concurrent.Agent;
+
+import io.synod.member.CallWatch;
+import io.synod.member.RevocableReader;
+
+/**
+ * Runs the applier of one log, whose state machine may never return. While the task is <i>detached</i>, the scheduler
+ * skips it, and the thread that was in its step runs it alone. If it must stop meanwhile, it is <i>abandoned</i>.
+ */
+final class ApplierTask extends AgentTask
+{
+    private final ApplierThreads threads;
+    private final Consumer<Throwable> reports;
+    private final AtomicBoolean isAbandoned;
+    private volatile RevocableReader reader;
+    /** Null unless the task is detached. */
+    private volatile CallWatch detached;
+    private volatile long stepsAlone;
+    /** When the watchdog first found the detached task stopping. Guarded by {@link #threads}, as is the next field. */
+    private long stoppingNs;
+    private boolean isSeenStopping;
+
+    ApplierTask(final ApplierThreads threads, final Consumer<Throwable> faults, final Consumer<Throwable> reports)
+    {
+        this(threads, faults, reports, new AtomicBoolean());
+    }
+
+    private ApplierTask(
+        final ApplierThreads threads,
+        final Consumer<Throwable> faults,
+        final Consumer<Throwable> reports,
+        final AtomicBoolean isAbandoned)
+    {
+        // An abandoned state machine is interrupted, and what it throws then is expected.
+        super(threads.scheduler, fault ->
+        {
+            if (!isAbandoned.get())
+            {
+                faults.accept(fault);
+            }
+        });
+        this.threads = threads;
+        this.reports = reports;
+        this.isAbandoned = isAbandoned;
+    }
+
+    void start(final Agent applier, final RevocableReader itsReader)
+    {
+        reader = itsReader;
+        start(applier);
+    }
+
+    @Override
+    int work(final long nowNs)
+    {
+        if (detached != null)
+        {
+            return 0;
+        }
+        final ApplierThreads.Worker worker = (ApplierThreads.Worker)Thread.currentThread();
+        final long step = worker.enter(this);
+        final int workCount = super.work(nowNs);
+        worker.exit(step);
+        return workCount;
+    }
+
+    @Override
+    boolean needsTicks(final long nowNs)
+    {
+        return detached == null && super.needsTicks(nowNs);
+    }
+
+    @Override
+    void onThreadEnd()
+    {
+        if (detached == null)
+        {
+            super.onThreadEnd();
+        }
+        else
+        {
+            requestStop();
+        }
+    }
+
+    void detach(final Thread thread, final long nowNs)
+    {
+        detached = new CallWatch(thread, "the state machine", reports, nowNs);
+    }
+
+    /** Does a step of a detached task. Returns false if it had no work, or must stop. */
+    boolean stepAlone(final long nowNs)
+    {
+        stepsAlone = nowNs;
+        return !isStopping() && super.work(nowNs) > 0;
+    }
+
+    /** Hands the task back to the scheduler. That may have ended, so a task that must stop does so here. */
+    void attach()
+    {
+        if (isStopping())
+        {
+            isEnded = true;
+            closeAgent();
+        }
+        if (isAbandoned.get())
+        {
+            reader.close();
+        }
+        detached = null;
+        wake();
+    }
+
+    /** Watches a detached task. If it must stop, and its state machine does not return in time, abandons it. */
+    void look(final Thread thread, final long nowNs)
+    {
+        if (isAbandoned.get() || reader == null)
+        {
+            return;
+        }
+        detached.look((reader.progress() + stepsAlone) & Long.MAX_VALUE, nowNs);
+        if (!isSeenStopping)
+        {
+            isSeenStopping = isStopping();
+            stoppingNs = nowNs;
+        }
+        if (isSeenStopping && (detached.isStuck() || nowNs - stoppingNs >= CallWatch.STUCK_NS) && reader.tryRevoke())
+        {
+            isAbandoned.set(true);
+            thread.interrupt();
+            onStopped();
+        }
+    }
+
+    boolean isAbandoned()
+    {
+        return isAbandoned.get();
+    }
+
+    /** Null unless the state machine is stuck. For any thread. */
+    String stall()
+    {
+        final CallWatch watch = detached;
+        return watch == null ? null : watch.stall();
+    }
+}

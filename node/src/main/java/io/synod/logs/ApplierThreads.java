@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import org.agrona.concurrent.IdleStrategy;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * Runs the state machines of named logs, normally on one shared thread. If a step takes long, a watchdog leaves that
+ * thread to the step's log, and starts a new shared thread. The old thread ends when its log has no more work.
+ */
+public final class ApplierThreads implements AutoCloseable
+{
+    /** With this many threads in slow or stuck state machines, the other logs wait until one returns. */
+    static final int MAX_THREADS = 64;
+
+    /** The watchdog counts its looks, and not time, so that a pause of the whole process is no slow step. */
+    static final int SLOW_LOOKS = 10;
+
+    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long DETACHED = -1;
+
+    final Scheduler scheduler;
+    private final Sleeper sleeper;
+    private final String threadName;
+    private final Consumer<Throwable> faults;
+    /** The threads that run a detached task. Guarded by this, as are the following fields up to the volatile one. */
+    private final List<Worker> alone = new ArrayList<>();
+    private Function<Sleeper, IdleStrategy> idleStrategies;
+    private BooleanSupplier isFaulted;
+    /** Owns the scheduler; null if no thread does. */
+    private Worker shared;
+    private long seenStep;
+    private int looks;
+    private volatile boolean isClosing;
+
+    /** {@code faults} takes errors that stop the node. */
+    ApplierThreads(
+        final Scheduler scheduler, final Sleeper sleeper, final String threadName, final Consumer<Throwable> faults)
+    {
+        this.scheduler = scheduler;
+        this.sleeper = sleeper;
+        this.threadName = threadName;
+        this.faults = faults;
+    }
+
+    /** Starts the shared thread. All threads end when the node has a fault. */
+    public synchronized void start(
+        final Function<Sleeper, IdleStrategy> newIdleStrategies, final BooleanSupplier isNodeFaulted)
+    {
+        idleStrategies = newIdleStrategies;
+        isFaulted = isNodeFaulted;
+        startShared();
+    }
+
+    private void startShared()
+    {
+        final Worker worker = new Worker(idleStrategies.apply(sleeper), isFaulted);
+        worker.start();
+        shared = worker;
+        looks = 0;
+    }
+
+    /** The watchdog. Call this every 20 ms. */
+    public synchronized void look(final long nowNs)
+    {
+        if (shared != null)
+        {
+            lookAtShared(nowNs);
+        }
+        if (shared == null && idleStrategies != null && !isClosing && alone.size() < MAX_THREADS)
+        {
+            startShared();
+        }
+        for (final Worker worker : alone)
+        {
+            worker.task.look(worker, nowNs);
+        }
+    }
+
+    private void lookAtShared(final long nowNs)
+    {
+        final long step = shared.steps.get();
+        looks = step == seenStep && step % 2 == 1 ? looks + 1 : 0;
+        seenStep = step;
+        if (looks >= SLOW_LOOKS && shared.steps.compareAndSet(step, DETACHED))
+        {
+            shared.task.detach(shared, nowNs);
+            alone.add(shared);
+            shared = null;
+        }
+    }
+
+    /** The number of threads that are in a slow or stuck state machine, including those of closed logs. */
+    public synchronized int detachedThreads()
+    {
+        return alone.size();
+    }
+
+    /** Whether state machines wait because the limit of threads is reached. */
+    synchronized boolean isExhausted()
+    {
+        return alone.size() >= MAX_THREADS;
+    }
+
+    /** Whether the caller is one of these threads. */
+    public boolean isInside()
+    {
+        return Thread.currentThread() instanceof Worker worker && worker.owner() == this;
+    }
+
+    private synchronized void attach(final Worker worker)
+    {
+        alone.remove(worker);
+        worker.task.attach();
+    }
+
+    /** Closes all appliers, and abandons those that do not return within a few seconds. Then no journal is read. */
+    @Override
+    public void close()
+    {
+        isClosing = true;
+        sleeper.wake();
+        final long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT_NS;
+        await(() -> shared == null || !shared.isAlive(), deadlineNs);
+        synchronized (this)
+        {
+            scheduler.onThreadEnd();
+        }
+        await(() -> alone.stream().allMatch(worker -> worker.task.isAbandoned()), deadlineNs);
+    }
+
+    /** Looks meanwhile, because the node's observer ends after a fault. */
+    private void await(final BooleanSupplier isDone, final long deadlineNs)
+    {
+        for (long pauseNs = LOOK_INTERVAL_NS / 32; ; pauseNs = Math.min(LOOK_INTERVAL_NS, 2 * pauseNs))
+        {
+            synchronized (this)
+            {
+                look(System.nanoTime());
+                if (isDone.getAsBoolean())
+                {
+                    return;
+                }
+            }
+            if (System.nanoTime() - deadlineNs > 0)
+            {
+                throw new SynodException(Reason.TIMED_OUT, threadName + " did not stop, and the files of the named " +
+                    "logs stay open: check the disk");
+            }
+            LockSupport.parkNanos(pauseNs);
+        }
+    }
+
+    /** Takes a thread out of the scheduler, which belongs to another thread by then. */
+    private static final class Detached extends RuntimeException
+    {
+        private static final long serialVersionUID = 1;
+
+        Detached()
+        {
+            super(null, null, false, false);
+        }
+    }
+
+    /** A daemon, because it may never end. */
+    final class Worker extends Thread
+    {
+        private final IdleStrategy idle;
+        private final BooleanSupplier isNodeFaulted;
+        /** Odd during a step. The watchdog and the end of the step race to change it. */
+        private final AtomicLong steps = new AtomicLong();
+        /** The task of the current step. Published by {@link #steps}. */
+        private ApplierTask task;
+
+        private Worker(final IdleStrategy idle, final BooleanSupplier isNodeFaulted)
+        {
+            super(threadName);
+            setDaemon(true);
+            this.idle = idle;
+            this.isNodeFaulted = isNodeFaulted;
+        }
+
+        private ApplierThreads owner()
+        {
+            return ApplierThreads.this;
+        }
+
+        long enter(final ApplierTask entered)
+        {
+            final long step = steps.getPlain() + 1;
+            task = entered;
+            steps.setRelease(step);
+            return step;
+        }
+
+        void exit(final long step)
+        {
+            if (!steps.compareAndSet(step, step + 1))
+            {
+                throw new Detached();
+            }
+        }
+
+        private boolean isWanted()
+        {
+            return !isClosing && !isNodeFaulted.getAsBoolean();
+        }
+
+        @Override
+        public void run()
+        {
+            try
+            {
+                runShared();
+            }
+            catch (final Throwable ex)
+            {
+                faults.accept(ex);
+            }
+        }
+
+        private void runShared()
+        {
+            try
+            {
+                while (isWanted())
+                {
+                    idle.idle(scheduler.work(System.nanoTime()));
+                }
+            }
+            catch (final Detached detached)
+            {
+                runAlone();
+            }
+        }
+
+        private void runAlone()
+        {
+            try
+            {
+                boolean hasWork = true;
+                while (hasWork && isWanted())
+                {
+                    hasWork = task.stepAlone(System.nanoTime());
+                }
+            }
+            finally
+            {
+                attach(this);
+            }
+        }
+    }
+}

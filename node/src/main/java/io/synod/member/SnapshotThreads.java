@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.synod.flight.FlightEvents;
+import io.synod.retention.SnapshotWork;
+import io.synod.transport.aeron.Daemon;
+
+/**
+ * Writes or checks the snapshots of several logs, a few at a time. Each job has a new thread, so that an interrupt
+ * reaches no other log, and no thread is left while there is no job. Thread-safe.
+ */
+public final class SnapshotThreads
+{
+    static final int MAX_WORKING = 4;
+
+    /** Includes the threads that are stuck in a state machine, which do not count as working. */
+    static final int MAX_THREADS = 32;
+
+    private static final long PATIENCE_MS = TimeUnit.SECONDS.toMillis(5);
+
+    private final Daemon threads;
+    private final Deque<Job> waiting = new ArrayDeque<>();
+    private final List<Job> running = new ArrayList<>();
+
+    public SnapshotThreads(final int memberId)
+    {
+        threads = new Daemon("synod-snapshot-" + memberId);
+    }
+
+    /** Returns the executor of one log. {@code reports} takes what its jobs throw. */
+    Lane newLane(final Consumer<Throwable> reports)
+    {
+        return new Lane(reports);
+    }
+
+    /** Notices stuck jobs, and starts others in their place. Call this regularly. */
+    public synchronized void look(final long nowNs)
+    {
+        for (final Job job : running)
+        {
+            job.watch.look(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);
+        }
+        startWaiting(nowNs);
+    }
+
+    private void startWaiting(final long nowNs)
+    {
+        while (!waiting.isEmpty() && running.size() < MAX_THREADS &&
+            running.stream().filter(job -> !job.watch.isStuck()).count() < MAX_WORKING)
+        {
+            final Job job = waiting.element();
+            job.thread = threads.newThread(job::run);
+            job.watch = new CallWatch(job.thread, "the state machine's snapshot", job.lane.reports, nowNs);
+            job.thread.start();
+            running.add(waiting.remove());
+        }
+    }
+
+    private final class Job
+    {
+        private final Lane lane;
+        private final Runnable work;
+        /** Null while the job waits, as is the next field. */
+        private Thread thread;
+        private CallWatch watch;
+
+        Job(final Lane lane, final Runnable work)
+        {
+            this.lane = lane;
+            this.work = work;
+        }
+
+        private void run()
+        {
+            try
+            {
+                FlightEvents.snapshot(work);
+            }
+            catch (final Throwable ex)
+            {
+                lane.reports.accept(new IllegalStateException("a snapshot failed with " + ex, ex));
+            }
+            finally
+            {
+                synchronized (SnapshotThreads.this)
+                {
+                    running.remove(this);
+                    startWaiting(System.nanoTime());
+                }
+            }
+        }
+    }
+
+    /** The jobs of one log. */
+    final class Lane implements Executor, AutoCloseable
+    {
+        private final Consumer<Throwable> reports;
+
+        private Lane(final Consumer<Throwable> reports)
+        {
+            this.reports = reports;
+        }
+
+        @Override
+        public void execute(final Runnable work)
+        {
+            synchronized (SnapshotThreads.this)
+            {
+                if (work instanceof SnapshotWork snapshot && snapshot.holdsMachine())
+                {
+                    // Its log applies nothing while it waits.
+                    waiting.addFirst(new Job(this, work));
+                }
+                else
+                {
+                    waiting.addLast(new Job(this, work));
+                }
+                startWaiting(System.nanoTime());
+            }
+        }
+
+        /** Null unless a job is stuck. */
+        String stall()
+        {
+            synchronized (SnapshotThreads.this)
+            {
+                return running.stream().filter(job -> job.lane == this && job.watch.isStuck()).findFirst()
+                    .map(job -> job.watch.stall()).orElse(null);
+            }
+        }
+
+        /** Discards the jobs that wait, and interrupts those that run. */
+        @Override
+        public void close()
+        {
+            final List<Job> jobs = new ArrayList<>();
+            synchronized (SnapshotThreads.this)
+            {
+                waiting.stream().filter(job -> job.lane == this).forEach(jobs::add);
+                waiting.removeIf(job -> job.lane == this);
+                running.stream().filter(job -> job.lane == this).forEach(jobs::add);
+            }
+            jobs.forEach(this::end);
+        }
+
+        private void end(final Job job)
+        {
+            if (job.thread != null)
+            {
+                job.thread.interrupt();
+                awaitEnd(job);
+            }
+            else if (job.work instanceof SnapshotWork snapshot)
+            {
+                snapshot.discard();
+            }
+        }
+
+        private void awaitEnd(final Job job)
+        {
+            try
+            {
+                job.thread.join(job.watch.isStuck() ? 1 : PATIENCE_MS);
+            }
+            catch (final InterruptedException ex)
+            {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}
