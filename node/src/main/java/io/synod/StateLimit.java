@@ -25,13 +25,24 @@ public interface StateLimit
     void onStart(int memberId, long heapBytes);
 
     /**
-     * Returns the approximate heap usage of the state.
+     * Returns the approximate heap usage of the state, including what it no longer needs but has not yet freed.
      *
      * @return a size in bytes; -1, the default, if it is unknown.
      */
     default long heapBytes()
     {
         return -1;
+    }
+
+    /**
+     * Frees a part of the memory that the state no longer needs. It is called while there are no commands to apply, on
+     * the thread that applies them. Members call it at different times, so it must not change any result or digest.
+     *
+     * @return whether it has freed something, and should be called again soon; false by default.
+     */
+    default boolean reclaim()
+    {
+        return false;
     }
 
     /**

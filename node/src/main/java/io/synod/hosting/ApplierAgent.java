@@ -185,6 +185,7 @@ public final class ApplierAgent implements Agent
         if (applied == 0)
         {
             reader.releaseTruncated();
+            applied = mayApply && mailbox.limit().reclaim() ? 1 : 0;
         }
         // A query may take long.
         mailbox.wakeReplica();

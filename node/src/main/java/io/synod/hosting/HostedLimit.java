@@ -58,6 +58,12 @@ public final class HostedLimit
         }
     }
 
+    /** See {@link StateLimit#reclaim}. For the thread that applies commands. */
+    boolean reclaim()
+    {
+        return limit != null && limit.reclaim();
+    }
+
     /** The state no longer counts against the shared budget. */
     void onClose()
     {

@@ -57,6 +57,17 @@ final class MachinesLimit implements StateLimit
     }
 
     @Override
+    public boolean reclaim()
+    {
+        boolean hasFreed = false;
+        for (final StateLimit limit : all)
+        {
+            hasFreed |= limit.reclaim();
+        }
+        return hasFreed;
+    }
+
+    @Override
     public void onOthersHeap(final long bytes)
     {
         outsideBytes = bytes;

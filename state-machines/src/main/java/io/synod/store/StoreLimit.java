@@ -21,21 +21,53 @@ final class StoreLimit extends ShareLimit
     private static final int HISTORY_PART = 4;
 
     private final ClientRules rules = new ClientRules();
+    private final Keyspace keyspace;
+    private final long wantedHistory;
     private volatile long mostHistory = Keyspace.DEFAULT_HISTORY_BYTES;
+    private volatile boolean exceedsWantedHistory;
+    /** The revision up to which the history exceeds a limit that was lowered; 0 if it does not. */
+    private volatile long dueCompaction;
 
-    /** The store has changed, or time has gone on. */
-    void onApplied(final Keyspace keyspace, final long timeNs)
+    /** Members lower the limit of the history to {@code wantedHistory} bytes when it has grown beyond that. */
+    StoreLimit(final Keyspace keyspace, final long wantedHistory)
     {
-        share().onApplied(keyspace.heapBytes(), timeNs);
-        rules.onState(keyspace.leases().hasOwners());
-        mostHistory = keyspace.mostHistoryBytes();
+        this.keyspace = keyspace;
+        this.wantedHistory = wantedHistory;
     }
 
-    void onRestored(final Keyspace keyspace)
+    /** The store has changed, or time has gone on. */
+    void onApplied(final long timeNs)
+    {
+        share().onApplied(keyspace.heapBytes(), timeNs);
+        publish();
+    }
+
+    void onRestored()
     {
         share().onUsed(keyspace.heapBytes());
+        publish();
+    }
+
+    private void publish()
+    {
+        share().onHeld(keyspace.heldBytes());
         rules.onState(keyspace.leases().hasOwners());
         mostHistory = keyspace.mostHistoryBytes();
+        exceedsWantedHistory = keyspace.historyBytes() > wantedHistory && keyspace.mostHistoryBytes() > wantedHistory;
+        final long within = keyspace.oldestWithinLimit();
+        dueCompaction = within > keyspace.oldest() ? within : 0;
+    }
+
+    @Override
+    public boolean reclaim()
+    {
+        final boolean hasFreed = keyspace.reclaim();
+        if (hasFreed)
+        {
+            share().onUsed(keyspace.heapBytes());
+            share().onHeld(keyspace.heldBytes());
+        }
+        return hasFreed;
     }
 
     @Override
@@ -73,9 +105,19 @@ final class StoreLimit extends ShareLimit
         return PrefixRule.confined(prefix, request, offset, length, refusals);
     }
 
+    /** Results depend on the history, so it shrinks only through commands, and only those that all releases know. */
     @Override
     public byte[] ownCommand()
     {
+        if (exceedsWantedHistory)
+        {
+            return Request.of(Request.KEEP_HISTORY, wantedHistory);
+        }
+        final long compaction = dueCompaction;
+        if (compaction != 0)
+        {
+            return Request.of(Request.COMPACT, compaction);
+        }
         if (!share().isFilling())
         {
             return null;

@@ -37,8 +37,26 @@ public final class StoreMachine implements ReplicatedStateMachine
     private final TxnRunner runner = new TxnRunner(keyspace);
     private final Reader reader = new Reader(keyspace);
     private final MessageWriter answer = new MessageWriter(Reply.MAX_LENGTH);
-    private final StoreLimit limit = new StoreLimit();
+    private final StoreLimit limit;
     private Timers timers;
+
+    /** Creates an empty store, which takes as much of the heap as the member can spare. */
+    public StoreMachine()
+    {
+        this(Long.MAX_VALUE);
+    }
+
+    private StoreMachine(final long wantedHistory)
+    {
+        limit = new StoreLimit(keyspace, wantedHistory);
+    }
+
+    /** Creates a store whose members call {@link Store#keepHistory} when its history exceeds this many bytes. */
+    @Internal
+    public static StoreMachine withHistory(final long bytes)
+    {
+        return new StoreMachine(bytes);
+    }
 
     /**
      * Creates a store with a limit on its memory. By default the store takes as much of the heap as the member can
@@ -78,7 +96,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             refuse(Refusal.MALFORMED, keyspace.revision(), ex.getMessage());
         }
         keyspace.commit();
-        limit.onApplied(keyspace, command.timeNs());
+        limit.onApplied(command.timeNs());
         if (answer.isTooLong())
         {
             refuse(Refusal.ANSWER_TOO_LONG, keyspace.revision(), "all steps were applied, but the result is longer " +
@@ -340,7 +358,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             ended += 1 + end(next);
             keyspace.commit();
         }
-        limit.onApplied(keyspace, timeNs);
+        limit.onApplied(timeNs);
         if (!keyspace.leases().all().isEmpty())
         {
             timers.schedule(TIMER, ended < MAX_ENDED ? keyspace.leases().nextStepNs() : timeNs + 1);
@@ -519,7 +537,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     public void restore(final InputStream in) throws IOException
     {
         KeyspaceView.read(keyspace, in);
-        limit.onRestored(keyspace);
+        limit.onRestored();
     }
 
     /** Replies to a command as the store does when it refuses one. For state machines that wrap a store. */

@@ -98,6 +98,57 @@ class StoreLimitTest
         assertFalse(isFull());
     }
 
+    private static void overwrite(final StoreLog log, final int times)
+    {
+        for (int i = 0; i < times; i++)
+        {
+            log.submit(Request.of(Txn.of(Op.put("key", new byte[100]))), (revision, in) -> revision).join();
+        }
+    }
+
+    @Test
+    void historyCountsForOtherLogsUntilAnIdleStoreHasFreedIt()
+    {
+        final StoreMachine idle = new StoreMachine();
+        final StoreLog its = new StoreLog(new DirectLog(idle));
+        overwrite(its, 50_000);
+        final long full = idle.limit().heapBytes();
+
+        its.submit(Request.of(Request.KEEP_HISTORY, 1_000), (revision, in) -> revision).join();
+        assertEquals(full, idle.limit().heapBytes());
+        its.submit(idle.limit().ownCommand(), (revision, in) -> revision).join();
+        assertNull(idle.limit().ownCommand());
+        assertTrue(idle.limit().heapBytes() > full * 0.99);
+
+        final long digest = idle.digest();
+        while (idle.limit().reclaim())
+        {
+            assertEquals(digest, idle.digest());
+        }
+        assertTrue(idle.limit().heapBytes() < full / 10, () -> idle.limit().heapBytes() + " of " + full);
+    }
+
+    @Test
+    void aShorterHistoryComesThroughTheLogSoThatAMemberWithoutTheSettingFollows()
+    {
+        final StoreMachine newer = StoreMachine.withHistory(LIMIT);
+        final StoreMachine older = new StoreMachine();
+        final List<StoreLog> both = List.of(new StoreLog(new DirectLog(newer)), new StoreLog(new DirectLog(older)));
+        assertNull(newer.limit().ownCommand());
+        both.forEach(each -> overwrite(each, 5_000));
+        assertEquals(1, newer.keyspace().oldest());
+
+        for (int i = 0; i < 2; i++)
+        {
+            final byte[] own = newer.limit().ownCommand();
+            both.forEach(each -> each.submit(own, (revision, in) -> revision).join());
+        }
+
+        assertNull(newer.limit().ownCommand());
+        assertTrue(newer.keyspace().historyBytes() <= LIMIT && newer.keyspace().historyBytes() > LIMIT / 2);
+        assertEquals(newer.keyspace().oldest(), older.keyspace().oldest());
+    }
+
     @Test
     void theLeastLimitOfAllMembersCounts()
     {

@@ -10,6 +10,9 @@ import io.synod.topics.format.TopicLogs;
 /** The state machine of a topic's groups: a store, whose leader reports the lag of each group. */
 public final class GroupsKind implements MachineKind
 {
+    /** Only the watches of running consumers read old offsets. */
+    private static final long HISTORY_BYTES = 1 << 20;
+
     @Override
     public String name()
     {
@@ -21,6 +24,6 @@ public final class GroupsKind implements MachineKind
     {
         TopicLogs.withGroupsIn(context.logName(), context.options())
             .ifPresent(topic -> new LagReporter(context, topic).start());
-        return new StoreMachine();
+        return StoreMachine.withHistory(HISTORY_BYTES);
     }
 }

@@ -41,6 +41,7 @@ public final class HeapShare
     /** The least that other members have told. */
     private volatile long toldLimit = Long.MAX_VALUE;
     private volatile long used;
+    private volatile long held;
     private boolean hasTold;
     private long toldNs;
 
@@ -68,7 +69,13 @@ public final class HeapShare
         used = bytes;
     }
 
-    /** The same, and time has gone on. */
+    /** Sets what the state holds, including old versions that do not count against its own limit. */
+    public void onHeld(final long bytes)
+    {
+        held = bytes;
+    }
+
+    /** As {@link #onUsed}, and time has gone on. */
     public void onApplied(final long bytes, final long timeNs)
     {
         used = bytes;
@@ -103,6 +110,12 @@ public final class HeapShare
     public long used()
     {
         return used;
+    }
+
+    /** What other states cannot use, in bytes. */
+    public long held()
+    {
+        return Math.max(used, held);
     }
 
     /** What it may take, in bytes. */

@@ -19,6 +19,7 @@ public final class Keyspace
     public static final long DEFAULT_HISTORY_BYTES = 64L << 20;
     /** Old versions that are forgotten at each commit, beside as many as it has made. */
     private static final int FORGOTTEN_AT_ONCE = 8;
+    private static final int RECLAIMED_AT_ONCE = 1 << 10;
     /** Of an empty store. */
     private static final long FIRST_REVISION = 1;
     /** More changes than are made behind a backup, for a clock that was set back. */
@@ -64,6 +65,8 @@ public final class Keyspace
     private long liveHeap;
     /** Of what was there before, and is kept for the history. */
     private long oldHeap;
+    /** What the versions in {@link #viewed} still hold. */
+    private long viewedHeap;
     private long digest;
 
     public Leases leases()
@@ -125,6 +128,42 @@ public final class Keyspace
     {
         final double kept = Math.min(historyBytes, mostHistoryBytes);
         return liveHeap + (kept == 0 ? 0 : (long)(oldHeap * kept / (historyBytes + compactedBytes)));
+    }
+
+    /** Like {@link #heapBytes}, but counts all old versions until they are freed: other states cannot use that heap. */
+    public long heldBytes()
+    {
+        return liveHeap + oldHeap + viewedHeap;
+    }
+
+    /** Frees some versions that can no longer be read. Returns false if there are none. Call it between commits. */
+    public boolean reclaim()
+    {
+        final boolean hasGarbage = told > 0 || unviewed > 0 || !viewed.isEmpty() && views.get() == 0;
+        if (hasGarbage)
+        {
+            forget(RECLAIMED_AT_ONCE);
+        }
+        return hasGarbage;
+    }
+
+    /** The oldest revision once the history is within its limit, which only the next change would enforce. */
+    public long oldestWithinLimit()
+    {
+        long within = oldest;
+        long remaining = historyBytes;
+        for (long i = kept; remaining > mostHistoryBytes && i < changes.size(); i++)
+        {
+            remaining -= changes.bytes(i);
+            within = Math.min(revision, changes.revision(i) + 1);
+        }
+        return within;
+    }
+
+    /** The size of the history, as {@link #keepHistory} counts it. */
+    public long historyBytes()
+    {
+        return historyBytes;
     }
 
     public long mostHistoryBytes()
@@ -371,6 +410,7 @@ public final class Keyspace
         }
         for (int i = 0; i < maxVersions && unviewed > 0; i++)
         {
+            viewedHeap -= viewed.element().heldHeap();
             viewed.remove().forgetOlder();
             unviewed--;
         }
@@ -390,6 +430,7 @@ public final class Keyspace
             if (version.revision() <= viewedThrough && views.get() > 0)
             {
                 viewed.add(version);
+                viewedHeap += version.heldHeap();
             }
             else
             {
@@ -443,6 +484,7 @@ public final class Keyspace
         bytes = 0;
         liveHeap = 0;
         oldHeap = 0;
+        viewedHeap = 0;
         digest = 0;
         revision = head.revision();
         oldest = head.oldest();
