@@ -178,7 +178,8 @@ final class ClusterLogs implements NamedLogs
             }
             else if (route.id() < id)
             {
-                route.fail(Reason.NO_SUCH_LOG, "the log '" + route.name() + "' was dropped");
+                route.fail(Reason.NO_SUCH_LOG, "the log '" + route.name() + "' was dropped: if it is created " +
+                    "again, call log(\"" + route.name() + "\") to use the new one");
             }
             return route.id() < id;
         }

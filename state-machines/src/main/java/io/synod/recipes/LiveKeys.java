@@ -14,6 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 
 import io.synod.Consistency;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 import io.synod.store.Change;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
@@ -68,7 +71,8 @@ public final class LiveKeys implements AutoCloseable
      *                 has changes that this process missed, the listener gets the differences. Calls are made one at a
      *                 time, and may block. If the listener throws, the exception is printed and it still gets the next
      *                 change, unless it implements {@link WatchListener#onEnd}: then that is called, and the copy is
-     *                 closed. {@code onEnd} is also called if the store is closed.
+     *                 closed. {@code onEnd} is also called if the store is closed, or if its named log was dropped or
+     *                 replaced by a restore.
      * @return the copy; close it to stop following the store.
      */
     public static LiveKeys of(final Store store, final KeyRange range, final WatchListener listener)
@@ -83,6 +87,12 @@ public final class LiveKeys implements AutoCloseable
 
     void start()
     {
+        start(false);
+    }
+
+    /** The main log fails one read after a restore, and then uses the new cluster. A named log fails all. */
+    private void start(final boolean wasReplaced)
+    {
         final long askedNs = store.clock().nanoTime();
         Outcomes.then(store.read(Op.list(range), Consistency.LINEARIZABLE), (found, thrown) ->
         {
@@ -93,7 +103,16 @@ public final class LiveKeys implements AutoCloseable
             else
             {
                 started.completeExceptionally(thrown);
-                Outcomes.later(store, this::start, this::end);
+                final Reason reason = SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(null);
+                final boolean isReplaced = reason == Reason.CLUSTER_REPLACED;
+                if (reason == Reason.NO_SUCH_LOG || isReplaced && wasReplaced)
+                {
+                    end(thrown);
+                }
+                else
+                {
+                    Outcomes.later(store, () -> start(isReplaced), this::end);
+                }
             }
         });
     }

@@ -8,6 +8,9 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
 /** Helpers for futures. */
 final class Futures
 {
@@ -37,6 +40,12 @@ final class Futures
     static Throwable causeOf(final Throwable ex)
     {
         return ex instanceof CompletionException && ex.getCause() != null ? ex.getCause() : ex;
+    }
+
+    /** Whether a request has failed for a reason. */
+    static boolean hasReason(final Throwable ex, final Reason reason)
+    {
+        return SynodException.failureOf(ex).filter(failure -> failure.reason() == reason).isPresent();
     }
 
     /** Null if the store has not refused anything. */

@@ -210,7 +210,7 @@ final class LeaseKeeper
             isRenewing = true;
             final byte[] command = Request.renew(due.stream().map(HeldLease::id).toList());
             Futures.then(log.submit(command, LeaseKeeper::readAlive),
-                threads.executor(), (alive, ex) -> onRenewed(due, askedNs, alive));
+                threads.executor(), (alive, ex) -> onRenewed(due, askedNs, alive, ex));
         }
     }
 
@@ -226,9 +226,15 @@ final class LeaseKeeper
     }
 
     /** Without an answer they are renewed again, as long as there is time. */
-    private void onRenewed(final List<HeldLease> renewed, final long askedNs, final List<Boolean> alive)
+    private void onRenewed(
+        final List<HeldLease> renewed, final long askedNs, final List<Boolean> alive, final Throwable ex)
     {
         isRenewing = false;
+        if (ex != null && (Futures.hasReason(ex, Reason.NO_SUCH_LOG) || Futures.hasReason(ex, Reason.CLUSTER_REPLACED)))
+        {
+            // A drop or a restore has ended them already.
+            renewed.stream().filter(leases::containsKey).toList().forEach(this::lose);
+        }
         for (int i = 0; alive != null && i < renewed.size(); i++)
         {
             final HeldLease lease = renewed.get(i);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
+import io.synod.failure.Reason;
 
 /**
  * Watches that ask the store together, one query after the other, each from the first revision that one of them
@@ -41,6 +42,8 @@ final class WatchGroup
     private long begunRevision;
     private int begunPart;
     private boolean isAsking;
+    /** Whether the last query has failed because another cluster has taken over the addresses. */
+    private boolean wasReplaced;
 
     WatchGroup(final StoreLog log, final StoreThreads threads, final Watches owner)
     {
@@ -144,9 +147,13 @@ final class WatchGroup
     private void onAnswer(final long askedNs, final ChangesPage page, final Throwable ex)
     {
         isAsking = false;
+        // The main log fails one query after a restore, and then uses the new cluster. A named log fails all.
+        final boolean isReplaced = ex != null && Futures.hasReason(ex, Reason.CLUSTER_REPLACED);
+        final boolean isGone = isReplaced && wasReplaced || ex != null && Futures.hasReason(ex, Reason.NO_SUCH_LOG);
+        wasReplaced = isReplaced;
         if (ex != null)
         {
-            onFailure(Futures.causeOf(ex));
+            onFailure(Futures.causeOf(ex), isGone);
             return;
         }
         begun.addAll(page.changes());
@@ -193,7 +200,7 @@ final class WatchGroup
         }
     }
 
-    private void onFailure(final Throwable ex)
+    private void onFailure(final Throwable ex, final boolean isGone)
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)
         {
@@ -201,7 +208,7 @@ final class WatchGroup
             end(all().stream().filter(watch -> watch.next() <= begunRevision).toList(), ex);
             ask();
         }
-        else if (ex instanceof StoreException)
+        else if (isGone || ex instanceof StoreException)
         {
             end(all(), ex);
         }
