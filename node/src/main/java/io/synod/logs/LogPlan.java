@@ -19,6 +19,8 @@ public record LogPlan(int id, String name, long founders, boolean isJoining, Log
     /** The id of the catalog, which only all of its founders together can form. */
     public static final int CATALOG = 1;
 
+    private static final long CATALOG_SNAPSHOT_INTERVAL = 4 << 20;
+
     public LogPlan
     {
         if (id < CATALOG || name.isEmpty() || !name.chars().allMatch(c -> c > ' ' && c <= '~'))
@@ -26,5 +28,10 @@ public record LogPlan(int id, String name, long founders, boolean isJoining, Log
             throw new IllegalArgumentException("a named log needs a positive id and a name in printable ASCII");
         }
         Objects.requireNonNull(options, "options must not be null");
+        if (id == CATALOG && options.snapshotInterval().isEmpty())
+        {
+            // A restore writes the catalog's plan without options.
+            options = options.withSnapshotInterval(CATALOG_SNAPSHOT_INTERVAL);
+        }
     }
 }

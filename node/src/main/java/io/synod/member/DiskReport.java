@@ -20,6 +20,7 @@ import io.synod.retention.RetentionConfig;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
@@ -172,13 +173,24 @@ final class DiskReport
         if (isLow)
         {
             metrics.alarms().raise(AlarmKind.LOW_ROOM, (freeBytes >> MIB_SHIFT) + " MiB are free, and it may need " +
-                (lowWater.mark() >> MIB_SHIFT) + " MiB soon" +
-                outlook(LogHold.of(metrics.get(Metric.LOG_HOLD)), retention() != null));
+                (lowWater.mark() >> MIB_SHIFT) + " MiB soon" + advice(metrics, logLength, retention() != null));
         }
         else
         {
             metrics.alarms().clear(AlarmKind.LOW_ROOM);
         }
+    }
+
+    /** What to do about the larger part of the files: those of the named logs, or those of the main log. */
+    static String advice(final MemberMetrics metrics, final long logLength, final boolean isTruncating)
+    {
+        final NamedLogsStatus named = metrics.namedLogs();
+        if (named != null && named.bytes() > logLength + metrics.get(Metric.SNAPSHOT_BYTES))
+        {
+            return "; named logs take " + (named.bytes() >> MIB_SHIFT) + " MiB: drop logs or topics that are not " +
+                "needed, or enlarge the disk. The member's retention options do not apply to them";
+        }
+        return outlook(LogHold.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }
 
     /** Why nothing of the log is removed, or when that happens. */

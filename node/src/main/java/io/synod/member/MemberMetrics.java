@@ -15,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
+import io.synod.protocol.MemberSet;
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
@@ -225,7 +226,10 @@ public final class MemberMetrics
     /** The measurements of the links to peers. For any thread; not in shared memory. */
     public List<LinkStatus> links()
     {
-        return links.get();
+        // The streams to a member outlive its removal.
+        final long current = get(Metric.MEMBERS);
+        return links.get().stream()
+            .filter(link -> current == MemberSet.EMPTY || MemberSet.contains(current, link.peerId())).toList();
     }
 
     /** The counter of a metric, for libraries that count by themselves. */

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.LogOptions;
+import io.synod.catalog.Catalog;
 import io.synod.journal.StorageFault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -27,6 +28,13 @@ final class LogDirectoriesTest
 
     @TempDir
     private Path data;
+
+    @Test
+    void thePlanOfARestoredCatalogHasTheCatalogsSnapshotInterval()
+    {
+        assertEquals(new Catalog().entry(Catalog.ID).options(),
+            new LogPlan(Catalog.ID, Catalog.NAME, 1, false, LogOptions.defaults()).options());
+    }
 
     @Test
     void aPlanIsReadAsItWasWrittenAndAnyDamageIsNoticed() throws IOException

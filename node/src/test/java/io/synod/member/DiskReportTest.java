@@ -1,15 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Test;
 
 import io.synod.retention.LogHold;
+import io.synod.transport.client.NamedLogsStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a member says of a disk with little room. */
 final class DiskReportTest
 {
+    @Test
+    void advisesRetentionOptionsOnlyIfTheMainLogFillsTheDisk()
+    {
+        final MemberMetrics metrics = MemberMetrics.unshared();
+        metrics.set(Metric.LOG_HOLD, LogHold.WHOLE_LOG.ordinal());
+        metrics.namedLogs(new NamedLogsStatus(1, 0, 1, 1, 0, 0, 0, 900 << 20, List.of()));
+
+        assertTrue(DiskReport.advice(metrics, 1 << 20, false).startsWith("; named logs take 900 MiB: drop"));
+        assertEquals("; " + LogHold.WHOLE_LOG.reason(), DiskReport.advice(metrics, 1 << 30, false));
+    }
+
     @Test
     void saysWhyNothingOfTheLogIsRemovedOrWhenItWillBe()
     {

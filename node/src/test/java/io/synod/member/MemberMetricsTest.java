@@ -3,11 +3,13 @@ package io.synod.member;
 
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
@@ -23,6 +25,17 @@ final class MemberMetricsTest
     private final MemberMetrics metrics = new MemberMetrics(
         new UnsafeBuffer(ByteBuffer.allocateDirect(64 << 10)), new UnsafeBuffer(ByteBuffer.allocateDirect(16 << 10)));
     private final MemberStatus status = new MemberStatus();
+
+    @Test
+    void theLinkToARemovedMemberIsNotListed()
+    {
+        final MemberMetrics own = MemberMetrics.unshared();
+        final LinkStatus kept = new LinkStatus(1, 1, 0, 0, 0, 0, 0, 0);
+        own.links(() -> List.of(kept, new LinkStatus(2, 1, 0, 0, 0, 0, 0, 0)));
+        own.set(Metric.MEMBERS, 0b011);
+
+        assertEquals(List.of(kept), own.links());
+    }
 
     @Test
     void eachNumberOfAStatusIsThatOfItsMetric()
