@@ -90,6 +90,7 @@ spec:
             - name: MEMBER
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
+            # This heap holds about 2,400 replicas of named logs. All 16,384 need -Xmx4g, and more memory below.
             - {name: SYNOD_JAVA_OPTS, value: -Xmx512m}
           ports:
             - {name: members, containerPort: 20110, protocol: UDP}

@@ -57,7 +57,7 @@ final class ReplicaKeeper
         {
             if (isWanted && local == null)
             {
-                replicas.found(entry, entry.wanted().voters());
+                found(entry, updates);
             }
             else if (isWanted && local.fault() != null)
             {
@@ -82,6 +82,21 @@ final class ReplicaKeeper
         return isWanted;
     }
 
+    /** A log needs all its founders, so each can reject it by what it knows of its own heap. */
+    private void found(final CatalogEntry entry, final List<Update> updates)
+    {
+        final String refusal = replicas.refusalOfReplica(true);
+        if (refusal == null)
+        {
+            replicas.found(entry, entry.wanted().voters());
+        }
+        else
+        {
+            updates.add(new Update.Fail(entry.id(),
+                LogNames.printable(Update.Fail.LIMIT + "member " + nodeId + ": " + refusal, MAX_CAUSE_LENGTH)));
+        }
+    }
+
     /** If the log is to return to this node, a replica from before its removal must make way for an empty one. */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
@@ -97,7 +112,7 @@ final class ReplicaKeeper
         // A founder that has missed the formation asks only the other founders, and stops if they do not know it.
         final boolean isStranded = local != null && !local.isJoining() &&
             (local.fault() != null || entry.actual().epoch() > 1);
-        if (isStranded || (local == null && joining.size() < MAX_JOINING))
+        if (isStranded || (local == null && joining.size() < MAX_JOINING && replicas.refusalOfReplica(false) == null))
         {
             joining.put(entry.id(), nowNs);
             replicas.join(entry);

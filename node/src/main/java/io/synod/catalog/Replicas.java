@@ -48,6 +48,12 @@ public interface Replicas
     /** Returns null if the log has no directory here. */
     Local replica(int id);
 
+    /** Says why this node cannot host one more replica, of a new log or of an existing one; null if it can. */
+    default String refusalOfReplica(final boolean isNewLog)
+    {
+        return null;
+    }
+
     /** Opens a replica that forms its log together with all other founders. An existing directory is kept. */
     void found(CatalogEntry entry, long founders);
 

@@ -29,6 +29,8 @@ sealed interface Update
     /** A founder cannot start its replica, so the creation fails. */
     record Fail(int id, String cause) implements Update
     {
+        /** Starts the cause if a limit was reached. The message has no field for a code, and 0.1.0 must read it. */
+        static final String LIMIT = "a full ";
     }
 
     /**

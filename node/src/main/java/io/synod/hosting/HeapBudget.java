@@ -7,12 +7,26 @@ import io.synod.StateLimit;
 
 /**
  * Adds up the heap that the state machines of a node's logs use, and tells each what the others take. Only leaders act
- * on it, before a command is in the log, so members with different totals still agree on each command. Thread-safe.
+ * on it, before a command is in the log, so members with different totals still agree on each command. It also
+ * limits the number of replicas, each of which needs some heap whatever its state. Thread-safe.
  */
 public final class HeapBudget
 {
+    /** The heap of a replica without its state. An idle one with a store takes about 90 KiB. */
+    static final long REPLICA_BYTES = 96 << 10;
+
+    // The following are fractions of the heap. States may take 0.6 of it.
+
+    /** What replicas take beyond this is deducted from what states may take. */
+    private static final double REPLICAS_BESIDE_STATES = 0.15;
+    private static final double MAX_REPLICAS = 0.5;
+    private static final double MAX_FOR_NEW_LOGS = 0.75;
+    /** Higher, so that the members of a full cluster can take over some replicas of a member that is removed. */
+    private static final double MAX_FOR_MOVED_LOGS = 0.85;
+
     private final long heapBytes;
     private final AtomicLong total = new AtomicLong();
+    private volatile int replicas;
 
     /** The argument is the heap that is left for all state machines together. */
     public HeapBudget(final long heapBytes)
@@ -25,12 +39,37 @@ public final class HeapBudget
         return heapBytes;
     }
 
+    /** Sets the number of replicas of named logs on this node. */
+    public void onReplicas(final int count)
+    {
+        replicas = count;
+    }
+
+    /** The number of replicas beyond which new logs are rejected, however small their states are. */
+    public int maxReplicas()
+    {
+        return (int)Math.min(Integer.MAX_VALUE, (long)(heapBytes * MAX_REPLICAS) / REPLICA_BYTES);
+    }
+
+    /** Says why the node cannot host one more replica, of a new log or of an existing one; null if it can. */
+    public String refusalOfReplica(final boolean isNewLog)
+    {
+        final int count = replicas;
+        final long needed = (count + 1) * REPLICA_BYTES + total.get();
+        final boolean fits = isNewLog ?
+            count < maxReplicas() && needed <= heapBytes * MAX_FOR_NEW_LOGS : needed <= heapBytes * MAX_FOR_MOVED_LOGS;
+        return fits ? null : "no heap for another replica: " + count + " replicas and " + (total.get() >> 20) +
+            " MiB of state fill its share of " + (heapBytes >> 20) + " MiB; drop logs that are not in use, or " +
+            "restart the member with a larger -Xmx";
+    }
+
     /** Replaces the bytes that were counted for a state with what it uses now, and returns that. */
     long update(final StateLimit limit, final long counted)
     {
         final long used = Math.max(0, limit.heapBytes());
         final long all = used == counted ? total.get() : total.addAndGet(used - counted);
-        limit.onOtherLogsHeap(all - used);
+        final long replicaBytes = replicas * REPLICA_BYTES - (long)(heapBytes * REPLICAS_BESIDE_STATES);
+        limit.onOtherLogsHeap(all - used + Math.max(0, replicaBytes));
         return used;
     }
 

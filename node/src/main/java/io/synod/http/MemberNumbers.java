@@ -69,7 +69,7 @@ public final class MemberNumbers
         addLinks(metrics.links(), out);
         if (metrics.namedLogs() != null)
         {
-            NamedLogNumbers.visitTotals(metrics.namedLogs(), process.logHost().threads(), out);
+            NamedLogNumbers.visitTotals(metrics.namedLogs(), process.logHost(), out);
         }
     }
 

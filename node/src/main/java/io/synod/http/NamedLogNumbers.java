@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import io.synod.logs.HostedLog;
 import io.synod.logs.LogHost;
-import io.synod.logs.LogThreads;
 import io.synod.member.Metric;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
@@ -28,13 +27,15 @@ final class NamedLogNumbers
     {
     }
 
-    static void visitTotals(final NamedLogsStatus status, final LogThreads threads, final MetricVisitor out)
+    static void visitTotals(final NamedLogsStatus status, final LogHost host, final MetricVisitor out)
     {
         gauge("synod_named_logs", "Named logs in the cluster.", status.logs(), out);
         gauge("synod_named_logs_moving", "Named logs that are being created or moved.", status.moving(), out);
         gauge("synod_named_logs_troubled", "Named logs that need attention. Run 'synod doctor' for details.",
             status.troubled(), out);
         gauge("synod_named_replicas", "Replicas of named logs on this member.", status.replicas(), out);
+        gauge("synod_named_replicas_limit", "Replicas that fit this member's heap, if their states are small.",
+            Math.max(0, host.heap().maxReplicas() - 1), out);
         gauge("synod_named_leaders", "Named logs that this member leads.", status.leaders(), out);
         gauge("synod_named_subscriptions", "Subscriptions to named logs.", status.subscriptions(), out);
         gauge("synod_named_files_bytes", "Size of the journals and snapshots of named logs.", status.bytes(), out);
@@ -45,9 +46,9 @@ final class NamedLogNumbers
         out.begin(COUNTER, "synod_named_commands_total", "Commands for named logs received from clients.");
         out.add(Map.of(), status.commands());
         gauge("synod_named_detached_threads", "Threads that a slow or stuck state machine of a named log occupies.",
-            threads.appliers().detachedThreads(), out);
+            host.threads().appliers().detachedThreads(), out);
         out.begin(COUNTER, "synod_named_errors_total", "Errors in named logs that did not stop a replica.");
-        out.add(Map.of(), threads.errors());
+        out.add(Map.of(), host.threads().errors());
     }
 
     private static void gauge(final String name, final String help, final Number value, final MetricVisitor out)

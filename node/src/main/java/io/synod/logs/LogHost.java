@@ -19,6 +19,7 @@ import org.agrona.CloseHelper;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.hosting.HeapBudget;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.StorageFault;
 import io.synod.member.LiveOptions;
@@ -158,6 +159,7 @@ public final class LogHost
         final Function<HostedLog, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final HostedLog log = new HostedLog(plan, context, threads, router);
         logs.put(plan.id(), log);
+        context.heap().onReplicas(logs.size());
         threads.disk.execute(() ->
         {
             Throwable failure = null;
@@ -224,6 +226,7 @@ public final class LogHost
     private synchronized CompletableFuture<Void> endDeletion(final int id)
     {
         logs.remove(id);
+        context.heap().onReplicas(logs.size());
         return deletions.remove(id);
     }
 
@@ -254,6 +257,12 @@ public final class LogHost
                 (log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE || log.stall(System.nanoTime()) != null));
         }
         return hasCaughtUp;
+    }
+
+    /** The heap of the logs. It limits new replicas, but never those that have a directory. */
+    public HeapBudget heap()
+    {
+        return context.heap();
     }
 
     /** The metrics of log 0, whose members are the nodes. */

@@ -40,8 +40,11 @@ public final class LogSurvey implements Runnable
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
 
-    /** A log of the catalog. {@code voters} is empty while it is being created. */
-    public record Listed(String name, long voters, boolean isSettled)
+    /**
+     * A log of the catalog. {@code voters} is empty while it is being created. {@code isMissing} says that this node
+     * should join the log, and has no replica of it.
+     */
+    public record Listed(String name, long voters, boolean isSettled, boolean isMissing)
     {
     }
 
@@ -81,6 +84,9 @@ public final class LogSurvey implements Runnable
             .filter(log -> log.plan().id() != LogPlan.CATALOG && log.takesPart() && log.fault() == null).toList();
         final Map<String, LogNote> troubles = new TreeMap<>();
         listed.forEach(log -> lookAtMajority(log, troubles));
+        final String refusal = host.heap().refusalOfReplica(false);
+        listed.stream().filter(log -> log.isMissing && refusal != null)
+            .forEach(log -> troubles.putIfAbsent(log.name, new LogNote(LogNote.Kind.ALARM, log.name, refusal, 0)));
         final Map<Integer, Long> leaderless = new HashMap<>();
         for (final HostedLog log : all)
         {

@@ -76,6 +76,12 @@ final class HostedReplicas implements Replicas
     }
 
     @Override
+    public String refusalOfReplica(final boolean isNewLog)
+    {
+        return host.heap().refusalOfReplica(isNewLog);
+    }
+
+    @Override
     public void found(final CatalogEntry entry, final long founders)
     {
         await(entry.id(), host.reopen(new LogPlan(entry.id(), entry.name(), founders, false, entry.options())));

@@ -7,8 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 import io.synod.MachineKind;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
+import io.synod.catalog.CatalogEntry;
 import io.synod.logs.LogHost;
 import io.synod.logs.LogSurvey;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Daemon;
 
 /** Starts the named logs of a node, and runs its {@link CatalogAgent} on a thread. */
@@ -16,6 +18,7 @@ final class NodeCatalog implements AutoCloseable
 {
     private static final long UPKEEP_NS = 100_000_000L;
 
+    private final int memberId;
     private final LogHost host;
     private final NamedMachines machines;
     private final CatalogAgent agent;
@@ -24,6 +27,7 @@ final class NodeCatalog implements AutoCloseable
 
     NodeCatalog(final int memberId, final LogHost host, final ClusterLogs logs, final Collection<MachineKind> kinds)
     {
+        this.memberId = memberId;
         this.host = host;
         machines = new NamedMachines(memberId, logs, kinds);
         final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
@@ -48,8 +52,14 @@ final class NodeCatalog implements AutoCloseable
 
     LogSurvey newSurvey()
     {
-        return new LogSurvey(host, () -> catalog().entries().stream().skip(1)
-            .map(entry -> new LogSurvey.Listed(entry.name(), entry.actual().voters(), entry.isSettled())).toList());
+        return new LogSurvey(host, () -> catalog().entries().stream().skip(1).map(this::listed).toList());
+    }
+
+    private LogSurvey.Listed listed(final CatalogEntry entry)
+    {
+        final boolean isMissing = entry.actual().voters() != MemberSet.EMPTY &&
+            MemberSet.contains(entry.wanted().voters(), memberId) && host.log(entry.id()) == null;
+        return new LogSurvey.Listed(entry.name(), entry.actual().voters(), entry.isSettled(), isMissing);
     }
 
     private void run()

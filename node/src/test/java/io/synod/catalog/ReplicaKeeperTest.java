@@ -25,6 +25,7 @@ final class ReplicaKeeperTest implements Replicas
     private final Map<Integer, Local> locals = new TreeMap<>();
     private final ReplicaKeeper keeper = new ReplicaKeeper(0, this);
     private final List<Update> updates = new ArrayList<>();
+    private String refusal;
 
     private void keep(final int id, final int epoch, final long nowNs)
     {
@@ -58,6 +59,27 @@ final class ReplicaKeeperTest implements Replicas
         keeper.release(10_000_000_000L);
         IntStream.range(2, 102).forEach(id -> keep(id, 1, 10_000_000_000L));
         assertEquals(2 * ReplicaKeeper.MAX_JOINING, locals.size());
+    }
+
+    @Test
+    void aFullNodeFailsACreationAndJoinsOnlyWhenItHasHeap()
+    {
+        refusal = "no heap";
+        keep(2, 0, 0);
+        keep(3, 1, 0);
+        assertEquals(
+            List.of(new Update.Fail(2, "a full member 0: no heap"), new Update.Apply(3, 0, true, false)), updates);
+        assertTrue(locals.isEmpty());
+
+        refusal = null;
+        keep(3, 1, 0);
+        assertEquals(JOINING, locals.get(3));
+    }
+
+    @Override
+    public String refusalOfReplica(final boolean isNewLog)
+    {
+        return refusal;
     }
 
     @Override

@@ -7,10 +7,13 @@ import org.junit.jupiter.api.Test;
 import io.synod.StateLimit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class HeapBudgetTest
 {
-    private final HeapBudget budget = new HeapBudget(1000);
+    private final HeapBudget budget = new HeapBudget(1000 * HeapBudget.REPLICA_BYTES);
 
     private final class State implements StateLimit
     {
@@ -67,6 +70,26 @@ class HeapBudgetTest
         {
             return null;
         }
+    }
+
+    @Test
+    void replicasAndStatesShareTheHeap()
+    {
+        final State state = new State();
+        budget.onReplicas(499);
+        assertNull(budget.refusalOfReplica(true));
+        assertEquals(349 * HeapBudget.REPLICA_BYTES, state.use(0));
+
+        budget.onReplicas(500);
+        assertTrue(budget.refusalOfReplica(true).contains("-Xmx"));
+        assertNull(budget.refusalOfReplica(false));
+
+        budget.onReplicas(200);
+        state.use(550 * HeapBudget.REPLICA_BYTES);
+        assertNotNull(budget.refusalOfReplica(true));
+        assertNull(budget.refusalOfReplica(false));
+        budget.onReplicas(300);
+        assertNotNull(budget.refusalOfReplica(false));
     }
 
     @Test
