@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.Codec;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.Subscription;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.AtomicBatch;
+import io.synod.node.NodeBuilder;
+import io.synod.node.SynodNode;
+import io.synod.processes.FreePorts;
+import io.synod.store.KeyRange;
+import io.synod.testkit.LoopbackPorts;
+import io.synod.tools.Processes.Run;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.EncodedRecord;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicConsumer;
+import io.synod.topics.Topics;
+import io.synod.transactions.PartitionedStore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * Named logs that release 0.1.0 wrote open completely, and their readers and writers continue. The program
+ * {@code released/LogsWriter.java} describes the data: the numbers 0 to 59, a third of them in snapshots.
+ */
+@Tag("slow")
+@Tag("once")
+@Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ReleasedLogsTest
+{
+    private static final Path RELEASED = Path.of("src/test/resources/released");
+    private static final int WRITTEN = 60;
+    private static final Map<String, String> OPTIONS = Map.of("namedLogs", "true", "segmentLength", "2m",
+        "limits.maxBatchLength", "512k", "limits.maxCommandLength", "384k", "limits.windowBytes", "1m");
+
+    @TempDir
+    private Path directory;
+    private final String members = FreePorts.members(1);
+    private final String http = "127.0.0.1:" + LoopbackPorts.find(1)[0];
+
+    @BeforeEach
+    void unpack() throws IOException
+    {
+        try (ZipInputStream entries = new ZipInputStream(Files.newInputStream(RELEASED.resolve("logs-0.1.0.zip"))))
+        {
+            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry())
+            {
+                final Path path = directory.resolve(entry.getName());
+                Files.createDirectories(path.getParent());
+                Files.copy(entries, path);
+            }
+        }
+    }
+
+    @Test
+    void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics() throws Exception
+    {
+        try (SynodNode node = start("data"))
+        {
+            checkAll(node);
+            final String page = get("/metrics") + get("/metrics/logs");
+            assertEquals(List.of(), Files.readAllLines(RELEASED.resolve("metrics.txt")).stream()
+                .filter(metric -> !page.contains("# TYPE " + metric + "\n")).toList(), "metrics that are gone");
+        }
+    }
+
+    @Test
+    void theBackupSetIsRestored() throws Exception
+    {
+        final List<String> command = new ArrayList<>(List.of("restore", directory.resolve("backup").toString(),
+            "--id", "0", "--members", members, "--dir", directory.resolve("restored").toString()));
+        OPTIONS.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
+        final Run run = Processes.synod(command.toArray(String[]::new));
+        assertEquals(0, run.exitCode(), run::toString);
+        try (SynodNode node = start("restored"))
+        {
+            checkAll(node);
+        }
+    }
+
+    private SynodNode start(final String name)
+    {
+        final NodeBuilder builder = SynodNode.builder(0, members, directory.resolve(name)).http(http);
+        OPTIONS.forEach(builder::option);
+        return builder.start();
+    }
+
+    private static void checkAll(final SynodNode node) throws Exception
+    {
+        assertTrue(node.awaitLeader(Duration.ofMinutes(1)));
+        final Topic orders = Topics.on(node.logs()).open("orders").get();
+        assertEquals(20, orders.group("billing").status().orElseThrow().lag());
+        assertEquals(40, orders.group("audit").status().orElseThrow().lag());
+        orders.producer(Codec.utf8()).send("key" + WRITTEN % 7, Integer.toString(WRITTEN)).get();
+        assertReads(orders, ConsumerOptions.noGroup(), 0);
+        assertReads(orders, ConsumerOptions.group("audit"), 20);
+        assertReads(orders, ConsumerOptions.group("billing"), 40);
+        checkStore(node.logs());
+        checkAppender(node.logs());
+    }
+
+    private static void checkStore(final NamedLogs logs) throws Exception
+    {
+        final PartitionedStore bank = PartitionedStore.open(logs, "bank").get();
+        assertEquals(3, bank.partitions(Duration.ofMinutes(1)).get().size());
+        final List<String> prefixes = List.of("a", "n", "z");
+        bank.transact(tx ->
+        {
+            prefixes.forEach(prefix -> tx.put(prefix + WRITTEN, Integer.toString(WRITTEN)));
+            return null;
+        });
+        final Map<String, String> expected = new TreeMap<>();
+        prefixes.forEach(prefix -> numbersFrom(0).forEach(number -> expected.put(prefix + number, "" + number)));
+        final Map<String, String> found = new TreeMap<>();
+        bank.transact(tx -> tx.list(KeyRange.all())).forEach(entry -> found.put(entry.key(), entry.text()));
+        assertEquals(expected, found);
+    }
+
+    private static void checkAppender(final NamedLogs logs) throws Exception
+    {
+        final AtomicAppender mover = AtomicAppender.open(logs, "mover").get();
+        final Topic invoices = Topics.on(logs).open("invoices").get();
+        assertEquals(WRITTEN, mover.offset("source").get());
+        assertFalse(mover.append(batch(invoices, WRITTEN - 1)).get());
+        assertTrue(mover.append(batch(invoices, WRITTEN)).get());
+        assertReads(invoices, ConsumerOptions.noGroup(), 0);
+
+        final OrderedLog copies = logs.logAsync("copies").get();
+        final List<Integer> read = new ArrayList<>();
+        try (Subscription subscription = copies.subscribe(1, AtomicAppender.unwrap(copies,
+            (sequence, timeNs, sessionId, buffer, offset, length) ->
+                read.add(Integer.valueOf(buffer.getStringWithoutLengthUtf8(offset, length))))))
+        {
+            while (!read.contains(WRITTEN))
+            {
+                subscription.poll(WRITTEN, Duration.ofSeconds(1));
+            }
+        }
+        assertEquals(numbersFrom(0), read);
+    }
+
+    private static AtomicBatch batch(final Topic invoices, final int number)
+    {
+        final String text = Integer.toString(number);
+        final EncodedRecord invoice = invoices.producer(Codec.utf8()).encode("key" + number % 7, text, Map.of());
+        return new AtomicBatch().add(invoice.log(), invoice.command())
+            .add("copies", text.getBytes(StandardCharsets.UTF_8)).moveOffset("source", number, number + 1L);
+    }
+
+    private static void assertReads(final Topic topic, final ConsumerOptions options, final int first) throws Exception
+    {
+        final List<Integer> expected = numbersFrom(first);
+        final List<Integer> read = new ArrayList<>();
+        try (TopicConsumer consumer = topic.consumer(options, Codec.utf8(), record ->
+        {
+            read.add(Integer.valueOf(record.value()));
+            assertEquals("key" + Integer.parseInt(record.value()) % 7, record.key());
+        }))
+        {
+            final long startNs = System.nanoTime();
+            while (!read.containsAll(expected) && System.nanoTime() - startNs < TimeUnit.MINUTES.toNanos(1))
+            {
+                consumer.poll(WRITTEN, Duration.ofSeconds(1));
+            }
+        }
+        assertEquals(expected, read.stream().sorted().toList(), topic + " in the group " + options.group());
+    }
+
+    /** The released numbers, and the one that the test adds. */
+    private static List<Integer> numbersFrom(final int first)
+    {
+        return IntStream.rangeClosed(first, WRITTEN).boxed().toList();
+    }
+
+    private String get(final String path) throws IOException
+    {
+        try (InputStream in = URI.create("http://" + http + path).toURL().openStream())
+        {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
