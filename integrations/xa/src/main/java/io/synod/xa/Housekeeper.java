@@ -74,6 +74,12 @@ final class Housekeeper implements Worker.Task
             coordinator.rename(owner);
             owner.lease().addListener(wakeAll);
             DecisionLog.LOG.log(Level.WARNING, "process " + old + " lost its lease, and continues as " + owner.name());
+            if (!Branch.applicationIdOf(old).equals(Branch.applicationIdOf(owner.name())))
+            {
+                DecisionLog.LOG.log(Level.WARNING, "the store has lost the keys of '" + log.keys.application() +
+                    "': its consumers start again and may repeat records, and 'synod xa list' will show its old " +
+                    "branches as foreign");
+            }
         }
         if (watch == null || watch.end().isDone())
         {

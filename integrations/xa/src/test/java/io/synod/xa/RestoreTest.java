@@ -30,6 +30,7 @@ import io.synod.PositionException;
 import io.synod.Subscription;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.store.StoreMachine;
 import io.synod.testkit.LoopbackPorts;
@@ -127,6 +128,10 @@ class RestoreTest
         assertEquals(lost.nextSequence(), unread.get(0).nextSequence());
         commit(stored, unread.get(0));
         awaitTransfers(4);
+
+        // This is what a rebuilt cluster holds.
+        store.delete(KeyRange.prefix("xa/bank/")).get();
+        Await.until(() -> logged.stream().anyMatch(line -> line.contains("has lost the keys of 'bank'")), () -> logged);
     }
 
     @Test
