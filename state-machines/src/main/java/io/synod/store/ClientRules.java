@@ -53,7 +53,8 @@ final class ClientRules
         {
             return PrefixRule.refused("only members may make a request in the name of a client", refusals);
         }
-        final String revealed = caller.mayRead() ? null : revealedBy(new MessageReader(request, offset, length));
+        final String revealed = caller.mayRead() || isForSubscribers(request, offset, length) ? null :
+            revealedBy(new MessageReader(request, offset, length));
         if (revealed != null)
         {
             return PrefixRule.refused(revealed + " needs the right 'read', and the credentials of this client lack " +
@@ -70,6 +71,22 @@ final class ClientRules
             new UnsafeBuffer(Request.ofTenant(
                 new Tenant(caller.name(), caller.prefix(), hasSeenOlderMember), request, offset, length)) :
             confined;
+    }
+
+    /**
+     * Whether no release can take this for a command of the store, or of a state machine that Synod hosts with it,
+     * whose name is padded with zeros. An append cannot report a rejection, so such a command must stay as it is.
+     */
+    private static boolean isForSubscribers(final DirectBuffer request, final int offset, final int length)
+    {
+        for (int i = 0; i < Math.min(length, Long.BYTES); i++)
+        {
+            if (request.getByte(offset + i) == 0)
+            {
+                return false;
+            }
+        }
+        return length == 0 || Byte.toUnsignedInt(request.getByte(offset)) >= Request.COMMAND_LIMIT;
     }
 
     private static boolean isAboutLeases(final MessageReader in)

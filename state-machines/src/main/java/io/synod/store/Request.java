@@ -12,6 +12,9 @@ import org.agrona.DirectBuffer;
  */
 final class Request
 {
+    /** The kinds of commands stay below this in every release, so that the log can also carry text. */
+    static final int COMMAND_LIMIT = 32;
+
     static final int COMPACT = 16;
     static final int GRANT = 17;
     static final int REVOKE = 18;

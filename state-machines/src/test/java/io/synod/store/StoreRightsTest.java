@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.Caller;
 import io.synod.Consistency;
@@ -126,6 +128,22 @@ final class StoreRightsTest
             snapshot.writeTo(written);
         }
         return written.toByteArray();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "order 17", " \"a\"", "{}", "\u00e9"})
+    void textFromAClientThatOnlyAppendsReachesTheLogUnchanged(final String text)
+    {
+        final byte[] command = text.getBytes(StandardCharsets.UTF_8);
+        assertArrayEquals(command, new ClientLog(SENSOR).authorized(command));
+        assertEquals(List.of(), audited);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\37later kind", "later\0\0\0machine"})
+    void whatALaterReleaseMayUnderstandNeedsTheRightToRead(final String command)
+    {
+        assertRefused(send(SENSOR, command.getBytes(StandardCharsets.US_ASCII)));
     }
 
     static Stream<byte[]> revealingCommands()
