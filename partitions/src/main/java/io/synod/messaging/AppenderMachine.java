@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.synod.StateLimit;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
@@ -16,6 +17,7 @@ import io.synod.messaging.codec.FieldWriter;
  * needs no prepare phase, because a target cannot refuse a command.
  * <pre>
  *   APPEND  offsets, commands     -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
+ *   HELD_BACK; replaces an APPEND -&gt; BUSY, empty target. Release 0.1.0 replies INVALID, and changes nothing either.
  *   OFFSET  name; a query         -&gt; DONE, value
  *   ROOM    target; a query       -&gt; DONE, once a batch for that target may no longer be BUSY
  * </pre>
@@ -27,6 +29,7 @@ final class AppenderMachine implements MessagingMachine
     static final int APPEND = 1;
     static final int OFFSET = 2;
     static final int ROOM = 3;
+    static final int HELD_BACK = 4;
 
     static final int DONE = 1;
     static final int CONFLICT = 2;
@@ -36,22 +39,31 @@ final class AppenderMachine implements MessagingMachine
     /** Offsets and targets are never removed, so their number is limited. */
     private static final int MAX_NAMES = 16_384;
     private static final int FORMAT = 1;
+    /** Approximates the heap that an offset takes, or a target with its empty queue. */
+    private static final int NAME_BYTES = 256;
 
     private final int logId;
-    private final MessageOutbox outbox;
+    private final OutboxState outbox;
+    private final AppenderLimit limit;
     private final Map<String, Long> offsets = new TreeMap<>();
     /** The number of the last message to each target. */
     private final Map<String, Long> sent = new TreeMap<>();
 
-    AppenderMachine(final int logId, final MessageOutbox outbox)
+    AppenderMachine(final int logId, final OutboxState outbox)
     {
         this.logId = logId;
         this.outbox = outbox;
+        limit = new AppenderLimit(outbox::bytes);
     }
 
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
+        if (command.length() == 1 && command.buffer().getByte(command.offset()) == HELD_BACK)
+        {
+            send(new FieldWriter().putByte(BUSY).putText(""), reply);
+            return;
+        }
         final AtomicBatch batch;
         try
         {
@@ -63,6 +75,18 @@ final class AppenderMachine implements MessagingMachine
             return;
         }
         send(apply(batch), reply);
+        countHeap();
+    }
+
+    private void countHeap()
+    {
+        limit.share().onUsed((long)NAME_BYTES * (offsets.size() + sent.size()));
+    }
+
+    @Override
+    public StateLimit limit()
+    {
+        return limit;
     }
 
     private FieldWriter apply(final AtomicBatch batch)
@@ -114,7 +138,7 @@ final class AppenderMachine implements MessagingMachine
         {
             send(new FieldWriter().putByte(DONE).putLong(offsetOf(name)), reply);
         }
-        else if (!outbox.isPaused() && outbox.hasRoom(name) || !query.waitForChange())
+        else if (!outbox.isPaused() && outbox.hasRoom(name) && !limit.isFull() || !query.waitForChange())
         {
             send(new FieldWriter().putByte(DONE), reply);
         }
@@ -153,6 +177,7 @@ final class AppenderMachine implements MessagingMachine
         }
         read(in, offsets);
         read(in, sent);
+        countHeap();
     }
 
     private static void read(final FieldReader in, final Map<String, Long> numbers)

@@ -10,21 +10,39 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
 import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
-/** Waits for an appender's commands to arrive in one target, with a single query for all batches in flight. */
+/**
+ * Waits for an appender's commands to arrive in one target, with a single query for all batches in flight. It serves
+ * one log id in one cluster: after a restore or a drop, the same numbers may stand for other commands.
+ */
 final class Arrivals
 {
     private final NamedLogs logs;
     private final String target;
+    private final int targetId;
+    private final OrderedLog sender;
     private final int senderId;
     /** A query is in flight exactly while this is not empty. */
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
+    /** The handle that has served the last query; null if that query has failed. */
+    private volatile OrderedLog log;
 
-    Arrivals(final NamedLogs logs, final String target, final int senderId)
+    Arrivals(final NamedLogs logs, final String target, final int targetId, final OrderedLog sender, final int senderId)
     {
         this.logs = logs;
         this.target = target;
+        this.targetId = targetId;
+        this.sender = sender;
         this.senderId = senderId;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean serves(final int otherTargetId, final OrderedLog otherSender)
+    {
+        return targetId == otherTargetId && sender == otherSender;
     }
 
     CompletableFuture<Void> await(final long number)
@@ -47,9 +65,30 @@ final class Arrivals
     private void ask(final long number)
     {
         final byte[] query = Envelope.begin(Envelope.ARRIVED).putInt(senderId).putLong(number).toBytes();
-        CompletableFuture.completedFuture(target).thenCompose(logs::logAsync)
-            .thenCompose(log -> log.queryAsync(query, Consistency.LINEARIZABLE))
+        // The client may hold a handle of the target from before a restore, which fails at its first use.
+        send(query).exceptionallyCompose(thrown -> SynodException.failureOf(thrown)
+            .filter(failure -> failure.reason() == Reason.CLUSTER_REPLACED).isPresent() ?
+                send(query) : CompletableFuture.failedFuture(thrown))
             .thenApply(Envelope::resultOf).whenComplete(this::onReply);
+    }
+
+    private CompletableFuture<byte[]> send(final byte[] query)
+    {
+        final OrderedLog known = log;
+        log = null;
+        return (known != null ? CompletableFuture.completedFuture(known) : open()).thenCompose(to ->
+            to.queryAsync(query, Consistency.LINEARIZABLE).thenApply(reply ->
+            {
+                log = to;
+                return reply;
+            }));
+    }
+
+    /** If the sender's handle still works afterwards, the target's is not from a later cluster. */
+    private CompletableFuture<OrderedLog> open()
+    {
+        return AppenderLink.openSame(logs, target, targetId, "log " + target + " was dropped, and its commands with it")
+            .thenCompose(found -> AppenderLink.ask(sender, AppenderMachine.OFFSET, "").thenApply(reply -> found));
     }
 
     private void onReply(final Long received, final Throwable failure)

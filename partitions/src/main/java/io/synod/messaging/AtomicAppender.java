@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,8 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.synod.CommandHandler;
-import io.synod.Consistency;
+import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.LogPosition;
 import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.NamedLogs;
@@ -19,7 +21,6 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 
 /**
  * Appends to several logs or partitions atomically: all commands of a batch appear, each once, or none does. A batch
@@ -31,10 +32,10 @@ import io.synod.messaging.codec.FieldWriter;
  * EncodedRecord invoice = invoices.producer(codec).encode(key, value, Map.of());
  * boolean isAppended = appender.append(new AtomicBatch()
  *     .add(invoice.log(), invoice.command())
- *     .moveOffset("orders/" + order.partition(), stored, order.sequence() + 1)).join();
+ *     .moveOffset("orders/" + order.partition(), stored, order.logPosition())).join();
  * }</pre>
- * A consumer reads {@code stored} with {@link #offset} when it gains a partition or an append returns false, and seeks
- * there.
+ * A consumer reads {@code stored} with {@link #position} when it gains a partition or an append returns false, and
+ * seeks there.
  * <p>
  * An appender is a named log. A batch is committed once it is in that log, whose leader then delivers the commands,
  * whoever crashes. Readers never see an aborted command, but may see one log's command before another's.
@@ -45,24 +46,29 @@ import io.synod.messaging.codec.FieldWriter;
  * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and {@code read} for the
  * targets. Whoever may append to the appender's log can write to all its targets.
  * <p>
- * This class is thread-safe, and need not be closed. Members need the artifact {@code synod-partitions}.
+ * This class is thread-safe, and need not be closed. It continues after a restore from a backup, but not after its log
+ * was dropped. Members need the artifact {@code synod-partitions}.
  */
 public final class AtomicAppender
 {
+    /** The total of undelivered commands at which batches wait: 32 MiB, or less if the leader's heap is nearly full. */
+    public static final int MAX_UNDELIVERED = 32 << 20;
+
     /** A log with a state machine is truncated after snapshots, unless it has a finite retention. */
     private static final long EVERYTHING = 1L << 60;
 
     private final NamedLogs logs;
     private final String name;
-    private final OrderedLog log;
-    private final Map<String, Boolean> checkedTargets = new ConcurrentHashMap<>();
+    private final AppenderLink link;
+    private final TargetCheck targetCheck;
     private final Map<String, Arrivals> arrivals = new ConcurrentHashMap<>();
 
-    private AtomicAppender(final NamedLogs logs, final String name, final OrderedLog log)
+    private AtomicAppender(final NamedLogs logs, final LogInfo info, final OrderedLog log)
     {
         this.logs = logs;
-        this.name = name;
-        this.log = log;
+        name = info.name();
+        link = new AppenderLink(logs, info, log);
+        targetCheck = new TargetCheck(logs, name);
     }
 
     /**
@@ -80,7 +86,9 @@ public final class AtomicAppender
             .thenCompose(info -> info.options().machine().equals(Optional.of(AppenderMachine.KIND)) ?
                 logs.logAsync(name) : CompletableFuture.failedFuture(new SynodException(
                     Reason.LOG_EXISTS, "log " + name + " exists, and is not an atomic appender: use another name")))
-            .thenApply(log -> new AtomicAppender(logs, name, log));
+            // A log may get another id while it is being created.
+            .thenCompose(log -> logs.find(name).thenApply(found -> new AtomicAppender(logs, found.orElseThrow(() ->
+                new SynodException(Reason.NO_SUCH_LOG, "log " + name + " was dropped: open it again")), log)));
     }
 
     /**
@@ -125,7 +133,10 @@ public final class AtomicAppender
     /**
      * Appends a batch. Batches that are in flight together may take effect in any order. Like
      * {@link OrderedLog#append}, the future has no timeout: it also waits while a target has no quorum, or is more than
-     * {@link MessageOutbox#CAPACITY} behind.
+     * {@link MessageOutbox#CAPACITY} behind, or all targets together are {@link #MAX_UNDELIVERED} behind.
+     * <p>
+     * It first looks the targets up. If one is missing, or is not a target of this appender, it fails with
+     * {@link Reason#NO_SUCH_LOG} or {@link Reason#REJECTED}, and nothing has changed.
      *
      * @param batch the batch, which may be changed once this method returns.
      * @return true once all commands are in their logs; false if an offset did not have the expected value, in which
@@ -134,45 +145,49 @@ public final class AtomicAppender
      */
     public CompletableFuture<Boolean> append(final AtomicBatch batch)
     {
-        final byte[] command = batch.toBytes();
-        return CompletableFuture.allOf(batch.appends.stream().map(AtomicBatch.Append::log)
-            .filter(target -> !checkedTargets.containsKey(target)).distinct().map(this::check)
-            .toArray(CompletableFuture<?>[]::new)).thenCompose(checked -> submit(command));
+        if (batch.bareSequences.isEmpty())
+        {
+            return submit(batch.toBytes(), batch.targets());
+        }
+        final AtomicBatch copy = batch.copy();
+        final Map<String, CompletableFuture<StoredPosition>> stored = new LinkedHashMap<>();
+        copy.bareSequences.keySet().forEach(offset -> stored.put(offset, StoredPosition.read(link, offset)));
+        return CompletableFuture.allOf(stored.values().toArray(CompletableFuture<?>[]::new)).thenCompose(all ->
+        {
+            stored.forEach((offset, position) -> copy.expect(offset, position.join()));
+            return submit(copy.toBytes(), copy.targets());
+        });
     }
 
-    /** The appender's state machine cannot see the catalog, and a command for a wrong log would wait forever. */
-    private CompletableFuture<?> check(final String target)
+    private CompletableFuture<Boolean> submit(final byte[] command, final List<String> targets)
     {
-        return logs.find(target).thenAccept(found ->
-        {
-            final LogOptions options = found.orElseThrow(() -> new SynodException(
-                Reason.NO_SUCH_LOG, "there is no log " + target + ", so nothing was appended")).options();
-            if (!isTarget(options) || !options.property(TargetMachine.APPENDER).equals(Optional.of(name)))
+        return targetCheck.idsOf(targets).thenCompose(ids -> link.send(log ->
+            log.submitAsync(command).thenApply(reply -> Map.entry(log, new FieldReader(reply)))).thenCompose(sent ->
             {
-                throw new SynodException(Reason.REJECTED, "log " + target + " was not created with the " +
-                    "targetOptions of the appender " + name + ", so nothing was appended");
-            }
-            checkedTargets.put(target, true);
-        });
+                final FieldReader reply = sent.getValue();
+                return switch (reply.getByte())
+                {
+                    case AppenderMachine.DONE -> awaitAll(sent.getKey(), reply, ids);
+                    case AppenderMachine.CONFLICT -> CompletableFuture.completedFuture(false);
+                    case AppenderMachine.BUSY ->
+                        awaitRoom(reply.getText()).thenCompose(room -> submit(command, targets));
+                    default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.getText()));
+                };
+            }));
     }
 
-    private CompletableFuture<Boolean> submit(final byte[] command)
+    private CompletableFuture<?> awaitRoom(final String target)
     {
-        return log.submitAsync(command).thenApply(FieldReader::new).thenCompose(reply -> switch (reply.getByte())
-        {
-            case AppenderMachine.DONE ->
-                awaitAll(reply.getInt(), reply.getAll(in -> Map.entry(in.getText(), in.getLong())));
-            case AppenderMachine.CONFLICT -> CompletableFuture.completedFuture(false);
-            case AppenderMachine.BUSY ->
-                ask(AppenderMachine.ROOM, reply.getText()).thenCompose(room -> submit(command));
-            default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.getText()));
-        });
+        return link.send(log -> AppenderLink.ask(log, AppenderMachine.ROOM, target));
     }
 
-    private CompletableFuture<Boolean> awaitAll(final int logId, final List<Map.Entry<String, Long>> lastNumbers)
+    private CompletableFuture<Boolean> awaitAll(
+        final OrderedLog sender, final FieldReader reply, final Map<String, Integer> ids)
     {
-        return CompletableFuture.allOf(lastNumbers.stream().map(last -> arrivals
-            .computeIfAbsent(last.getKey(), target -> new Arrivals(logs, target, logId)).await(last.getValue()))
+        final int senderId = reply.getInt();
+        return CompletableFuture.allOf(reply.getAll(in -> arrivals.compute(in.getText(), (target, known) ->
+            known != null && known.serves(ids.get(target), sender) ? known :
+            new Arrivals(logs, target, ids.get(target), sender, senderId)).await(in.getLong()))
             .toArray(CompletableFuture<?>[]::new)).handle((arrived, failure) ->
             {
                 if (failure != null)
@@ -187,24 +202,26 @@ public final class AtomicAppender
     /**
      * Reads an offset that batches have moved.
      *
-     * @param offsetName as in {@link AtomicBatch#moveOffset}.
+     * @param offsetName as in {@link AtomicBatch#moveOffset(String, long, long)}.
      * @return its value; 0 if it has never been moved.
      */
     public CompletableFuture<Long> offset(final String offsetName)
     {
         AtomicBatch.checkOffsetName(offsetName);
-        return ask(AppenderMachine.OFFSET, offsetName).thenApply(FieldReader::getLong);
+        return link.offset(offsetName);
     }
 
-    private CompletableFuture<FieldReader> ask(final int kind, final String subject)
+    /**
+     * Reads a position that batches have moved. Pass it to {@code Assignment.seek} or
+     * {@link OrderedLog#subscribe(LogPosition, CommandHandler)}, which check that it belongs to the log.
+     *
+     * @param offsetName as in {@link AtomicBatch#moveOffset(String, LogPosition, LogPosition)}.
+     * @return a bare sequence if the offset was last moved as a number; sequence 1 if it has never been moved.
+     */
+    public CompletableFuture<LogPosition> position(final String offsetName)
     {
-        return log.queryAsync(new FieldWriter().putByte(kind).putText(subject).toBytes(), Consistency.LINEARIZABLE)
-            .thenApply(bytes ->
-            {
-                final FieldReader reply = new FieldReader(bytes);
-                FieldReader.require(reply.getByte() == AppenderMachine.DONE, "the log is not an atomic appender");
-                return reply;
-            });
+        AtomicBatch.checkOffsetName(offsetName);
+        return StoredPosition.read(link, offsetName).thenApply(stored -> stored.toPosition(offsetName));
     }
 
     /** The state machine of appenders. Members find it automatically; a simulation needs an instance. */
@@ -219,7 +236,7 @@ public final class AtomicAppender
         @Override
         public ReplicatedStateMachine create(final MachineContext context)
         {
-            return Messaging.host(context, outbox -> new AppenderMachine(context.logId(), outbox));
+            return Messaging.hostWithState(context, outbox -> new AppenderMachine(context.logId(), outbox));
         }
     }
 

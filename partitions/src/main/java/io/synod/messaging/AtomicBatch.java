@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.synod.LogPosition;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
@@ -31,6 +32,8 @@ public final class AtomicBatch
 
     final List<Append> appends = new ArrayList<>();
     final Map<String, Move> moves = new LinkedHashMap<>();
+    /** The expected sequences of the positions that were given without a log, by the name of their offset. */
+    final Map<String, Long> bareSequences = new LinkedHashMap<>();
     private long length;
 
     /** Creates an empty batch. */
@@ -62,7 +65,8 @@ public final class AtomicBatch
     /**
      * Moves an offset that the appender stores, and makes the whole batch conditional on its present value. A consumer
      * that appends its results together with its offset processes each record exactly once, even if it has stalled and
-     * another consumer has taken over.
+     * another consumer has taken over. For a position in a log or topic, use
+     * {@link #moveOffset(String, LogPosition, LogPosition)}: a bare sequence does not show that its log was replaced.
      *
      * @param name     1 to 255 printable ASCII characters, such as a group, a topic and a partition.
      * @param expected the offset's present value; 0 if it has never been moved.
@@ -73,13 +77,73 @@ public final class AtomicBatch
     public AtomicBatch moveOffset(final String name, final long expected, final long next)
     {
         checkOffsetName(name);
+        checkUnmoved(name);
+        grow(name.length());
+        moves.put(name, new Move(expected, next));
+        return this;
+    }
+
+    /**
+     * Like {@link #moveOffset(String, long, long)}, for a position that knows its log. Seeking to such a position fails
+     * if the log was replaced, or has lost commands in a restore. A position counts as three of the appender's 16,384
+     * offsets. Its sequence is also the value of {@link AtomicAppender#offset}.
+     *
+     * @param name     1 to 255 printable ASCII characters, such as a group, a topic and a partition.
+     * @param expected what {@link AtomicAppender#position} has returned, or the {@code next} of the last batch. If it
+     *                 is a bare sequence, only the sequence is compared.
+     * @param next     the new position, such as {@code TopicRecord.logPosition()}.
+     * @return this batch.
+     * @throws IllegalArgumentException if the name is invalid or already in this batch, or the batch is full.
+     */
+    public AtomicBatch moveOffset(final String name, final LogPosition expected, final LogPosition next)
+    {
+        checkOffsetName(name);
+        final List<String> names = StoredPosition.namesOf(name);
+        final List<Long> from =
+            StoredPosition.of(Objects.requireNonNull(expected, "expected must not be null")).values();
+        final List<Long> to = StoredPosition.of(Objects.requireNonNull(next, "next must not be null")).values();
+        names.forEach(this::checkUnmoved);
+        grow(String.join("", names).length() + (names.size() - 1L) * OVERHEAD);
+        for (int i = 0; i < names.size(); i++)
+        {
+            moves.put(names.get(i), new Move(from.get(i), to.get(i)));
+        }
+        if (expected.equals(LogPosition.ofSequence(expected.nextSequence())))
+        {
+            bareSequences.put(name, expected.nextSequence());
+        }
+        return this;
+    }
+
+    /** Makes a bare sequence match whatever is stored with it. An offset that was never moved is at sequence 1. */
+    void expect(final String name, final StoredPosition stored)
+    {
+        if (Math.max(1, stored.sequence()) == bareSequences.get(name) && stored.sequence() >= 0)
+        {
+            final List<String> names = StoredPosition.namesOf(name);
+            for (int i = 0; i < names.size(); i++)
+            {
+                moves.put(names.get(i), new Move(stored.values().get(i), moves.get(names.get(i)).next()));
+            }
+        }
+    }
+
+    AtomicBatch copy()
+    {
+        final AtomicBatch copy = new AtomicBatch();
+        copy.appends.addAll(appends);
+        copy.moves.putAll(moves);
+        copy.bareSequences.putAll(bareSequences);
+        copy.length = length;
+        return copy;
+    }
+
+    private void checkUnmoved(final String name)
+    {
         if (moves.containsKey(name))
         {
             throw new IllegalArgumentException("the batch already moves the offset " + name);
         }
-        grow(name.length());
-        moves.put(name, new Move(expected, next));
-        return this;
     }
 
     static void checkOffsetName(final String name)
@@ -98,6 +162,11 @@ public final class AtomicBatch
                 "an atomic batch may have " + MAX_LENGTH + " bytes (AtomicBatch.MAX_LENGTH): use several batches");
         }
         length += OVERHEAD + bytes;
+    }
+
+    List<String> targets()
+    {
+        return appends.stream().map(Append::log).distinct().toList();
     }
 
     byte[] toBytes()

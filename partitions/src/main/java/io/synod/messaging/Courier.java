@@ -24,6 +24,7 @@ final class Courier
     private static final int TICKS_PER_REPORT = 8;
     /** Sending visits each link. With more, the background thread does it once for many commands. */
     private static final int MAX_LINKS_AT_ONCE = 64;
+    private static final long DISCARD_ALARM_MS = 60_000;
 
     private final MachineContext context;
     private final CourierExecutor executor;
@@ -36,6 +37,9 @@ final class Courier
     private long ticks;
     private volatile boolean isClosed;
     private volatile String alarm;
+    private long discards;
+    /** Describes the last discard for a while; otherwise null. */
+    private volatile String discarded;
 
     Courier(final MachineContext context, final OutboxState outbox)
     {
@@ -68,7 +72,17 @@ final class Courier
 
     String alarm()
     {
-        return alarm;
+        final String waiting = alarm;
+        final String lost = discarded;
+        return waiting == null ? lost : lost == null ? waiting : waiting + "; " + lost;
+    }
+
+    private void onDiscarded(final String what)
+    {
+        System.getLogger("io.synod").log(System.Logger.Level.WARNING, "log " + context.logName() + ": " + what);
+        discarded = what;
+        final long count = ++discards;
+        executor.schedule(() -> discarded = count == discards ? null : discarded, DISCARD_ALARM_MS);
     }
 
     private void keepTicking()
@@ -99,7 +113,7 @@ final class Courier
             for (final OutboxQueue queue : queues)
             {
                 final CourierLink link = old.remove(queue);
-                links.put(queue, link == null ? new CourierLink(context, executor, queue) : link);
+                links.put(queue, link == null ? new CourierLink(context, executor, queue, this::onDiscarded) : link);
             }
             old.values().forEach(CourierLink::close);
         }
@@ -128,7 +142,6 @@ final class Courier
     }
 
     /** During a hold the command has no effect, except that it advances replicated time, so that the hold expires. */
-    @SuppressWarnings("FutureReturnValueIgnored")
     private void acknowledge()
     {
         final List<CourierLink> due = links.values().stream().filter(CourierLink::isAheadOfOutbox).toList();
@@ -139,9 +152,8 @@ final class Courier
         final byte[] command = Envelope.begin(Envelope.ACKNOWLEDGE).putInt(context.logId())
             .putAll(due, CourierLink::writeDelivered).toBytes();
         isAcknowledging = true;
-        CompletableFuture.completedFuture(context.logName())
+        executor.whenComplete(CompletableFuture.completedFuture(context.logName())
             .thenCompose(context.logs()::logAsync)
-            .thenCompose(log -> log.submitAsync(command))
-            .whenCompleteAsync((reply, failure) -> isAcknowledging = false, executor);
+            .thenCompose(log -> log.submitAsync(command)), (reply, failure) -> isAcknowledging = false);
     }
 }

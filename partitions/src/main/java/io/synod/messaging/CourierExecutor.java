@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 
 import io.synod.MachineContext;
 
@@ -34,6 +36,13 @@ final class CourierExecutor implements Executor
         }
     }
 
+    /** Runs an action when a future completes. Unlike the future's own callbacks, it does not hide exceptions. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    <T> void whenComplete(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action)
+    {
+        future.whenComplete((result, failure) -> execute(() -> action.accept(result, failure)));
+    }
+
     /** Runs a task on the background thread. */
     @SuppressWarnings("FutureReturnValueIgnored")
     void schedule(final Runnable task, final long delayMs)
@@ -50,6 +59,14 @@ final class CourierExecutor implements Executor
         try
         {
             task.run();
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            // The caller may be a future that would swallow it. The executor reports what its tasks throw.
+            context.executor().execute(() ->
+            {
+                throw new IllegalStateException("the courier of log " + context.logName() + " has failed", ex);
+            });
         }
         finally
         {

@@ -4,19 +4,25 @@ package io.synod.messaging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.synod.Consistency;
+import io.synod.LogInfo;
 import io.synod.MachineContext;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldWriter;
 
 /**
  * Sends one queue to its target, in batches. It first asks the target what it has received. That also keeps commands
  * out of a log whose state machine does not understand them. After any failure it starts over at the next tick.
+ * <p>
+ * Couriers have all rights, so an appender's courier sends only to logs that the catalog lists as its targets. The
+ * messages for a log that was dropped are discarded by acknowledging them, which every release applies alike.
  */
 final class CourierLink
 {
@@ -26,10 +32,14 @@ final class CourierLink
     /** The commands of atomic appends travel one by one, so that each has its own sequence. */
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
+    /** Leaves time to create a dropped target again. */
+    private static final long DISCARD_TICKS = 10_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
     private final MachineContext context;
-    private final Executor executor;
+    private final CourierExecutor executor;
+    private final Consumer<String> onDiscarded;
+    private final boolean isAppender;
     private final OutboxQueue queue;
     private final int batchLength;
     private final int maxInFlight;
@@ -47,22 +57,76 @@ final class CourierLink
     private int pauseTicks;
     private long stalledTicks;
     private String lastFailure;
+    private boolean wasConnected;
+    private boolean isLookingUp;
 
-    CourierLink(final MachineContext context, final Executor executor, final OutboxQueue queue)
+    CourierLink(
+        final MachineContext context,
+        final CourierExecutor executor,
+        final OutboxQueue queue,
+        final Consumer<String> onDiscarded)
     {
+        this.onDiscarded = onDiscarded;
         this.context = context;
         this.executor = executor;
         this.queue = queue;
-        final boolean isSingly = context.options().machine().orElse("").equals(AppenderMachine.KIND);
-        batchLength = isSingly ? 0 : BATCH_LENGTH;
-        maxInFlight = isSingly ? MAX_SINGLES_IN_FLIGHT : MAX_IN_FLIGHT;
+        isAppender = context.options().machine().orElse("").equals(AppenderMachine.KIND);
+        batchLength = isAppender ? 0 : BATCH_LENGTH;
+        maxInFlight = isAppender ? MAX_SINGLES_IN_FLIGHT : MAX_IN_FLIGHT;
     }
 
     void tick()
     {
         stalledTicks = delivered() < queue.releasedThrough() ? stalledTicks + 1 : 0;
         pauseTicks = Math.max(0, pauseTicks - 1);
+        // Other senders may address a log before it is created.
+        final boolean hasExisted = isAppender || wasConnected || delivered() > 0;
+        if (hasExisted && !isLookingUp && stalledTicks >= DISCARD_TICKS && stalledTicks % MAX_PAUSE_TICKS == 0)
+        {
+            discardIfDropped();
+        }
         send();
+    }
+
+    /** Only the catalog decides this: a target that merely fails must get its messages later. */
+    private void discardIfDropped()
+    {
+        final long through = queue.releasedThrough();
+        isLookingUp = true;
+        executor.whenComplete(lookUp(), (found, failure) ->
+        {
+            isLookingUp = false;
+            if (failure == null && !isReceiver(found) && through > delivered())
+            {
+                onDiscarded.accept(through - delivered() + " messages to log " + queue.target + " were discarded, " +
+                    "because " + (found.isEmpty() ? "it was dropped" : "the log of that name does not accept them"));
+                onDelivered(through);
+            }
+        });
+    }
+
+    private CompletableFuture<Optional<LogInfo>> lookUp()
+    {
+        return CompletableFuture.completedFuture(queue.target).thenCompose(name -> context.logs().find(name));
+    }
+
+    private boolean isReceiver(final Optional<LogInfo> found)
+    {
+        return found.map(LogInfo::options).filter(options ->
+            isAppender ? TargetCheck.accepts(options, context.logName()) : Messaging.hasOutbox(options)).isPresent();
+    }
+
+    /** The lookup follows the opening, so it describes the same log, or one that has replaced it. */
+    private CompletableFuture<OrderedLog> checked(final OrderedLog log)
+    {
+        return !isAppender ? CompletableFuture.completedFuture(log) : lookUp().thenApply(found ->
+        {
+            if (!isReceiver(found))
+            {
+                throw new SynodException(Reason.REJECTED, "it was not created with this appender's targetOptions");
+            }
+            return log;
+        });
     }
 
     void send()
@@ -88,13 +152,16 @@ final class CourierLink
 
     private void connect()
     {
-        final byte[] query = Envelope.begin(Envelope.RECEIVED).putInt(context.logId()).toBytes();
+        final byte[] query =
+            Envelope.begin(Envelope.RECEIVED).putInt(context.logId()).putText(context.logName()).toBytes();
         // Opening a log may start the client, which must not hold up a state machine.
         request(() -> CompletableFuture.completedFuture(queue.target)
-            .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(log -> log
-            .queryAsync(query, Consistency.LINEARIZABLE).thenApply(reply -> Map.entry(log, Envelope.resultOf(reply)))),
+            .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(this::checked)
+            .thenCompose(log -> log.queryAsync(query, Consistency.LINEARIZABLE)
+                .thenApply(reply -> Map.entry(log, Envelope.resultOf(reply)))),
             found ->
             {
+                wasConnected = true;
                 target = found.getKey();
                 sent = queue.head();
                 onDelivered(found.getValue());
@@ -130,12 +197,12 @@ final class CourierLink
         });
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored")
     private <T> void request(final Supplier<CompletableFuture<T>> request, final Consumer<T> onResult)
     {
         final int itsRound = round;
         inFlight++;
-        CompletableFuture.completedFuture(request).thenCompose(Supplier::get).whenCompleteAsync((result, failure) ->
+        final CompletableFuture<T> response = CompletableFuture.completedFuture(request).thenCompose(Supplier::get);
+        executor.whenComplete(response, (result, failure) ->
         {
             if (itsRound != round)
             {
@@ -150,7 +217,7 @@ final class CourierLink
             {
                 startOver((failure.getCause() == null ? failure : failure.getCause()).getMessage());
             }
-        }, executor);
+        });
     }
 
     private void onDelivered(final long number)

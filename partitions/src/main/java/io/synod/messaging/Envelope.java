@@ -18,7 +18,7 @@ import io.synod.messaging.codec.FieldWriter;
  *   ACKNOWLEDGE  sender's id, (target, last number received)*
  *   HOLD         token                                                                   -&gt; 1 if it now holds
  *   RELEASE      token                                                                   -&gt; 1 if it still held
- *   RECEIVED     sender's id; a query                                                    -&gt; last number received
+ *   RECEIVED     sender's id, and since 0.2.0 its name; a query                          -&gt; last number received
  *   ARRIVED      sender's id, number; a query of a {@link TargetMachine}, which waits    -&gt; last number received
  *   COUNTS       sequence; a query of a {@link TargetMachine}                            -&gt; 0 if it was dropped
  * </pre>

@@ -10,7 +10,12 @@ package io.synod.messaging;
  * lost.
  * <p>
  * A target must be a named log whose state machine is hosted by {@link Messaging}. Messages to a log that does not
- * exist, has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm.
+ * exist, has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm. If a
+ * target has received messages and is then dropped, its messages are discarded once they have waited ten seconds, with
+ * an alarm and a warning in the leader's log.
+ * <p>
+ * Undelivered messages count in the node's heap budget. They reduce the heap that the state machine's
+ * {@link io.synod.StateLimit} is offered, so a state machine with many targets should have one.
  */
 public interface MessageOutbox
 {

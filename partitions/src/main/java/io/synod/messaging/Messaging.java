@@ -103,6 +103,12 @@ public final class Messaging
     public static ReplicatedStateMachine host(
         final MachineContext context, final Function<MessageOutbox, ? extends MessagingMachine> factory)
     {
+        return hostWithState(context, factory);
+    }
+
+    static ReplicatedStateMachine hostWithState(
+        final MachineContext context, final Function<? super OutboxState, ? extends MessagingMachine> factory)
+    {
         if (!hasOutbox(context.options()))
         {
             throw new IllegalArgumentException("log " + context.logName() + " lacks the property outbox=true, " +

@@ -34,12 +34,13 @@ final class MessagingHost implements ReplicatedStateMachine
     private final Courier courier;
     private final StateLimit limit;
 
-    MessagingHost(final MachineContext context, final Function<MessageOutbox, ? extends MessagingMachine> factory)
+    MessagingHost(
+        final MachineContext context, final Function<? super OutboxState, ? extends MessagingMachine> factory)
     {
         logId = context.logId();
         machine = Objects.requireNonNull(factory.apply(outbox), "the factory returned null");
         courier = new Courier(context, outbox);
-        limit = new MessagingLimit(machine.limit(), courier::alarm);
+        limit = new MessagingLimit(machine.limit(), outbox::bytes, courier::alarm);
         context.onClose(courier::close);
     }
 

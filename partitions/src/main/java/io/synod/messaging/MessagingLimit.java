@@ -2,6 +2,7 @@
 package io.synod.messaging;
 
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
@@ -12,7 +13,8 @@ import io.synod.StateLimit;
 
 /**
  * Lets only members deliver and acknowledge messages, and leaves all other requests to the state machine's own limit.
- * A message is never rejected for lack of heap, because its sender cannot take it back.
+ * A message is never rejected for lack of heap, because its sender cannot take it back. The outbox counts in the node's
+ * heap budget, and reduces what the state machine's own limit may use.
  */
 final class MessagingLimit implements StateLimit
 {
@@ -21,10 +23,12 @@ final class MessagingLimit implements StateLimit
 
     /** Null if the state machine has no limit. */
     private final StateLimit inner;
+    private final LongSupplier outboxBytes;
     private final Supplier<String> courierAlarm;
 
-    MessagingLimit(final StateLimit inner, final Supplier<String> courierAlarm)
+    MessagingLimit(final StateLimit inner, final LongSupplier outboxBytes, final Supplier<String> courierAlarm)
     {
+        this.outboxBytes = outboxBytes;
         this.inner = inner;
         this.courierAlarm = courierAlarm;
     }
@@ -41,7 +45,7 @@ final class MessagingLimit implements StateLimit
     @Override
     public long heapBytes()
     {
-        return inner == null ? -1 : inner.heapBytes();
+        return outboxBytes.getAsLong() + (inner == null ? 0 : Math.max(0, inner.heapBytes()));
     }
 
     @Override
@@ -58,7 +62,7 @@ final class MessagingLimit implements StateLimit
     {
         if (inner != null)
         {
-            inner.onOtherLogsHeap(bytes);
+            inner.onOtherLogsHeap(bytes + outboxBytes.getAsLong());
         }
     }
 

@@ -24,6 +24,7 @@ final class OutboxState implements MessageOutbox
     private final Map<String, OutboxQueue> byTarget = new LinkedHashMap<>();
     private volatile List<OutboxQueue> queues = List.of();
     private volatile long holder = NOT_HELD;
+    private volatile long bytes;
     private long heldUntilNs;
     private long digest;
     private boolean isApplying;
@@ -54,7 +55,9 @@ final class OutboxState implements MessageOutbox
                 MAX_MESSAGE_LENGTH + ": send it in parts");
         }
         final OutboxQueue queue = queueOf(target);
+        final long before = queue.bytes();
         queue.add(message.clone());
+        count(queue.bytes() - before);
         digest = digest * 31 + target.hashCode() + message.length;
         if (!isPaused())
         {
@@ -91,6 +94,19 @@ final class OutboxState implements MessageOutbox
         return queues;
     }
 
+    /** Returns the heap that all undelivered messages take. Any thread may call this. */
+    long bytes()
+    {
+        return bytes;
+    }
+
+    /** Only the state machine's thread writes. */
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    private void count(final long more)
+    {
+        bytes += more;
+    }
+
     void beginStep(final long timeNs)
     {
         isApplying = true;
@@ -115,7 +131,9 @@ final class OutboxState implements MessageOutbox
         final OutboxQueue queue = byTarget.get(target);
         if (queue != null && !isPaused())
         {
+            final long before = queue.bytes();
             queue.acknowledge(through);
+            count(queue.bytes() - before);
         }
     }
 
@@ -166,5 +184,6 @@ final class OutboxState implements MessageOutbox
         byTarget.clear();
         in.getAll(OutboxQueue::read).forEach(queue -> byTarget.put(queue.target, queue));
         queues = List.copyOf(byTarget.values());
+        bytes = queues.stream().mapToLong(OutboxQueue::bytes).sum();
     }
 }

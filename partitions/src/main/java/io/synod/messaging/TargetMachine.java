@@ -30,7 +30,7 @@ final class TargetMachine implements ReplicatedStateMachine
     private final Map<Integer, Long> received = new TreeMap<>();
     /** The runs of deliveries that do not count, from their first to their last sequence. */
     private final NavigableMap<Long, Long> dropped = new TreeMap<>();
-    private final StateLimit limit = new MessagingLimit(null, () -> null);
+    private final StateLimit limit = new MessagingLimit(null, () -> 0, () -> null);
 
     TargetMachine(final String appender)
     {
@@ -49,7 +49,7 @@ final class TargetMachine implements ReplicatedStateMachine
         if (!delivery.sender().equals(appender))
         {
             drop(command.sequence());
-            send(Envelope.begin(Envelope.REFUSED).putText("only the appender " + appender + " may write to it"), reply);
+            refuse(reply);
             return;
         }
         final long last = received.getOrDefault(delivery.senderId(), 0L);
@@ -59,6 +59,11 @@ final class TargetMachine implements ReplicatedStateMachine
         }
         received.put(delivery.senderId(), delivery.advance(last));
         send(Envelope.begin(Envelope.RESULT).putLong(delivery.advance(last)), reply);
+    }
+
+    private void refuse(final Reply reply)
+    {
+        send(Envelope.begin(Envelope.REFUSED).putText("only the appender " + appender + " may write to it"), reply);
     }
 
     private void drop(final long sequence)
@@ -88,6 +93,11 @@ final class TargetMachine implements ReplicatedStateMachine
         else
         {
             result = received.getOrDefault(in.getInt(), 0L);
+            if (kind == Envelope.RECEIVED && in.hasMore() && !in.getText().equals(appender))
+            {
+                refuse(reply);
+                return;
+            }
             if (kind == Envelope.ARRIVED && result < in.getLong() && query.waitForChange())
             {
                 return;

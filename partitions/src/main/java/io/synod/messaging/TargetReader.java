@@ -30,6 +30,7 @@ final class TargetReader implements CommandHandler
     private final CommandHandler handler;
     private final Map<Integer, Long> received = new HashMap<>();
     private final UnsafeBuffer unwrapped = new Unwrapped();
+    private long lastSequence;
 
     /** Marks a command that a reader has passed on, so that a second reader leaves it alone whatever it contains. */
     private static final class Unwrapped extends UnsafeBuffer
@@ -47,6 +48,12 @@ final class TargetReader implements CommandHandler
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
+        if (sequence <= lastSequence)
+        {
+            // In another subscription, such as after a restore, these numbers would make new commands look repeated.
+            received.clear();
+        }
+        lastSequence = sequence;
         if (buffer instanceof Unwrapped || !Envelope.isOne(buffer, offset, length))
         {
             handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);

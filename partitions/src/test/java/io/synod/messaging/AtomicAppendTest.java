@@ -10,9 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
+import io.synod.LogPosition;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
@@ -64,8 +66,79 @@ class AtomicAppendTest
     {
         run((host, appender) -> AtomicAppender.open(host.logs(), "another")
             .thenCompose(another -> host.logs().log("another").submitAsync(AtomicSeeds.batchOf(0).toBytes()))
-            .thenCompose(done -> host.after(Duration.ofSeconds(1)))
+            .thenCompose(done -> host.after(Duration.ofSeconds(5)))
+            .thenRun(() -> assertEquals(0, host.lastSequence("a"), "commands in the target's log"))
             .thenCompose(done -> AtomicSeeds.checkTargets(host, 0)));
+    }
+
+    @Test
+    void aTargetThatWasReplacedFailsTheBatchAndMovesNoOffset()
+    {
+        run((host, appender) -> appender.append(AtomicSeeds.batchOf(0)).thenCompose(done -> host.logs().drop("a"))
+            .thenCompose(done -> note(appender.append(AtomicSeeds.batchOf(1))))
+            .thenCompose(done -> host.logs().create("a", LogOptions.defaults()))
+            .thenCompose(done -> note(appender.append(AtomicSeeds.batchOf(1))))
+            .thenCompose(done -> AtomicAppender.open(host.logs(), "another"))
+            .thenCompose(another -> recreate(host, "a", another))
+            .thenCompose(done -> note(appender.append(AtomicSeeds.batchOf(1))))
+            .thenCompose(done -> recreate(host, "a", appender))
+            .thenCompose(done -> appender.append(AtomicSeeds.batchOf(1))).thenAccept(seen::add)
+            .thenRun(() -> seen.add(host.lastSequence("a"))));
+        assertEquals(List.of(Reason.NO_SUCH_LOG, Reason.REJECTED, Reason.REJECTED, true, 3L), seen);
+    }
+
+    private static CompletableFuture<?> recreate(final LogsHost host, final String log, final AtomicAppender appender)
+    {
+        return host.logs().drop(log)
+            .thenCompose(dropped -> host.logs().create(log, appender.targetOptions(LogOptions.defaults())));
+    }
+
+    @Test
+    void anAppenderDoesNotContinueWithTheOffsetsOfANewLog()
+    {
+        run((host, appender) -> appender.append(AtomicSeeds.batchOf(0))
+            .thenCompose(done -> host.logs().drop("appender"))
+            .thenCompose(done -> AtomicSeeds.open(host)).thenCompose(fresh -> note(appender.offset("n"))
+                .thenCompose(done -> note(appender.append(AtomicSeeds.batchOf(0))))
+                .thenCompose(done -> fresh.offset("n")).thenAccept(seen::add)));
+        assertEquals(List.of(Reason.NO_SUCH_LOG, Reason.NO_SUCH_LOG, 0L), seen);
+    }
+
+    @Test
+    void aPositionKeepsItsLogAndUpgradesABareOffset()
+    {
+        final LogPosition fifth = LogPosition.after(7, 5, 500);
+        final LogPosition ninth = LogPosition.after(7, 9, 900);
+        run((host, appender) -> appender.position("p").thenAccept(seen::add)
+            .thenCompose(done -> move(appender, LogPosition.ofSequence(1), fifth))
+            .thenCompose(done -> move(appender, LogPosition.ofSequence(1), ninth))
+            .thenCompose(done -> move(appender, LogPosition.after(8, 5, 500), ninth))
+            .thenCompose(done -> appender.append(new AtomicBatch().moveOffset("p", 6, 8))).thenAccept(seen::add)
+            .thenCompose(done -> move(appender, fifth, ninth))
+            .thenCompose(done -> move(appender, LogPosition.ofSequence(8), ninth))
+            .thenCompose(done -> appender.offset("p")).thenAccept(seen::add));
+        assertEquals(List.of(LogPosition.ofSequence(1), true, fifth, false, fifth, false, fifth,
+            true, false, LogPosition.ofSequence(8), true, ninth, 10L), seen);
+    }
+
+    private CompletableFuture<?> move(final AtomicAppender appender, final LogPosition from, final LogPosition to)
+    {
+        return appender.append(new AtomicBatch().moveOffset("p", from, to)).thenAccept(seen::add)
+            .thenCompose(done -> appender.position("p")).thenAccept(seen::add);
+    }
+
+    @Test
+    void aReaderThatIsRewoundDoesNotTakeNewCommandsForDuplicates()
+    {
+        final TargetReader reader = new TargetReader(
+            sequence -> true, (sequence, timeNs, session, buffer, offset, length) -> seen.add(sequence));
+        for (final long sequence : new long[]{1, 2, 2})
+        {
+            final byte[] envelope = Envelope.begin(Envelope.DELIVER).putInt(9).putText("appender").putLong(0)
+                .putLong(sequence).putInt(1).putBytes(new byte[1]).toBytes();
+            reader.onCommand(sequence, 0, 0, new UnsafeBuffer(envelope), 0, envelope.length);
+        }
+        assertEquals(List.of(1L, 2L, 2L), seen);
     }
 
     @Test

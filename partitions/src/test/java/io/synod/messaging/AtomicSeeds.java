@@ -52,9 +52,28 @@ public final class AtomicSeeds
     static LogsSimulation simulation()
     {
         return withTargets()
+            .log("intruder", Messaging.options(AppenderMachine.KIND))
+            .log("bystander", Messaging.options(AppenderMachine.KIND))
+            .atStart(AtomicSeeds::intrude)
             .programs(3, host -> open(host).thenCompose(appender -> step(host, appender)))
             .atEnd(host -> host.after(Duration.ofSeconds(20)).thenCompose(quiet -> open(host))
-                .thenCompose(appender -> appender.offset("n")).thenCompose(steps -> checkTargets(host, steps)));
+                .thenCompose(appender -> appender.offset("n")).thenCompose(steps -> checkTargets(host, steps))
+                .thenRun(() -> checkUntouched(host)));
+    }
+
+    /** Skips the client's check, and addresses a log that would take messages from any sender. */
+    private static CompletableFuture<?> intrude(final LogsHost host)
+    {
+        return host.logs().log("intruder").submitAsync(new AtomicBatch().add("bystander", new byte[1]).toBytes())
+            .handle((reply, failure) -> null);
+    }
+
+    private static void checkUntouched(final LogsHost host)
+    {
+        if (host.lastSequence("bystander") > 0)
+        {
+            throw new AssertionError("an appender has written to a log that is not its target");
+        }
     }
 
     static LogsSimulation withTargets()

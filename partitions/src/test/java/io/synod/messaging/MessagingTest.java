@@ -104,6 +104,35 @@ class MessagingTest
     }
 
     @Test
+    void messagesCountAsHeapUntilTheyAreDiscardedBecauseTheirTargetWasDropped()
+    {
+        script(host -> host.logs().create("b", Relay.OPTIONS).thenCompose(created -> offer(host, 1))
+            .thenCompose(sent -> host.after(SECOND)).thenCompose(delivered -> host.logs().drop("b"))
+            .thenCompose(dropped -> offer(host, 400_000)).thenCompose(sent -> host.after(SECOND.multipliedBy(6)))
+            .thenRun(() -> assertTrue(machines.get(0).limit().heapBytes() > 400_000))
+            .thenCompose(waiting -> host.after(SECOND.multipliedBy(6)))
+            .thenRun(() ->
+            {
+                assertEquals(0, machines.get(0).limit().heapBytes());
+                assertEquals(List.of("1 messages to log b were discarded, because it was dropped"), alarms());
+            })
+            .thenCompose(shown -> host.after(SECOND.multipliedBy(60)))
+            .thenRun(() -> assertEquals(List.of(), alarms())));
+    }
+
+    @Test
+    void messagesAreKeptForATargetThatIsDownOrWasNeverCreated()
+    {
+        script(host -> offer(host, 1).thenCompose(sent -> host.after(SECOND.multipliedBy(30)))
+            .thenCompose(due -> host.logs().create("b", Relay.OPTIONS))
+            .thenCompose(up -> host.after(SECOND.plus(SECOND)))
+            .thenRun(() -> host.stopLeader("b", SECOND.multipliedBy(30))).thenCompose(down -> offer(host, 1))
+            .thenCompose(sent -> host.after(SECOND.multipliedBy(35)))
+            .thenCompose(up -> Relay.counts(host.logs(), "b", "a"))
+            .thenAccept(counts -> assertEquals(2, counts.get(1))));
+    }
+
+    @Test
     void nothingIsAppendedToALogWithoutMessaging()
     {
         script(host -> host.logs().create("b", LogOptions.defaults()).thenCompose(created -> offer(host, 1))

@@ -28,6 +28,8 @@ class AtomicAppendMutantTest
             "if (last < 0)"),
         Mutant.of("A snapshot lacks the dropped sequences", RULE, TARGET, "dropped.put(run.getKey(), run.getValue())",
             "dropped.remove(run.getKey())"),
+        Mutant.of("A courier does not check the target", RULE, "messaging/CourierLink.java",
+            "if (!isReceiver(found))", "if (found == null)"),
         Mutant.of("A reader trusts its first envelope", RULE, "messaging/TargetReader.java",
             "last == null ? counts.test(sequence) :", "last == null ||"));
 

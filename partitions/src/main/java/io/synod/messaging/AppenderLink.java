@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import io.synod.Consistency;
+import io.synod.LogInfo;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * A client's requests to an appender's log. It follows the log through a restore, which keeps its id. It does not
+ * follow the name to a new log, whose offsets would silently start at 0.
+ */
+final class AppenderLink
+{
+    private final NamedLogs logs;
+    private final LogInfo info;
+    /** Null after a drop or a restore. */
+    private volatile OrderedLog log;
+
+    AppenderLink(final NamedLogs logs, final LogInfo info, final OrderedLog log)
+    {
+        this.logs = logs;
+        this.info = info;
+        this.log = log;
+    }
+
+    /** Repeats a request once if a drop or a restore has kept it from being sent. */
+    <T> CompletableFuture<T> send(final Function<OrderedLog, CompletableFuture<T>> request)
+    {
+        final OrderedLog known = log;
+        if (known == null)
+        {
+            return reopen().thenCompose(request);
+        }
+        return CompletableFuture.completedFuture(known).thenCompose(request).exceptionallyCompose(thrown ->
+        {
+            final Optional<SynodFailure> lost = SynodException.failureOf(thrown).filter(failure ->
+                failure.reason() == Reason.CLUSTER_REPLACED || failure.reason() == Reason.NO_SUCH_LOG);
+            if (lost.isPresent())
+            {
+                log = null;
+            }
+            return lost.filter(SynodFailure::isRetrySafe).isPresent() ? reopen().thenCompose(request) :
+                CompletableFuture.failedFuture(thrown);
+        });
+    }
+
+    private CompletableFuture<OrderedLog> reopen()
+    {
+        return openSame(logs, info.name(), info.id(), "the log of the appender " + info.name() + " was dropped or " +
+            "lost in a restore, and so were its offsets: call AtomicAppender.open to start without them")
+            .thenApply(found ->
+            {
+                log = found;
+                return found;
+            });
+    }
+
+    /** Opens a log, and fails with the message if its name is unused or belongs to another id. */
+    static CompletableFuture<OrderedLog> openSame(
+        final NamedLogs logs, final String name, final int id, final String otherwise)
+    {
+        // The lookup comes second, so that it also notices a log that is replaced during this call.
+        final CompletableFuture<OrderedLog> opened =
+            CompletableFuture.completedFuture(name).thenCompose(logs::logAsync);
+        return opened.handle((found, thrown) -> name).thenCompose(logs::find).thenCompose(found ->
+            found.filter(now -> now.id() == id).isPresent() ? opened :
+            CompletableFuture.failedFuture(new SynodException(Reason.NO_SUCH_LOG, otherwise)));
+    }
+
+    CompletableFuture<Long> offset(final String name)
+    {
+        return send(to -> ask(to, AppenderMachine.OFFSET, name)).thenApply(FieldReader::getLong);
+    }
+
+    static CompletableFuture<FieldReader> ask(final OrderedLog appender, final int kind, final String subject)
+    {
+        return appender.queryAsync(new FieldWriter().putByte(kind).putText(subject).toBytes(), Consistency.LINEARIZABLE)
+            .thenApply(bytes ->
+            {
+                final FieldReader reply = new FieldReader(bytes);
+                FieldReader.require(reply.getByte() == AppenderMachine.DONE, "the log is not an atomic appender");
+                return reply;
+            });
+    }
+}

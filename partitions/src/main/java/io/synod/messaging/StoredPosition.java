@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.LogPosition;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * A {@link LogPosition} as three ordinary offsets of an appender, so that members of release 0.1.0 store it alike.
+ *
+ * @param sequence the offset of the position's own name, which release 0.1.0 also reads and moves.
+ * @param timeNs   the position's time.
+ * @param seal     the log's id, and a checksum of the other two. It does not match after the sequence was moved alone.
+ */
+record StoredPosition(long sequence, long timeNs, long seal)
+{
+    private static final long MIX = 0x9e3779b97f4a7c15L;
+
+    static StoredPosition of(final LogPosition position)
+    {
+        return new StoredPosition(position.nextSequence(), position.timeNs(),
+            (long)position.logId() << Integer.SIZE | checksum(position.nextSequence(), position.timeNs()));
+    }
+
+    /** Is never 0, which is the value of an offset that was never moved. */
+    private static long checksum(final long sequence, final long timeNs)
+    {
+        return (sequence * MIX ^ timeNs) * MIX >>> Integer.SIZE | 1;
+    }
+
+    /** Returns the names of the three offsets. A digest keeps them within the limit for names. */
+    static List<String> namesOf(final String name)
+    {
+        final UUID digest = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII));
+        return List.of(name, "~time/" + digest, "~seal/" + digest);
+    }
+
+    List<Long> values()
+    {
+        return List.of(sequence, timeNs, seal);
+    }
+
+    /** A batch may come between the three queries, so a seal that does not match counts only if it is read twice. */
+    static CompletableFuture<StoredPosition> read(final AppenderLink link, final String name)
+    {
+        return read(link, namesOf(name), null);
+    }
+
+    private static CompletableFuture<StoredPosition> read(
+        final AppenderLink link, final List<String> names, final StoredPosition before)
+    {
+        final List<CompletableFuture<Long>> values = names.stream().map(link::offset).toList();
+        return CompletableFuture.allOf(values.toArray(CompletableFuture<?>[]::new))
+            .thenApply(all -> new StoredPosition(values.get(0).join(), values.get(1).join(), values.get(2).join()))
+            .thenCompose(found -> found.isSealed() || found.equals(before) ?
+                CompletableFuture.completedFuture(found) : read(link, names, found));
+    }
+
+    private boolean isSealed()
+    {
+        return (int)seal == (int)checksum(sequence, timeNs);
+    }
+
+    LogPosition toPosition(final String name)
+    {
+        if (sequence < 0)
+        {
+            throw new SynodException(Reason.REJECTED,
+                "the offset " + name + " is " + sequence + ", which is not a position: read it with offset instead");
+        }
+        return isSealed() ? new LogPosition((int)(seal >> Integer.SIZE), sequence, timeNs) :
+            LogPosition.ofSequence(Math.max(1, sequence));
+    }
+}

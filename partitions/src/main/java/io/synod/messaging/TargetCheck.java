@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/**
+ * Looks up the targets of each batch before it is submitted, because the appender's state machine cannot see the
+ * catalog. Nothing is cached: a target may be dropped at any time. Batches that arrive during a round of lookups share
+ * the next round.
+ */
+final class TargetCheck
+{
+    private record Waiter(Collection<String> targets, CompletableFuture<Map<String, Integer>> ids)
+    {
+    }
+
+    private final NamedLogs logs;
+    private final String appender;
+    private final List<Waiter> waiting = new ArrayList<>();
+    private boolean isLookingUp;
+
+    TargetCheck(final NamedLogs logs, final String appender)
+    {
+        this.logs = logs;
+        this.appender = appender;
+    }
+
+    /** Returns whether a log accepts the commands of an appender. */
+    static boolean accepts(final LogOptions target, final String appender)
+    {
+        return target.machine().equals(Optional.of(TargetMachine.KIND)) &&
+            target.property(TargetMachine.APPENDER).equals(Optional.of(appender));
+    }
+
+    /** Returns the id of each target, or fails if any is not a target of this appender. */
+    CompletableFuture<Map<String, Integer>> idsOf(final Collection<String> targets)
+    {
+        if (targets.isEmpty())
+        {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        final Waiter waiter = new Waiter(targets, new CompletableFuture<>());
+        synchronized (waiting)
+        {
+            waiting.add(waiter);
+            if (isLookingUp)
+            {
+                return waiter.ids;
+            }
+            isLookingUp = true;
+        }
+        nextRound();
+        return waiter.ids;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void nextRound()
+    {
+        final List<Waiter> round;
+        synchronized (waiting)
+        {
+            round = List.copyOf(waiting);
+            waiting.clear();
+            isLookingUp = !round.isEmpty();
+        }
+        if (round.isEmpty())
+        {
+            return;
+        }
+        final Map<String, CompletableFuture<Integer>> lookups = new LinkedHashMap<>();
+        round.forEach(waiter -> waiter.targets.forEach(target -> lookups.computeIfAbsent(target, this::idOf)));
+        CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new)).whenComplete((all, thrown) ->
+        {
+            // First, because a caller's callback may block.
+            nextRound();
+            round.forEach(waiter -> finish(waiter, lookups));
+        });
+    }
+
+    private static void finish(final Waiter waiter, final Map<String, CompletableFuture<Integer>> lookups)
+    {
+        try
+        {
+            final Map<String, Integer> ids = new HashMap<>();
+            waiter.targets.forEach(target -> ids.put(target, lookups.get(target).join()));
+            waiter.ids.complete(ids);
+        }
+        catch (final CompletionException ex)
+        {
+            waiter.ids.completeExceptionally(ex.getCause());
+        }
+    }
+
+    private CompletableFuture<Integer> idOf(final String target)
+    {
+        return CompletableFuture.completedFuture(target).thenCompose(logs::find).thenApply(found ->
+        {
+            final LogInfo log = found.orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "there is no log " +
+                target + ", so nothing was appended: create it with the targetOptions of the appender " + appender));
+            if (!accepts(log.options(), appender))
+            {
+                throw new SynodException(Reason.REJECTED, "log " + target + " was not created with the " +
+                    "targetOptions of the appender " + appender + ", so nothing was appended: use a log that was");
+            }
+            return log.id();
+        });
+    }
+}

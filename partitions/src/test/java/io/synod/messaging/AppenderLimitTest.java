@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import io.synod.StateLimit;
+import io.synod.messaging.codec.FieldReader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+class AppenderLimitTest
+{
+    private static final int LENGTH = MessageOutbox.MAX_MESSAGE_LENGTH;
+
+    private final OutboxState outbox = new OutboxState();
+    private final StateLimit limit =
+        new MessagingLimit(new AppenderMachine(2, outbox).limit(), outbox::bytes, () -> null);
+
+    private DirectBuffer refusal()
+    {
+        final byte[] batch = AtomicSeeds.batchOf(0).toBytes();
+        return limit.refusalOf(new UnsafeBuffer(batch), 0, batch.length);
+    }
+
+    /** Each message has its own target, so no single queue is full. */
+    private int fill(final long otherLogsBytes)
+    {
+        limit.onStart(0, 500 << 20);
+        outbox.beginStep(1);
+        int count = 0;
+        for (; count < 100 && refusal() == null; count++)
+        {
+            outbox.send("t" + count, new byte[LENGTH]);
+            limit.onOtherLogsHeap(otherLogsBytes);
+        }
+        return count;
+    }
+
+    @Test
+    void theTotalOfAllQueuesIsBounded()
+    {
+        assertEquals(AtomicAppender.MAX_UNDELIVERED / LENGTH, fill(0));
+        assertEquals(AtomicAppender.MAX_UNDELIVERED / LENGTH, limit.heapBytes() / LENGTH);
+        outbox.acknowledge("t0", 1);
+        assertNull(refusal());
+    }
+
+    @Test
+    void theBoundFallsWhenOtherLogsFillTheHeap()
+    {
+        assertEquals(4, fill(296 << 20));
+    }
+
+    /** Release 0.1.0 passes every command to this decoder, and changes nothing if it throws. */
+    @Test
+    void theSubstituteIsNoBatch()
+    {
+        fill(300 << 20);
+        final DirectBuffer substitute = refusal();
+        assertNotNull(substitute);
+        assertThrows(IllegalArgumentException.class,
+            () -> AtomicBatch.read(new FieldReader(substitute, 0, substitute.capacity())));
+    }
+}
