@@ -38,7 +38,9 @@ public record Anomaly(Kind kind, boolean needsRealTime, List<RecordedTransaction
         /** A list contains an element twice. */
         DUPLICATE("Duplicate element"),
         /** A read returned something that was never written, or a key outside its range. */
-        GARBAGE("Garbage read");
+        GARBAGE("Garbage read"),
+        /** Every order of the writes to registers leads to a cycle, although no cycle is common to all. */
+        NO_SERIAL_ORDER("No serial order");
 
         private final String title;
 

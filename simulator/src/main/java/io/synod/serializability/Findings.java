@@ -53,14 +53,25 @@ final class Findings
             new Anomaly(kind, needsRealTime, IntStream.of(distinct).mapToObj(history::get).toList(), text.toString()));
     }
 
-    Report toReport(final String property)
+    boolean isEmpty()
     {
-        final StringBuilder text =
-            new StringBuilder(anomalies.isEmpty() ? property : "Not " + property.toLowerCase(Locale.ROOT));
+        return anomalies.isEmpty();
+    }
+
+    Report toReport(final String property, final boolean isDecided)
+    {
+        final String lower = property.toLowerCase(Locale.ROOT);
+        final StringBuilder text = new StringBuilder(
+            !isDecided ? "Could not decide whether " + lower : anomalies.isEmpty() ? property : "Not " + lower);
         text.append(": ").append(count(Outcome.COMMITTED)).append(" transactions committed, ")
             .append(count(Outcome.ABORTED)).append(" aborted, ").append(count(Outcome.UNKNOWN)).append(" unknown");
         anomalies.values().forEach(anomaly -> text.append('\n').append(anomaly));
-        return new Report(List.copyOf(anomalies.values()), text.toString());
+        if (!isDecided)
+        {
+            text.append("\nNo anomaly was found, but the writes to registers have too many possible orders: use ")
+                .append("lists, fewer concurrent clients, or a shorter history");
+        }
+        return new Report(List.copyOf(anomalies.values()), text.toString(), isDecided);
     }
 
     private long count(final Outcome outcome)

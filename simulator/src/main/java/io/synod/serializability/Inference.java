@@ -41,6 +41,12 @@ final class Inference
         return graph;
     }
 
+    List<RegisterHistory> registers()
+    {
+        return keys.values().stream().filter(RegisterHistory.class::isInstance).map(RegisterHistory.class::cast)
+            .toList();
+    }
+
     /** Links transactions through a chain of the moments at which they ended, which needs only three edges for each. */
     void addRealTime()
     {

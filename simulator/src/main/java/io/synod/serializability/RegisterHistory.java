@@ -3,8 +3,10 @@ package io.synod.serializability;
 
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.synod.serializability.Anomaly.Kind;
@@ -16,6 +18,9 @@ import io.synod.serializability.RecordedTransaction.Outcome;
  */
 final class RegisterHistory extends KeyHistory
 {
+    /** The version that each transaction found before it wrote. */
+    private final Map<Integer, Version> firstReads = new HashMap<>();
+
     RegisterHistory(final long key, final Findings findings, final BitSet committed)
     {
         super(key, findings, committed);
@@ -33,6 +38,7 @@ final class RegisterHistory extends KeyHistory
             final Version found = result.isEmpty() ? initial : observe(reader, result.get(0));
             if (found != null)
             {
+                checkRepeated(reader, found);
                 onFound(reader, found);
             }
         }
@@ -40,6 +46,23 @@ final class RegisterHistory extends KeyHistory
         {
             onOwnWriteMissed(reader, result);
         }
+    }
+
+    /** Whichever version is the later one, the reader has both seen and missed its writer. */
+    private void checkRepeated(final int reader, final Version found)
+    {
+        final Version first = firstReads.computeIfAbsent(reader, absent -> found);
+        if (first != found && isOfAnother(first, reader) && isOfAnother(found, reader))
+        {
+            findings.add(Kind.G_SINGLE, reading(reader, first.value) + ", and then " + found.value,
+                first.writer, found.writer, reader);
+        }
+    }
+
+    /** Reads of any other version show as a cycle, or are anomalies of their own. */
+    private boolean isOfAnother(final Version version, final int reader)
+    {
+        return version != initial && version.writer != reader && !version.isIntermediate;
     }
 
     @Override
@@ -105,7 +128,7 @@ final class RegisterHistory extends KeyHistory
     }
 
     /** The last write of each committed transaction, in the order in which the transactions started. */
-    private List<Version> installed()
+    List<Version> installed()
     {
         return versions.values().stream().filter(each -> !each.isIntermediate && committed.get(each.writer)).toList();
     }

@@ -10,8 +10,10 @@ import java.util.Set;
  *
  * @param anomalies   one example of each kind of anomaly that was found.
  * @param description a readable explanation, with the number of transactions of each outcome.
+ * @param isDecided   false if the checker found neither an anomaly nor a serial order before it gave up. That happens
+ *                    only with registers.
  */
-public record Report(List<Anomaly> anomalies, String description)
+public record Report(List<Anomaly> anomalies, String description, boolean isDecided)
 {
     /** Keeps a copy of the list. */
     public Report
@@ -19,7 +21,13 @@ public record Report(List<Anomaly> anomalies, String description)
         anomalies = List.copyOf(anomalies);
     }
 
-    /** Returns whether no anomaly was found. */
+    /** Creates a report that is decided. */
+    public Report(final List<Anomaly> anomalies, final String description)
+    {
+        this(anomalies, description, true);
+    }
+
+    /** Returns whether no anomaly was found. That proves the history serializable only if it {@link #isDecided}. */
     public boolean isValid()
     {
         return anomalies.isEmpty();

@@ -24,12 +24,19 @@ import java.util.List;
  * absent at the start, and none may be deleted. A transaction with an unknown outcome counts as committed if a
  * committed one has read any of its writes.
  * <p>
- * A reported anomaly is always real. With lists, a history without one is serializable. With registers, an anomaly can
- * go unnoticed if it depends on the order of concurrent blind writes. A history of 100,000 transactions from a
- * {@link Workload} takes a few seconds.
+ * A reported anomaly is always real. With lists, a history without one is serializable. With registers, reads leave the
+ * order of some writes open, so the checker also searches for a serial order. If there are too many to try, the report
+ * is not {@linkplain Report#isDecided decided}. A history of 100,000 transactions from a {@link Workload} takes a few
+ * seconds.
  */
 public final class Serializability
 {
+    /** Bound the search for a serial order to less than a second, plus a share for each transaction. */
+    private static final long SEARCH_STEPS = 250_000;
+    private static final long SEARCH_STEPS_PER_TRANSACTION = 50;
+    private static final int WITHOUT_REAL_TIME =
+        DependencyGraph.WRITE_WRITE | DependencyGraph.WRITE_READ | DependencyGraph.READ_WRITE;
+
     private Serializability()
     {
     }
@@ -45,8 +52,9 @@ public final class Serializability
     public static Report check(final Collection<RecordedTransaction> transactions)
     {
         final Findings findings = new Findings(byStart(transactions));
-        new CycleSearch(new Inference(findings).graph(), findings, 0).run();
-        return findings.toReport("Serializable");
+        final Inference inference = new Inference(findings);
+        new CycleSearch(inference.graph(), findings, 0).run();
+        return findings.toReport("Serializable", decide(inference, findings, false));
     }
 
     /**
@@ -64,7 +72,33 @@ public final class Serializability
         new CycleSearch(inference.graph(), findings, 0).run();
         inference.addRealTime();
         new CycleSearch(inference.graph(), findings, DependencyGraph.REAL_TIME).run();
-        return findings.toReport("Strictly serializable");
+        return findings.toReport("Strictly serializable", decide(inference, findings, true));
+    }
+
+    /** Returns false if the search has given up. */
+    private static boolean decide(final Inference inference, final Findings findings, final boolean isStrict)
+    {
+        if (!findings.isEmpty() || inference.registers().isEmpty())
+        {
+            return true;
+        }
+        final long maxSteps = SEARCH_STEPS + SEARCH_STEPS_PER_TRANSACTION * findings.history().size();
+        final OrderSearch search = searchOf(inference, findings, isStrict);
+        final OrderSearch.Result result = search.run(maxSteps);
+        if (result == OrderSearch.Result.NONE)
+        {
+            findings.add(Anomaly.Kind.NO_SERIAL_ORDER,
+                isStrict && searchOf(inference, findings, false).run(maxSteps) != OrderSearch.Result.NONE,
+                "no order of the writes explains all reads. The longest order ends where each of these " +
+                "transactions would overwrite a value that another has yet to read", search.blocked());
+        }
+        return result != OrderSearch.Result.GAVE_UP;
+    }
+
+    private static OrderSearch searchOf(final Inference inference, final Findings findings, final boolean isStrict)
+    {
+        return new OrderSearch(findings.history(), inference.graph(), inference.registers(),
+            WITHOUT_REAL_TIME | (isStrict ? DependencyGraph.REAL_TIME : 0));
     }
 
     private static List<RecordedTransaction> byStart(final Collection<RecordedTransaction> transactions)

@@ -3,6 +3,7 @@ package io.synod.serializability;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,6 +21,7 @@ import io.synod.serializability.OptimisticStore.Flaw;
 import io.synod.serializability.RecordedTransaction.Outcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RandomHistoriesTest
@@ -36,7 +38,9 @@ class RandomHistoriesTest
             final List<RecordedTransaction> history = Interleaving.run(1,
                 workload.withRangeReads().withKeys(4).withWritesPerKey(4), OptimisticStore.sessions(flaw, 5), 1500);
             assertFinds(plain, Serializability.check(history));
-            assertFinds(strict, Serializability.checkStrict(history));
+            final Report report = Serializability.checkStrict(history);
+            assertFinds(strict, report);
+            assertTrue(report.isDecided(), report::description);
         }
     }
 
@@ -69,10 +73,8 @@ class RandomHistoriesTest
                 final Report report = isStrict ? Serializability.checkStrict(history) : Serializability.check(history);
                 final boolean hasOrder = hasOrder(history, new TreeMap<>(), isStrict);
                 validCount += hasOrder ? 1 : 0;
-                if (hasOrder || isOfLists)
-                {
-                    assertEquals(hasOrder, report.isValid(), () -> history + "\n" + report);
-                }
+                assertEquals(hasOrder, report.isValid(), () -> history + "\n" + report);
+                assertTrue(report.isDecided(), report::description);
             }
         }
         assertTrue(validCount > 1000, validCount + " valid histories");
@@ -97,6 +99,84 @@ class RandomHistoriesTest
             history.add(new RecordedTransaction(i, start, start + random.nextInt(3), outcome, results));
         }
         return history;
+    }
+
+    /** Blind writes and repeated reads of arbitrary committed values, where cycles alone miss anomalies. */
+    @Test
+    void agreesWithASearchOfAllOrdersOnArbitraryReadsOfRegisters()
+    {
+        final Map<Boolean, Integer> verdicts = new TreeMap<>();
+        final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        for (int seed = 0; seed < Integer.getInteger("synod.histories", 4000); seed++)
+        {
+            final List<RecordedTransaction> history = arbitraryReads(new SplittableRandom(seed));
+            for (final boolean isStrict : List.of(false, true))
+            {
+                final Report report = isStrict ? Serializability.checkStrict(history) : Serializability.check(history);
+                assertEquals(
+                    hasOrder(history, new TreeMap<>(), isStrict), report.isValid(), () -> history + "\n" + report);
+                assertTrue(report.isDecided(), report::description);
+                verdicts.merge(report.isValid(), 1, Integer::sum);
+                kinds.addAll(report.kinds());
+            }
+        }
+        assertTrue(verdicts.get(true) > 500 && verdicts.get(false) > 500, verdicts::toString);
+        assertTrue(kinds.contains(Kind.NO_SERIAL_ORDER), kinds::toString);
+    }
+
+    private static List<RecordedTransaction> arbitraryReads(final SplittableRandom random)
+    {
+        final int writers = 2 + random.nextInt(2);
+        final List<RecordedTransaction> history = new ArrayList<>();
+        for (int i = 0; i < writers + 2; i++)
+        {
+            final List<Access> accesses = new ArrayList<>();
+            for (int reads = i < writers ? random.nextInt(5) / 4 : 2 + random.nextInt(2); reads > 0; reads--)
+            {
+                accesses.add(new Access.Read(random.nextInt(2),
+                    random.nextInt(12) == 0 ? List.of() : List.of(random.nextLong(writers))));
+            }
+            for (int key = 0; i < writers && key < 2; key++)
+            {
+                accesses.add(new Access.Write(key, i));
+            }
+            final int start = random.nextInt(4);
+            history.add(new RecordedTransaction(i, start, start + random.nextInt(8),
+                random.nextInt(8) == 0 ? Outcome.UNKNOWN : Outcome.COMMITTED, accesses));
+        }
+        return history;
+    }
+
+    @Test
+    void aRegisterThatChangesWithinATransactionIsReadSkew()
+    {
+        assertEquals(Set.of(Kind.G_SINGLE), Serializability.checkStrict(List.of(
+            concurrent(new Access.Write(5, 70)), concurrent(new Access.Write(5, 80)),
+            concurrent(new Access.Read(5, List.of(70L)), new Access.Read(5, List.of(80L))))).kinds());
+    }
+
+    /** The anomaly needs three transactions, but the search first tries the orders of the unrelated ones. */
+    @Test
+    void aReportSaysWhenTheSearchGivesUp()
+    {
+        final List<RecordedTransaction> history = new ArrayList<>(List.of(
+            concurrent(new Access.Write(0, 1), new Access.Write(1, 1)),
+            concurrent(new Access.Write(0, 2), new Access.Write(1, 2)),
+            concurrent(new Access.Read(0, List.of(1L)), new Access.Read(1, List.of(2L)))));
+        assertEquals(Set.of(Kind.NO_SERIAL_ORDER), Serializability.check(history).kinds());
+        for (int key = 2; key < 40; key++)
+        {
+            history.add(concurrent(new Access.Write(key, 1)));
+            history.add(concurrent(new Access.Read(key, List.of(1L))));
+        }
+        final Report report = Serializability.check(history);
+        assertFalse(report.isDecided());
+        assertTrue(report.description().startsWith("Could not decide whether serializable"), report::description);
+    }
+
+    private static RecordedTransaction concurrent(final Access... accesses)
+    {
+        return new RecordedTransaction(0, 0, 10, Outcome.COMMITTED, List.of(accesses));
     }
 
     private static boolean hasOrder(
