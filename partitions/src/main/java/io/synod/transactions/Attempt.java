@@ -255,6 +255,7 @@ final class Attempt implements AsyncTransaction
         private boolean onPage(final PartitionLink.Response response)
         {
             final ReadMark mark = note(response, rest);
+            client.onServed(mark.span());
             found.addAll(response.body().getAll(in ->
                 KeyValue.of(in.getBytes(), in.getBytes(), in.getLong(), in.getLong(), in.getLong())));
             final byte[] end = mark.span().limit();

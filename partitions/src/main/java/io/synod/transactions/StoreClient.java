@@ -101,6 +101,20 @@ final class StoreClient
         }
     }
 
+    /** One partition has served the whole span, so a split that this client knows inside it was undone by a restore. */
+    void onServed(final Span span)
+    {
+        if (!isInOnePartition(span))
+        {
+            synchronized (this)
+            {
+                final NavigableMap<byte[], PartitionLink> fewer = new TreeMap<>(starts);
+                fewer.tailMap(span.from(), false).keySet().removeIf(span::has);
+                starts = fewer;
+            }
+        }
+    }
+
     /** Called before a link lets go of a log that a drop or a restore has ended. */
     void onLogLost()
     {

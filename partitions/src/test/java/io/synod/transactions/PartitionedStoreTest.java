@@ -384,14 +384,25 @@ class PartitionedStoreTest
     @Test
     void aRestoreThatUndoesASplitIsNoGap()
     {
+        afterUndoneSplit(() -> store.transactAsync(tx -> tx.get("y").thenAccept(lost -> tx.put("z", "")))
+            .thenCompose(done -> expectKeys("a i q z")));
+    }
+
+    @Test
+    void aScanAcrossASplitThatWasUndoneCommits()
+    {
+        afterUndoneSplit(() -> expectKeys("a i q"));
+    }
+
+    private void afterUndoneSplit(final Supplier<CompletableFuture<?>> steps)
+    {
         final Map<String, Long> cut = new HashMap<>();
         script(() ->
         {
             IntStream.range(0, 3).mapToObj(i -> "s/partition-" + i)
                 .forEach(log -> cut.put(log, host.lastSequence(log)));
             return store.split("x").thenCompose(split -> put(store, "y")).thenRun(() -> host.restore(cut))
-                .thenCompose(restored -> store.transactAsync(tx -> tx.get("y").thenAccept(lost -> tx.put("z", ""))))
-                .thenCompose(done -> expectKeys("a i q z"));
+                .thenCompose(restored -> steps.get());
         });
     }
 
