@@ -3,15 +3,19 @@ package io.synod.transactions;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -186,6 +190,46 @@ class PartitionedStoreClusterTest
     }
 
     @Test
+    void createCompletesAStoreButNeverRecreatesAPartition() throws Exception
+    {
+        create("gaps", "h");
+        assertEquals(3, await(create("gaps", "h", "p").partitions(Duration.ofSeconds(WAIT_SECONDS))).size());
+        for (final String log : List.of("gaps/partition-2", "gaps/partition-0"))
+        {
+            await(client.logs().drop(log));
+            assertTrue(assertThrows(ExecutionException.class, () -> create("gaps", "h", "p")).getCause().getMessage()
+                .contains("incomplete, because log " + log));
+            assertEquals(Optional.empty(), await(client.logs().find(log)));
+        }
+        await(PartitionedStore.drop(client.logs(), "gaps"));
+        assertEquals(List.of(), create("gaps").transact(tx -> tx.list(KeyRange.all())));
+    }
+
+    /** No callback returns before all have begun, and a client has only 64 threads for the callbacks of its logs. */
+    @Test
+    void manyCallbacksMayBlockInTransactions() throws Exception
+    {
+        final PartitionedStore store = create("callbacks");
+        final CompletableFuture<Void> attached = new CompletableFuture<>();
+        final Phaser begun = new Phaser(70);
+        final CompletableFuture<?>[] all = IntStream.range(0, begun.getRegisteredParties()).mapToObj(i ->
+            store.transactAsync(tx -> attached.thenCompose(due -> tx.get("k"))).thenApply(found ->
+            {
+                begun.arriveAndAwaitAdvance();
+                return transfer(store, "from" + i, "to" + i, 0);
+            })).toArray(CompletableFuture<?>[]::new);
+        attached.complete(null);
+        try
+        {
+            await(CompletableFuture.allOf(all));
+        }
+        finally
+        {
+            begun.forceTermination();
+        }
+    }
+
+    @Test
     void interruptsErrorsAndMisuseEndATransactionCleanly() throws Exception
     {
         final PartitionedStore store = create("misused");
@@ -201,6 +245,8 @@ class PartitionedStoreClusterTest
             tx.put("k", "");
             throw new StackOverflowError();
         }));
+        assertEquals(Reason.MISUSE, assertThrows(TransactionAbortedException.class,
+            () -> store.transact(tx -> transfer(store, "a", "b", 0))).reason());
         final Transaction leaked = store.transact(tx -> tx);
         assertEquals(Reason.MISUSE, assertThrows(SynodException.class, () -> leaked.put("k", "")).reason());
         assertThrows(IllegalArgumentException.class, () -> store.transact(tx -> tx.get("")));

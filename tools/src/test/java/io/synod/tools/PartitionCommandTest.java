@@ -20,6 +20,7 @@ import io.synod.store.KeyValue;
 import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
 import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.StoreGaps;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -73,7 +74,19 @@ final class PartitionCommandTest
             assertFinds("two hexadecimal digits", synod(2, "split bank --hex m"));
             assertFinds("must have from 1 to", synod(2, "split bank --timeout 100s " + "k".repeat(100_000)));
             assertFinds("KEY", synod(2, "split bank"));
+            listReportsGaps(cluster.newClient().logs());
         }
+    }
+
+    private void listReportsGaps(final NamedLogs logs)
+    {
+        logs.drop("bank/partition-2").join();
+        assertFinds("partition-1 .*serving.*partition-2 .*missing.*incomplete.*restore a backup",
+            synod(1, "list bank --timeout 100s"));
+        logs.drop("bank/partition-0").join();
+        assertFinds("partition-1 .*serving.*partition-0 .*missing.*partition-2 .*missing",
+            synod(1, "list bank --timeout 100s"));
+        assertEquals(2, StoreGaps.find(logs, logs.list("").join(), Duration.ofSeconds(100)).join().size());
     }
 
     /** Prepares a transaction in partition 0 and never decides, like a coordinator that has lost its quorum. */
