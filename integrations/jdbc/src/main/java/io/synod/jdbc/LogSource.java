@@ -16,7 +16,6 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.messaging.UnwrapIfTarget;
 import io.synod.node.NamedLog;
 
 /** A log, as a single partition that is always assigned. */
@@ -98,15 +97,14 @@ final class LogSource<T> extends Source<Message<T>>
     void seek(final int partition, final long sequence)
     {
         close();
-        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.beginning() : Start.sequence(sequence),
-            new UnwrapIfTarget(log, handler));
+        subscription = log.subscribe(sequence == Offset.OLDEST ? Start.beginning() : Start.sequence(sequence), handler);
     }
 
     @Override
     void seek(final int partition, final LogPosition position)
     {
         close();
-        subscription = log.subscribe(position, new UnwrapIfTarget(log, handler));
+        subscription = log.subscribe(position, handler);
     }
 
     @Override

@@ -4,6 +4,6 @@
  * <pre>
  *   Source (a log, or a topic) --&gt; SinkLoop --&gt; a PartitionWriter each --&gt; OffsetTable --&gt; Dialect
  * </pre>
- * May import: the API of Synod, topics, messaging and node.
+ * May import: the API of Synod, topics and node.
  */
 package io.synod.jdbc;
