@@ -303,7 +303,7 @@ abstract class AnyDatabaseTests extends SinkFixture
         try (InputStream sql = getClass().getResourceAsStream(
             "/released/" + database.toString().toLowerCase(Locale.ROOT) + "-0.1.0.sql"))
         {
-            database.execute(new String(sql.readAllBytes(), StandardCharsets.UTF_8).strip().split(";"));
+            database.execute(new String(sql.readAllBytes(), StandardCharsets.UTF_8).strip().split(";", 2));
         }
         try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
         {

@@ -25,6 +25,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
+import io.synod.node.LogConnector;
+import io.synod.node.NamedLog;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
 import io.synod.topics.PartitionStatus;
@@ -231,6 +233,8 @@ class TopicSinkTest extends SinkFixture
         final AtomicAppender appender = AtomicAppender.open(client.logs(), "billing").get();
         client.logs().create("invoices", appender.targetOptions(LogOptions.defaults())).get();
         final OrderedLog target = client.log("invoices");
+        // A handle that does not know the log's options shows the envelopes.
+        final OrderedLog stored = LogConnector.of(client).open(((NamedLog)target).route());
         for (final String text : List.of("first", "second"))
         {
             texts.add(text);
@@ -238,7 +242,7 @@ class TopicSinkTest extends SinkFixture
             // After a failover, the appender may deliver an envelope again.
             final CompletableFuture<byte[]> envelope = new CompletableFuture<>();
             try (Subscription raw =
-                target.subscribe(Start.beginning(), Codec.bytes(), message -> envelope.complete(message.value())))
+                stored.subscribe(Start.beginning(), Codec.bytes(), message -> envelope.complete(message.value())))
             {
                 raw.poll(1, Ledger.LONG);
             }
