@@ -35,7 +35,7 @@ final class NamedLogNumbers
             status.troubled(), out);
         gauge("synod_named_replicas", "Replicas of named logs on this member.", status.replicas(), out);
         gauge("synod_named_replicas_limit", "Replicas that fit this member's heap, if their states are small.",
-            Math.max(0, host.heap().maxReplicas() - 1), out);
+            host.heap().maxReplicas(), out);
         gauge("synod_named_leaders", "Named logs that this member leads.", status.leaders(), out);
         gauge("synod_named_subscriptions", "Subscriptions to named logs.", status.subscriptions(), out);
         gauge("synod_named_files_bytes", "Size of the journals and snapshots of named logs.", status.bytes(), out);

@@ -159,7 +159,7 @@ public final class LogHost
         final Function<HostedLog, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final HostedLog log = new HostedLog(plan, context, threads, router);
         logs.put(plan.id(), log);
-        context.heap().onReplicas(logs.size());
+        countReplicas();
         threads.disk.execute(() ->
         {
             Throwable failure = null;
@@ -226,8 +226,14 @@ public final class LogHost
     private synchronized CompletableFuture<Void> endDeletion(final int id)
     {
         logs.remove(id);
-        context.heap().onReplicas(logs.size());
+        countReplicas();
         return deletions.remove(id);
+    }
+
+    /** Without the catalog, as in the status. */
+    private void countReplicas()
+    {
+        context.heap().onReplicas(logs.size() - (logs.containsKey(LogPlan.CATALOG) ? 1 : 0));
     }
 
     /** The replicas in the order of their ids, including those that are opening or have a fault. */
