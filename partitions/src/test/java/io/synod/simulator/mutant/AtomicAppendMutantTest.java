@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.messaging.AtomicSeeds;
 import io.synod.messaging.Messaging;
+import io.synod.store.Store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -33,7 +34,7 @@ class AtomicAppendMutantTest
         Mutant.of("A reader trusts its first envelope", RULE, "messaging/TargetReader.java",
             "last == null ? counts.test(sequence) :", "last == null ||"));
 
-    private final MutantRunner runner = new MutantRunner(AtomicSeeds.class, Messaging.class);
+    private final MutantRunner runner = new MutantRunner(AtomicSeeds.class, Messaging.class, Store.class);
 
     @Test
     void eachMistakeCanStillBeMade()
