@@ -60,6 +60,7 @@
         <module>integrations/xa</module>
         <module>tools/bom</module>
         <module>tools/consumer</module>
+        <module>tools/soak</module>
     </modules>
 
     <properties>

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+
+import io.synod.soak.procedures.Procedure;
+import io.synod.soak.procedures.Upgrade;
+
+/** The order of the procedures: the required ones, and then rounds in which each occurs once, shuffled by the seed. */
+final class Plan
+{
+    private final Deque<Procedure> required = new ArrayDeque<>();
+    private final List<Procedure> round = new ArrayList<>();
+    private final Random random;
+
+    /** The required procedures are names, separated by commas. */
+    Plan(final long seed, final String requiredNames)
+    {
+        random = new Random(seed);
+        for (final String name : requiredNames.split(",", -1))
+        {
+            if (!name.isEmpty())
+            {
+                required.add(Procedure.all().stream().filter(each -> each.name().equals(name)).findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("there is no procedure '" + name + "'; use " +
+                        Procedure.all().stream().map(Procedure::name).toList())));
+            }
+        }
+    }
+
+    /** Whether the cluster must be founded with the last release. */
+    boolean hasUpgrade()
+    {
+        return required.stream().anyMatch(Upgrade.class::isInstance);
+    }
+
+    boolean hasRequired()
+    {
+        return !required.isEmpty();
+    }
+
+    Procedure next()
+    {
+        if (hasRequired())
+        {
+            return required.remove();
+        }
+        if (round.isEmpty())
+        {
+            // A cluster can be upgraded only once.
+            Procedure.all().stream().filter(each -> !(each instanceof Upgrade)).forEach(round::add);
+            Collections.shuffle(round, random);
+        }
+        return round.remove(0);
+    }
+}

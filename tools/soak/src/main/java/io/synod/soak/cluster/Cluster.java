@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.cluster;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.synod.testkit.LoopbackPorts;
+
+/** The members, and the operator's {@code synod} command. */
+public final class Cluster
+{
+    /** The cluster's key file, in the directory of the run. */
+    public static final String KEYS = "cluster.keys";
+
+    private static final int FOUNDERS = 3;
+    /** Clients know this many addresses of each gateway. A new member takes one that is free. */
+    private static final int SLOTS = FOUNDERS + 1;
+    private static final int REMOVED = 4;
+
+    private final Shell shell;
+    private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final List<String> etcdAddresses = addresses();
+    private final List<String> zooKeeperAddresses = addresses();
+    private Installation installation;
+    private int nextId;
+
+    /** Starts nothing yet. */
+    public Cluster(final Shell shell, final Installation installation)
+    {
+        this.shell = shell;
+        this.installation = installation;
+    }
+
+    private static List<String> addresses()
+    {
+        return Arrays.stream(LoopbackPorts.find(SLOTS)).mapToObj(port -> "127.0.0.1:" + port).toList();
+    }
+
+    /** Starts the founding members. The key file must exist. */
+    public void found() throws IOException
+    {
+        for (int i = 0; i < FOUNDERS; i++)
+        {
+            newMember();
+        }
+        startAll();
+    }
+
+    /** Starts all members, none of which is running. */
+    public void startAll() throws IOException
+    {
+        for (final Member member : members)
+        {
+            member.start();
+        }
+    }
+
+    /** Prepares a machine with a new id. */
+    public Member newMember() throws IOException
+    {
+        final int slot = IntStream.range(0, SLOTS)
+            .filter(free -> members.stream().noneMatch(member -> member.slot == free)).findFirst().orElseThrow();
+        final Member member = new Member(nextId++, slot, this);
+        members.add(member);
+        member.copyKeys();
+        return member;
+    }
+
+    /** Waits until a removed member has exited as documented, and discards its machine. */
+    public void discard(final Member member) throws IOException
+    {
+        member.awaitExit(REMOVED);
+        members.remove(member);
+        member.disk().release(false);
+    }
+
+    /** The current members. */
+    public List<Member> members()
+    {
+        return List.copyOf(members);
+    }
+
+    /** The value of {@code --members}. */
+    public String memberList()
+    {
+        return members.stream().map(Member::address).collect(Collectors.joining(","));
+    }
+
+    /** All addresses at which an etcd gateway may listen. */
+    public List<String> etcdAddresses()
+    {
+        return etcdAddresses;
+    }
+
+    /** All addresses at which a ZooKeeper gateway may listen. */
+    public List<String> zooKeeperAddresses()
+    {
+        return zooKeeperAddresses;
+    }
+
+    /** The version of the operator's commands and of new machines. */
+    public Installation installation()
+    {
+        return installation;
+    }
+
+    /** Changes the version of the operator's commands and of new machines. */
+    public void install(final Installation version)
+    {
+        installation = version;
+    }
+
+    Shell shell()
+    {
+        return shell;
+    }
+
+    /** Runs {@code synod} with arguments that are separated by spaces. */
+    public Outcome local(final String arguments) throws IOException
+    {
+        return shell.run(installation.synod(List.of(arguments.split(" "))), "synod " + arguments);
+    }
+
+    /** Runs {@code synod} against the cluster, with the cluster's key file. */
+    public Outcome synod(final String arguments) throws IOException
+    {
+        return synod(arguments, KEYS);
+    }
+
+    /** Runs {@code synod} against the cluster. */
+    public Outcome synod(final String arguments, final String keys) throws IOException
+    {
+        return local(arguments + " --members " + memberList() + " --keys " + keys);
+    }
+
+    /** Kills all members, and unmounts their disks. */
+    public void shutDown(final boolean isDataKept) throws IOException
+    {
+        members.forEach(Member::kill);
+        for (final Member member : members)
+        {
+            member.disk().release(isDataKept);
+        }
+        members.clear();
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import io.synod.testkit.JavaProcess;
+
+/** A member's disk: a tmpfs where this process may mount one, and otherwise a directory. */
+public final class Disk
+{
+    /** Only used pages take memory. It is so large that {@code synod doctor} does not warn of its growth. */
+    private static final String SIZE = "size=256g";
+
+    private final Path path;
+    private final Shell shell;
+    private final boolean isMounted;
+
+    Disk(final Path path, final Shell shell) throws IOException
+    {
+        this.path = Files.createDirectories(path);
+        this.shell = shell;
+        isMounted = JavaProcess.isDone("mount", "-t", "tmpfs", "-o", SIZE, "tmpfs", path.toString());
+    }
+
+    /** Whether {@link #fill} works. It needs root. */
+    public boolean canFill()
+    {
+        return isMounted;
+    }
+
+    /** Leaves no free space: shrinks the file system, and gives the rest to another file. */
+    public void fill() throws IOException
+    {
+        final long used = Files.getFileStore(path).getTotalSpace() - Files.getFileStore(path).getUnallocatedSpace();
+        shell.must("mount", "-o", "remount,size=" + (used + (16 << 20)), path.toString());
+        shell.run(new ProcessBuilder("dd", "if=/dev/zero", "bs=4k", "of=" + path.resolve("ballast")), "dd");
+    }
+
+    /** Undoes {@link #fill}. */
+    public void free() throws IOException
+    {
+        shell.must("mount", "-o", "remount," + SIZE, path.toString());
+        Files.delete(path.resolve("ballast"));
+    }
+
+    Path data()
+    {
+        return path.resolve("data");
+    }
+
+    void erase() throws IOException
+    {
+        shell.must("rm", "-rf", data().toString());
+    }
+
+    /** Unmounts the disk. Its files stay at the same path, if they are wanted. */
+    void release(final boolean isKept) throws IOException
+    {
+        if (isMounted)
+        {
+            final Path copy = Path.of(path + ".copy");
+            final boolean isCopied = isKept && JavaProcess.isDone("cp", "-a", data().toString(), copy.toString());
+            shell.must("umount", "-l", path.toString());
+            if (isCopied)
+            {
+                Files.move(copy, data());
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.synod.testkit.JavaProcess;
+import io.synod.testkit.LoopbackPorts;
+
+/** One machine: a member process with both gateways, its options file, its key file and its disk. */
+public final class Member
+{
+    private static final long EXIT_SECONDS = 120;
+
+    /** Short segments let a disk fill up. Long timeouts keep a busy machine from causing elections. */
+    private static final String OPTIONS = """
+        namedLogs=true
+        retention.age=1440min
+        segmentLength=256k
+        limits.maxCommandLength=128k
+        limits.maxBatchLength=132k
+        timing.heartbeatInterval=500ms
+        timing.leaderTimeout=4s
+        timing.diskStallLimit=20s
+        sessionTimeout=15s
+        """;
+
+    final int slot;
+    private final int id;
+    private final Cluster cluster;
+    private final Path home;
+    private final Disk disk;
+    private final JavaProcess process;
+    private Installation installation;
+    private boolean isExitExpected;
+    private int port = LoopbackPorts.find(1)[0];
+
+    Member(final int id, final int slot, final Cluster cluster) throws IOException
+    {
+        this.id = id;
+        this.slot = slot;
+        this.cluster = cluster;
+        installation = cluster.installation();
+        home = cluster.shell().directory().resolve("member-" + id);
+        disk = new Disk(home.resolve("disk"), cluster.shell());
+        process = new JavaProcess("member " + id, home.resolve("member.log"));
+    }
+
+    /** The member's id. */
+    public int id()
+    {
+        return id;
+    }
+
+    /** The disk that holds the data directory. */
+    public Disk disk()
+    {
+        return disk;
+    }
+
+    /** For signals. */
+    public JavaProcess process()
+    {
+        return process;
+    }
+
+    String address()
+    {
+        return id + "=127.0.0.1:" + port;
+    }
+
+    /** Takes effect at the next start. */
+    public void changeAddress()
+    {
+        port = LoopbackPorts.find(1)[0];
+    }
+
+    /** Takes effect at the next start. */
+    public void install(final Installation version)
+    {
+        installation = version;
+    }
+
+    /** Copies the cluster's key file to this machine. */
+    public void copyKeys() throws IOException
+    {
+        final Path copy = home.resolve("cluster.keys.new");
+        Files.copy(cluster.shell().directory().resolve(Cluster.KEYS), copy, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.move(copy, home.resolve(Cluster.KEYS), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Writes the options file with the current member list and further lines, and returns its path. */
+    public Path configure(final String... lines) throws IOException
+    {
+        return Files.writeString(home.resolve("synod.properties"), OPTIONS + String.join("\n", "memberId=" + id,
+            "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
+            "etcd.listen=" + cluster.etcdAddresses().get(slot),
+            "zookeeper.listen=" + cluster.zooKeeperAddresses().get(slot), String.join("\n", lines)) + "\n");
+    }
+
+    /** Runs {@code synod node}, and does not wait for it. */
+    public void start(final String... flags) throws IOException
+    {
+        final List<String> arguments = new ArrayList<>(List.of("node", "--config", configure().toString()));
+        arguments.addAll(List.of(flags));
+        cluster.shell().note("starting member " + id + " " + String.join(" ", flags));
+        process.start(installation.synod(arguments));
+    }
+
+    /** Sends SIGTERM, and requires an orderly exit. */
+    public void stop()
+    {
+        cluster.shell().note("stopping member " + id);
+        process.terminate();
+        awaitExit(0);
+    }
+
+    /** Sends SIGKILL, and waits for the exit. */
+    public void kill()
+    {
+        cluster.shell().note("killing member " + id);
+        process.kill();
+        process.awaitEnd(EXIT_SECONDS);
+    }
+
+    /** From now on, the process may exit by itself. */
+    public void expectExit()
+    {
+        isExitExpected = true;
+    }
+
+    /** Whether the process has exited without a reason. */
+    public boolean hasDied()
+    {
+        return !isExitExpected && process.hasDied();
+    }
+
+    /** Deletes the data directory. */
+    public void loseData() throws IOException
+    {
+        disk.erase();
+    }
+
+    void awaitExit(final int exitCode)
+    {
+        if (!process.awaitEnd(EXIT_SECONDS) || process.process().exitValue() != exitCode)
+        {
+            throw new IllegalStateException("member " + id + " did not exit with " + exitCode + ":" + process);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.testkit.JavaProcess;
+
+/** Runs commands in the directory of a run, and keeps a transcript there. */
+public final class Shell
+{
+    private static final long PATIENCE_SECONDS = 600;
+
+    private final Path directory;
+    private final long startNs = System.nanoTime();
+
+    /** The directory must exist. */
+    public Shell(final Path directory)
+    {
+        this.directory = directory;
+    }
+
+    /** The directory of the run. Commands resolve relative paths against it. */
+    public Path directory()
+    {
+        return directory;
+    }
+
+    /** Prints a line with the time since the start, and adds it to the transcript. */
+    public void say(final String line)
+    {
+        System.out.println(stamp() + line);
+        note(line);
+    }
+
+    /** Adds text to the transcript. */
+    public synchronized void note(final String text)
+    {
+        try
+        {
+            Files.writeString(directory.resolve("operator.log"), Instant.now() + stamp() + text + "\n",
+                StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private String stamp()
+    {
+        final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+        return String.format(Locale.ROOT, " [%02d:%02d] ", seconds / 60, seconds % 60);
+    }
+
+    /** Runs a program that must succeed. */
+    public String must(final String... command) throws IOException
+    {
+        return run(new ProcessBuilder(command), String.join(" ", command)).orThrow();
+    }
+
+    Outcome run(final ProcessBuilder builder, final String title) throws IOException
+    {
+        final Path output = Files.createTempFile(directory, "command", ".out");
+        final JavaProcess process = new JavaProcess(title, output);
+        process.start(builder.directory() == null ? builder.directory(directory.toFile()) : builder);
+        process.process().getOutputStream().close();
+        final int exitCode = process.awaitEnd(PATIENCE_SECONDS) ? process.process().exitValue() : -1;
+        final Outcome outcome = new Outcome(title, exitCode, process.output());
+        Files.delete(output);
+        note(outcome.toString());
+        return outcome;
+    }
+}

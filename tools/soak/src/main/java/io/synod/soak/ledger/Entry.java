@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.ledger;
+
+/** What is known of one record. */
+final class Entry
+{
+    static final long NOT_YET = Long.MAX_VALUE;
+
+    final String id;
+    final String log;
+    final long sentNs;
+    /** When it was first acknowledged, delivered or found. From then on it must exist. */
+    long confirmedNs = NOT_YET;
+    /** The start of the latest audit that has found it. */
+    long foundNs = Long.MIN_VALUE;
+    boolean isAcknowledged;
+    /** The writer was told that it was not written. */
+    boolean isRefused;
+    /** It is gone, and a command has announced that. */
+    boolean isLost;
+
+    Entry(final String id, final String log, final long sentNs)
+    {
+        this.id = id;
+        this.log = log;
+        this.sentNs = sentNs;
+    }
+
+    void confirm(final long timeNs)
+    {
+        confirmedNs = Math.min(confirmedNs, timeNs);
+    }
+
+    boolean isDueAt(final long timeNs)
+    {
+        return confirmedNs < timeNs && !isLost;
+    }
+
+    @Override
+    public String toString()
+    {
+        return id + " (" + log + ")";
+    }
+}

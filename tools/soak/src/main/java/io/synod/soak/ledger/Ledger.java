@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.ledger;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Accounts for every record. A <i>stream</i> is the records of one writer. An <i>audit</i> reads back all that a
+ * stream, or a consumer's copy of it, contains. Times are {@link System#nanoTime} values. This class is thread-safe.
+ * <p>
+ * A <i>violation</i> is final. <i>Arrears</i> are what may still arrive.
+ */
+public final class Ledger
+{
+    private static final int EXAMPLES = 5;
+
+    private final Map<String, Map<String, Entry>> streams = new TreeMap<>();
+    private final Map<String, Receipts> consumers = new TreeMap<>();
+    private final List<Loss> losses = new ArrayList<>();
+    private final Map<String, Set<String>> violations = new LinkedHashMap<>();
+
+    /** Registers a consumer that must receive all records of a stream. It may be registered again. */
+    public synchronized void expect(final String consumer, final String stream, final Guarantee guarantee)
+    {
+        consumers.putIfAbsent(consumer, new Receipts(stream, guarantee));
+        entriesOf(stream);
+    }
+
+    /** A writer is about to send a record with a new id to a log. */
+    public synchronized void onSent(final String stream, final String id, final String log, final long timeNs)
+    {
+        entriesOf(stream).put(id, new Entry(id, log, timeNs));
+    }
+
+    /** The writer was told that the record is written. */
+    public synchronized void onAcknowledged(final String stream, final String id, final long timeNs)
+    {
+        final Entry entry = entriesOf(stream).get(id);
+        entry.isAcknowledged = true;
+        entry.confirm(timeNs);
+    }
+
+    /** The writer was told that the record is not written, and that a retry is safe. */
+    public synchronized void onRefused(final String stream, final String id)
+    {
+        final Entry entry = entriesOf(stream).get(id);
+        entry.isRefused = true;
+        if (entry.confirmedNs != Entry.NOT_YET)
+        {
+            violate(stream + " has records whose writer was told that a retry is safe", entry);
+        }
+    }
+
+    /** A consumer has received a record. */
+    public synchronized void onDelivered(final String consumer, final String id, final long timeNs)
+    {
+        final Receipts receipts = consumers.get(consumer);
+        receipts.onDelivered(id, timeNs);
+        onSeen(receipts.stream, id, timeNs);
+    }
+
+    /** Excuses what a drop has deleted. */
+    public synchronized void announceDrop(final String name, final long droppedNs)
+    {
+        losses.add(Loss.ofDrop(name, droppedNs));
+    }
+
+    /** Excuses what was confirmed after the backup began, and the repeats that follow from that. */
+    public synchronized void announceRestore(final long backupNs, final long stoppedNs)
+    {
+        losses.add(Loss.ofRestore(backupNs, stoppedNs));
+        consumers.values().forEach(receipts -> receipts.onRestore(backupNs));
+    }
+
+    /** An audit that ran between two times has found these ids in a stream, or in the copy of a consumer. */
+    public synchronized void onAudit(final String name, final List<String> ids, final long startNs, final long endNs)
+    {
+        final Map<String, Integer> counts = new HashMap<>();
+        ids.forEach(id -> counts.merge(id, 1, Integer::sum));
+        final Receipts receipts = consumers.get(name);
+        counts.forEach((id, count) ->
+        {
+            onSeen(receipts == null ? name : receipts.stream, id, endNs);
+            if (count > (receipts == null ? 1 : receipts.allowedCopies(id)))
+            {
+                violate(name + " has duplicates", id + " (" + count + " times)");
+            }
+        });
+        if (receipts == null)
+        {
+            entriesOf(name).values().forEach(entry -> judge(name, entry, counts.containsKey(entry.id), startNs));
+        }
+        else
+        {
+            receipts.onCopies(counts.keySet());
+        }
+    }
+
+    private void judge(final String stream, final Entry entry, final boolean isFound, final long auditNs)
+    {
+        if (isFound)
+        {
+            entry.foundNs = auditNs;
+            if (entry.isLost)
+            {
+                violate(stream + " has records that were gone before", entry);
+            }
+        }
+        else if (entry.isDueAt(auditNs))
+        {
+            entry.isLost = losses.stream().anyMatch(loss -> loss.covers(entry));
+            if (!entry.isLost)
+            {
+                violate(stream + " has lost records, and no command has announced that", entry);
+            }
+        }
+    }
+
+    private void onSeen(final String stream, final String id, final long timeNs)
+    {
+        final Entry entry = entriesOf(stream).get(id);
+        if (entry == null)
+        {
+            violate(stream + " has records that were never sent", id);
+            return;
+        }
+        if (entry.isRefused)
+        {
+            violate(stream + " has records whose writer was told that a retry is safe", entry);
+        }
+        entry.confirm(timeNs);
+    }
+
+    /** Records a violation. Those with the same description are reported together. */
+    public synchronized void violate(final String description, final Object example)
+    {
+        violations.computeIfAbsent(description, absent -> new LinkedHashSet<>()).add(example.toString());
+    }
+
+    /** All violations so far. */
+    public synchronized List<String> violations()
+    {
+        return violations.entrySet().stream().map(each -> each.getKey() + ": " + some(each.getValue())).toList();
+    }
+
+    /** Names each log of each stream that has acknowledged no record that was sent after a time. */
+    public synchronized List<String> silentSince(final long timeNs)
+    {
+        final List<String> silent = new ArrayList<>();
+        streams.forEach((stream, entries) ->
+        {
+            final Map<String, Boolean> logs = new TreeMap<>();
+            entries.values().forEach(
+                entry -> logs.merge(entry.log, entry.isAcknowledged && entry.sentNs > timeNs, Boolean::logicalOr));
+            if (logs.isEmpty() || logs.containsValue(false))
+            {
+                logs.values().removeIf(isLive -> isLive);
+                silent.add(stream + " gets no acknowledgements from " + logs.keySet());
+            }
+        });
+        return silent;
+    }
+
+    /** Names each consumer that lacks records that were confirmed before a time, and are not lost. */
+    public synchronized List<String> arrears(final long timeNs)
+    {
+        final List<String> arrears = new ArrayList<>();
+        consumers.forEach((name, receipts) ->
+        {
+            final Collection<Entry> all = entriesOf(receipts.stream).values();
+            final List<Entry> missing =
+                all.stream().filter(entry -> entry.isDueAt(timeNs) && !receipts.has(entry.id)).toList();
+            if (!missing.isEmpty())
+            {
+                final Entry first = missing.get(0);
+                final long later = all.stream().filter(
+                    entry -> entry.log.equals(first.log) && entry.sentNs > first.sentNs && receipts.has(entry.id))
+                    .count();
+                arrears.add(name + (later == 0 ? " has not received records" :
+                    " has received " + later + " later records of " + first.log + ", but skipped") + ": " +
+                    some(missing));
+            }
+        });
+        return arrears;
+    }
+
+    /** One line with the totals. */
+    public synchronized String totals()
+    {
+        return count(entry -> entry.isAcknowledged) + " acknowledged, " +
+            count(entry -> entry.isAcknowledged && entry.isLost) + " of them lost as announced";
+    }
+
+    private long count(final Predicate<Entry> test)
+    {
+        return streams.values().stream().flatMap(entries -> entries.values().stream()).filter(test).count();
+    }
+
+    private Map<String, Entry> entriesOf(final String stream)
+    {
+        return streams.computeIfAbsent(stream, absent -> new LinkedHashMap<>());
+    }
+
+    private static String some(final Collection<?> all)
+    {
+        return all.stream().limit(EXAMPLES).map(Object::toString).collect(Collectors.joining(", ")) +
+            (all.size() > EXAMPLES ? ", and " + (all.size() - EXAMPLES) + " more" : "");
+    }
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Orders;
+
+/** Drops one partition of the topic. The errors of its clients must say how to continue. */
+final class DropPart implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        final String partition = Orders.logOf(rig.random().nextInt(Orders.PARTITIONS));
+        rig.drop("log", partition);
+        rig.expectUnhealthySoon(partition + " is missing");
+    }
+}

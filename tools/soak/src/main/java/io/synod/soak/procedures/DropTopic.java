@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Orders;
+
+/** Drops the topic under its open clients, and creates it again. */
+final class DropTopic implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        rig.drop("topic", Orders.TOPIC);
+        rig.idle(0, 2);
+        rig.insist(Orders.CREATE);
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.nio.file.Files;
+import java.util.List;
+
+import io.synod.soak.cluster.Member;
+import io.synod.soak.rig.Rig;
+
+/** Fills the disk of one member or of all, until the main log has used up its preallocated files, and frees it. */
+final class FillDisk implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        final List<Member> members = rig.random().nextBoolean() ? rig.cluster().members() : List.of(rig.anyMember());
+        if (!members.get(0).disk().canFill())
+        {
+            rig.shell().say("  SKIPPED: mounting a tmpfs needs root");
+            return;
+        }
+        Files.writeString(rig.shell().directory().resolve("filler"), ("x".repeat(20_000) + "\n").repeat(250));
+        for (final Member member : members)
+        {
+            member.disk().fill();
+        }
+        // It cannot finish if all disks are full.
+        rig.cluster().synod("append --file filler --timeout 5s");
+        rig.expectUnhealthySoon("a disk is full");
+        rig.idle(2, 8);
+        for (final Member member : members)
+        {
+            member.disk().free();
+        }
+    }
+}

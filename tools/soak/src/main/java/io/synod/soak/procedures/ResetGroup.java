@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Orders;
+
+/** Stops the consumers, and moves a group back, as docs/programming/topics.md says. */
+final class ResetGroup implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        rig.clients().kill();
+        final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
+        rig.insist("group reset " + Orders.TOPIC + " " + group + " --to-beginning");
+        rig.restartClients();
+    }
+}

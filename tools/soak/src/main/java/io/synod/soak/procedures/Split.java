@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Bank;
+
+/** Splits a partition of the bank while transfers run. */
+final class Split implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        rig.insist("partition split " + Bank.STORE + " " + Bank.anyAccount(rig.random()));
+    }
+}

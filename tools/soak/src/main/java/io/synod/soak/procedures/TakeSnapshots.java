@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import io.synod.soak.cluster.Member;
+import io.synod.soak.rig.Rig;
+
+/** Reloads the options and takes snapshots, so that later restarts, moves and backups begin with one. */
+final class TakeSnapshots implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        for (final Member member : rig.cluster().members())
+        {
+            member.configure("retention.snapshotInterval=" + (1 + rig.random().nextInt(4)) + "m");
+            rig.shell().must("kill", "-HUP", Long.toString(member.process().process().pid()));
+        }
+        rig.insist("snapshot take");
+    }
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.rig;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import io.synod.soak.cluster.Outcome;
+import io.synod.soak.ledger.Ledger;
+import io.synod.soak.workloads.XaTransfers;
+
+/** Checks the three rules after a procedure, and lets stopped clients continue as their errors say. */
+public final class Checker
+{
+    private static final Pattern RESTORED_BRANCH =
+        Pattern.compile("\"branch\":\"([^\"]+)\",\"resource\":\"([^\"]+)\".*\"why\":\"restored\"");
+
+    private final Rig rig;
+    private final Ledger ledger;
+    /** A client may notice a loss only after a lease has expired, so a loss explains the stops of two checks. */
+    private int lossesBeforePreviousCheck;
+    private int lossesBeforeThisCheck;
+
+    /** The rig need not be started yet. */
+    public Checker(final Rig rig)
+    {
+        this.rig = rig;
+        ledger = rig.ledger();
+    }
+
+    /** Throws if a rule is broken. */
+    public void check() throws Exception
+    {
+        final long startNs = System.nanoTime();
+        rig.await(() -> withStops(ledger.silentSince(startNs)));
+        final long dueNs = System.nanoTime();
+        rig.await(() -> withStops(audit(dueNs)));
+        rig.await(this::resolveBranches);
+        rig.awaitHealthy();
+        rig.requireNoDeaths();
+        if (!ledger.violations().isEmpty())
+        {
+            throw new IllegalStateException("the ledger has violations");
+        }
+        lossesBeforePreviousCheck = lossesBeforeThisCheck;
+        lossesBeforeThisCheck = rig.losses();
+    }
+
+    private List<String> audit(final long dueNs) throws IOException, InterruptedException
+    {
+        Files.writeString(rig.shell().directory().resolve("members"), rig.cluster().memberList());
+        final Optional<String> failure = rig.clients().order("audit");
+        if (failure.isPresent())
+        {
+            return List.of(failure.get());
+        }
+        final List<String> arrears = ledger.arrears(dueNs);
+        if (!arrears.isEmpty())
+        {
+            rig.shell().note(String.join("\n", arrears));
+            resolveBranches();
+        }
+        return arrears;
+    }
+
+    private List<String> withStops(final List<String> problems) throws Exception
+    {
+        final List<String> all = new ArrayList<>(problems);
+        final Set<String> commands = new HashSet<>();
+        for (final Stop stop : List.copyOf(rig.clients().stops.values()))
+        {
+            all.add(stop.toString());
+            if (!stop.namesALoss() || rig.losses() == lossesBeforePreviousCheck)
+            {
+                throw new IllegalStateException("no procedure explains that " + stop);
+            }
+            rig.shell().note(stop.toString());
+            // Several tasks may recommend the same command.
+            final Optional<String> command = stop.command().filter(commands::add);
+            rig.shell().say("  " + stop.task() + " has stopped with " + stop.reason() + "; " + command
+                .map(arguments -> "synod " + arguments).or(stop::statement).orElse("opening it again"));
+            if (command.isPresent())
+            {
+                all.addAll(Rig.problemOf(rig.cluster().synod(command.get())));
+            }
+            else if (stop.statement().isPresent())
+            {
+                rig.database("postgres").execute(stop.statement().get());
+            }
+            rig.clients().stops.remove(stop.task());
+            rig.clients().must("resume " + stop.task());
+        }
+        return all;
+    }
+
+    /** Decides the XA branches whose decision a restore may have lost, and returns what is still in doubt. */
+    private List<String> resolveBranches() throws IOException
+    {
+        final Outcome list = rig.cluster().synod("xa list --json");
+        for (final MatchResult branch : RESTORED_BRANCH.matcher(list.output()).results().toList())
+        {
+            final String action = isCommittedElsewhere(branch.group(2)) ? " commit" : " rollback";
+            rig.shell().say("  synod xa resolve " + branch.group(1) + action);
+            rig.cluster().synod("xa resolve " + branch.group(1) + action);
+        }
+        return Rig.problemOf(list);
+    }
+
+    /** Looks several times, because a transaction that is just committing also leaves the databases unequal. */
+    private boolean isCommittedElsewhere(final String database)
+    {
+        return IntStream.range(0, 10).allMatch(attempt ->
+        {
+            try
+            {
+                return XaTransfers.isCommittedElsewhere(database, (name, table) ->
+                    Long.parseLong(rig.database(name).column("select count(*) from " + table).get(0)));
+            }
+            catch (final SQLException ex)
+            {
+                throw new IllegalStateException(ex);
+            }
+        });
+    }
+}

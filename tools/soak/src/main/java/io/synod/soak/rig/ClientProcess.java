@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.rig;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.soak.ledger.Guarantee;
+import io.synod.soak.ledger.Ledger;
+import io.synod.soak.workloads.Event;
+import io.synod.testkit.JavaProcess;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** One process of the {@link Application}, whose reports go to the ledger. */
+public final class ClientProcess
+{
+    private static final long PATIENCE_SECONDS = 300;
+
+    /** The tasks that wait for the operator, by name. */
+    final Map<String, Stop> stops = new ConcurrentHashMap<>();
+    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final Ledger ledger;
+    private final JavaProcess process;
+    private final Thread reader;
+
+    ClientProcess(final String name, final ProcessBuilder builder, final Path directory, final Ledger ledger)
+    {
+        this.ledger = ledger;
+        process = new JavaProcess(name, null);
+        process.start(builder.directory(directory.toFile()).redirectError(directory.resolve(name + ".log").toFile()));
+        reader = new Thread(() -> read(directory.resolve(name + ".events")), name);
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    /** For signals. */
+    public JavaProcess process()
+    {
+        return process;
+    }
+
+    /** Sends SIGKILL, and waits until the ledger has all that the process has reported. */
+    public void kill() throws InterruptedException
+    {
+        process.kill();
+        reader.join();
+    }
+
+    /** Gives an order, and returns its failure if there is one. */
+    Optional<String> order(final String order) throws IOException, InterruptedException
+    {
+        process.process().getOutputStream().write((order + "\n").getBytes(UTF_8));
+        process.process().getOutputStream().flush();
+        final String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        if (answer == null)
+        {
+            throw new IllegalStateException("the application does not answer the order '" + order + "'");
+        }
+        return Optional.of(answer).filter(failure -> !failure.isEmpty());
+    }
+
+    void must(final String order) throws IOException, InterruptedException
+    {
+        final Optional<String> failure = order(order);
+        if (failure.isPresent())
+        {
+            throw new IllegalStateException(failure.get());
+        }
+    }
+
+    private void read(final Path copy)
+    {
+        try (BufferedReader lines = process.process().inputReader(UTF_8); Writer out = Files.newBufferedWriter(copy))
+        {
+            for (String line = lines.readLine(); line != null; line = lines.readLine())
+            {
+                final String[] fields = line.split("\t", -1);
+                final Event event = Event.valueOf(fields[0]);
+                // All audits together would grow with the square of the run's length.
+                out.write((event == Event.FOUND ? line.substring(0, line.lastIndexOf('\t')) : line) + "\n");
+                out.flush();
+                onEvent(event, Long.parseLong(fields[1]), List.of(fields).subList(2, fields.length));
+            }
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            ledger.violate("the application's reports cannot be read", ex);
+        }
+        answers.add("the application has exited");
+    }
+
+    private void onEvent(final Event event, final long timeNs, final List<String> fields)
+    {
+        final String name = fields.get(0);
+        switch (event)
+        {
+            case EXPECT -> ledger.expect(name, fields.get(1), Guarantee.valueOf(fields.get(2)));
+            case SENT -> ledger.onSent(name, fields.get(1), fields.get(2), timeNs);
+            case ACKNOWLEDGED -> ledger.onAcknowledged(name, fields.get(1), timeNs);
+            case REFUSED -> ledger.onRefused(name, fields.get(1));
+            case DELIVERED -> ledger.onDelivered(name, fields.get(1), timeNs);
+            case FOUND -> ledger.onAudit(name, fields.get(2).isEmpty() ? List.of() : List.of(fields.get(2).split(",")),
+                Long.parseLong(fields.get(1)), timeNs);
+            case VIOLATION -> ledger.violate(name, fields.get(1));
+            case STOPPED -> stops.put(name, new Stop(name, fields.get(1), fields.get(2)));
+            case DONE -> answers.add(name);
+            default -> throw new IllegalArgumentException(event.name());
+        }
+    }
+}

@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.rig;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.synod.soak.cluster.Cluster;
+import io.synod.soak.cluster.Installation;
+import io.synod.soak.cluster.Member;
+import io.synod.soak.cluster.Outcome;
+import io.synod.soak.cluster.Shell;
+import io.synod.soak.ledger.Ledger;
+import io.synod.soak.workloads.Application;
+import io.synod.soak.workloads.Grant;
+import io.synod.soak.workloads.Workload;
+import io.synod.testkit.JavaProcess;
+import io.synod.testkit.MariaDb;
+import io.synod.testkit.Postgres;
+import io.synod.testkit.TestDatabase;
+
+/** All that a procedure acts on: the cluster, the databases, the application and the ledger. */
+public final class Rig
+{
+    private static final Pattern LEADER = Pattern.compile("(?m)^(\\d+)=\\S+  leads");
+    /** How long a member may take to notice a full disk or a missing log. */
+    private static final Duration DETECTION = Duration.ofSeconds(20);
+
+    private final Shell shell;
+    private final Cluster cluster;
+    private final Installation tested;
+    private final Random random;
+    private final Duration patience;
+    private final Ledger ledger = new Ledger();
+    private final Map<String, TestDatabase> databases = new ConcurrentHashMap<>();
+    private final List<ClientProcess> started = new CopyOnWriteArrayList<>();
+    private Installation clientVersion;
+    private ClientProcess clients;
+    private int names;
+    private int losses;
+
+    /** Starts nothing yet. The cluster is founded with one version, and may be upgraded to the one under test. */
+    public Rig(
+        final Shell shell,
+        final Installation first,
+        final Installation tested,
+        final long seed,
+        final Duration patience)
+    {
+        this.shell = shell;
+        this.tested = tested;
+        this.patience = patience;
+        cluster = new Cluster(shell, first);
+        clientVersion = first;
+        random = new Random(seed);
+    }
+
+    /** Starts the cluster, the databases and the application. */
+    public void start() throws Exception
+    {
+        databases.put("postgres", Postgres.launch());
+        databases.put("mariadb", MariaDb.launch());
+        // This lets the script create its class archive, for all later commands.
+        cluster.local("doctor --help").orThrow();
+        cluster.local("keys new " + Cluster.KEYS).orThrow();
+        for (final Grant grant : grants())
+        {
+            issue(grant);
+        }
+        cluster.found();
+        awaitHealthy();
+        for (final Workload workload : Workload.all())
+        {
+            for (final String command : workload.creationCommands())
+            {
+                synod(command + " --timeout 120s");
+            }
+        }
+        clients = launch();
+        clients.must("create");
+        clients.must("start");
+    }
+
+    /** Ends all processes. */
+    public void shutDown(final boolean isDataKept) throws IOException
+    {
+        started.forEach(each -> each.process().kill());
+        cluster.shutDown(isDataKept);
+        databases.values().forEach(TestDatabase::close);
+    }
+
+    /** The credentials of all clients. */
+    public static List<Grant> grants()
+    {
+        return Stream.concat(Stream.of(Grant.CREATOR, Grant.AUDITOR),
+            Workload.all().stream().flatMap(workload -> workload.grants().stream())).distinct().toList();
+    }
+
+    /** Creates or replaces a client's key file. */
+    public void issue(final Grant grant) throws IOException
+    {
+        final String file = grant.name() + ".new";
+        cluster.local("keys client " + grant.name() + " --from " + Cluster.KEYS + " " + grant.rights() + " " + file)
+            .orThrow();
+        Files.move(shell.directory().resolve(file), shell.directory().resolve(grant.file()),
+            StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private ClientProcess launch() throws IOException
+    {
+        final String name = newName("app");
+        final Map<String, Object> settings = Map.of("instance", name, "members", cluster.memberList(),
+            "etcd", String.join(",", cluster.etcdAddresses()),
+            "zookeeper", String.join(",", cluster.zooKeeperAddresses()),
+            "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url(),
+            "released", clientVersion.isRelease());
+        final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr"));
+        settings.forEach((key, value) -> options.add("-Dsoak." + key + "=" + value));
+        // This module's classes and the libraries of other projects, but only that version of Synod.
+        final String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("synod-"))
+            .collect(Collectors.joining(File.pathSeparator, clientVersion.clientClassPath() + File.pathSeparator, ""));
+        final ProcessBuilder builder = JavaProcess.command(options, classPath, Application.class.getName());
+        // It has many more busy threads than a member, and would otherwise starve the members on a slow machine.
+        builder.command().addAll(0, List.of("nice", "-n", "5"));
+        final ClientProcess process = new ClientProcess(name, builder, shell.directory(), ledger);
+        started.add(process);
+        return process;
+    }
+
+    /** Starts one more process of the application. The caller kills it. */
+    public ClientProcess startClients() throws IOException, InterruptedException
+    {
+        final ClientProcess process = launch();
+        process.must("start");
+        return process;
+    }
+
+    /** Replaces the application's process, which has been killed, with one of the cluster's version. */
+    public void restartClients() throws IOException, InterruptedException
+    {
+        clientVersion = cluster.installation();
+        clients = startClients();
+    }
+
+    /** The application's process. */
+    public ClientProcess clients()
+    {
+        return clients;
+    }
+
+    /** The members and the command. */
+    public Cluster cluster()
+    {
+        return cluster;
+    }
+
+    /** The version under test. */
+    public Installation tested()
+    {
+        return tested;
+    }
+
+    /** The database named postgres or mariadb. */
+    public TestDatabase database(final String name)
+    {
+        return databases.get(name);
+    }
+
+    /** The source of all choices of the procedures. */
+    public Random random()
+    {
+        return random;
+    }
+
+    /** For the transcript, and for other programs. */
+    public Shell shell()
+    {
+        return shell;
+    }
+
+    /** The account of all records. */
+    public Ledger ledger()
+    {
+        return ledger;
+    }
+
+    /** A name that this run has not used. */
+    public String newName(final String prefix)
+    {
+        names++;
+        return prefix + names;
+    }
+
+    /** Runs a {@code synod} command that must succeed, and returns its output. */
+    public String synod(final String arguments) throws IOException
+    {
+        return cluster.synod(arguments).orThrow();
+    }
+
+    /** Repeats a command that the cluster may reject for a while, such as a membership change, until it succeeds. */
+    public void insist(final String arguments) throws Exception
+    {
+        await(() -> problemOf(cluster.synod(arguments)));
+    }
+
+    /** Drops a log or a topic with a command, and lets the ledger excuse the records that it had. */
+    public void drop(final String kind, final String name) throws IOException
+    {
+        shell.say("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
+        ledger.announceDrop(name, System.nanoTime());
+        losses++;
+    }
+
+    /** Lets the ledger excuse what a restore, whose command has succeeded, has lost. */
+    public void onRestored(final long backupNs, final long stoppedNs)
+    {
+        ledger.announceRestore(backupNs, stoppedNs);
+        losses++;
+    }
+
+    int losses()
+    {
+        return losses;
+    }
+
+    /** The leader of the main log. */
+    public Member leader() throws Exception
+    {
+        final List<Member> found = new ArrayList<>();
+        await(() ->
+        {
+            final Outcome list = cluster.synod("member list");
+            LEADER.matcher(list.output()).results().map(match -> Integer.parseInt(match.group(1)))
+                .forEach(id -> cluster.members().stream().filter(member -> member.id() == id).forEach(found::add));
+            return found.isEmpty() ? List.of(list.toString()) : List.of();
+        });
+        return found.get(0);
+    }
+
+    /** A random member. */
+    public Member anyMember()
+    {
+        return cluster.members().get(random.nextInt(cluster.members().size()));
+    }
+
+    /** Lets the workloads run for a random time between two numbers of seconds. */
+    public void idle(final int leastSeconds, final int mostSeconds) throws InterruptedException
+    {
+        Thread.sleep(leastSeconds * 1000L + random.nextInt((mostSeconds - leastSeconds) * 1000 + 1));
+    }
+
+    /** Waits until {@code synod doctor} reports no problem. */
+    public void awaitHealthy() throws Exception
+    {
+        await(() -> problemOf(cluster.synod("doctor --timeout 5s --pause 500ms")));
+    }
+
+    /** Waits until no named log is being created or moved. */
+    public void awaitNoMoves() throws Exception
+    {
+        await(() ->
+        {
+            final Outcome list = cluster.synod("log list");
+            return list.output().matches("(?s).* (moving|creating) .*") ? List.of(list.toString()) : problemOf(list);
+        });
+    }
+
+    /** Requires that {@code synod doctor} does not call the cluster healthy now, after a fault that it sees at once. */
+    public void expectUnhealthy(final String fault) throws IOException, InterruptedException
+    {
+        expectUnhealthy(fault, Duration.ZERO);
+    }
+
+    /** The same, for a fault that the members must notice first. */
+    public void expectUnhealthySoon(final String fault) throws IOException, InterruptedException
+    {
+        expectUnhealthy(fault, DETECTION);
+    }
+
+    private void expectUnhealthy(final String fault, final Duration delay) throws IOException, InterruptedException
+    {
+        final long deadlineNs = System.nanoTime() + delay.toNanos();
+        while (true)
+        {
+            final boolean isLast = System.nanoTime() - deadlineNs >= 0;
+            if (!cluster.synod("doctor --timeout 2s --pause 500ms").isSuccess())
+            {
+                return;
+            }
+            if (isLast)
+            {
+                ledger.violate("doctor says \"healthy\"", "although " + fault);
+                return;
+            }
+            Thread.sleep(2000);
+        }
+    }
+
+    /** The failure of a command, if it has failed, as {@link #await} takes it. */
+    public static List<String> problemOf(final Outcome outcome)
+    {
+        return outcome.isSuccess() ? List.of() : List.of(outcome.toString());
+    }
+
+    /** Repeats a check until it finds no problem. Fails if that takes too long, or if a process dies. */
+    public void await(final Callable<List<String>> check) throws Exception
+    {
+        final long deadlineNs = System.nanoTime() + patience.toNanos();
+        long pauseMs = 500;
+        for (List<String> problems = check.call(); !problems.isEmpty(); problems = check.call())
+        {
+            requireNoDeaths();
+            if (System.nanoTime() - deadlineNs > 0)
+            {
+                throw new IllegalStateException(
+                    "after " + patience.toSeconds() + " s:\n" + String.join("\n", problems).indent(2).stripTrailing());
+            }
+            Thread.sleep(pauseMs);
+            pauseMs = Math.min(pauseMs + 250, 4000);
+        }
+    }
+
+    void requireNoDeaths()
+    {
+        Stream.concat(cluster.members().stream().filter(Member::hasDied).map(Member::process),
+            started.stream().map(ClientProcess::process).filter(JavaProcess::hasDied)).findFirst().ifPresent(dead ->
+            {
+                throw new IllegalStateException("a process has died:" + dead);
+            });
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import io.synod.Codec;
+import io.synod.node.SynodClient;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Producer;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicConsumer;
+import io.synod.topics.TopicListener;
+import io.synod.topics.Topics;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** A topic with one producer and two consumer groups. The processor, the sink and the XA consumer read it too. */
+public final class Orders implements Workload
+{
+    /** The topic's name. */
+    public static final String TOPIC = "orders";
+
+    /** The topic's number of partitions. */
+    public static final int PARTITIONS = 3;
+
+    /** The command that creates the topic. */
+    public static final String CREATE = "topic create " + TOPIC + " --partitions " + PARTITIONS;
+
+    /** The groups that store their offsets in the topic. */
+    public static final List<String> GROUPS = List.of("billing", "shipping");
+
+    static final Grant CONSUMER = new Grant("consumer", "--may append,read --logs " + TOPIC + "/");
+    private static final Grant PRODUCER = new Grant("producer", "--may append --logs " + TOPIC + "/");
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(PRODUCER, CONSUMER);
+    }
+
+    @Override
+    public List<String> creationCommands()
+    {
+        return List.of(CREATE);
+    }
+
+    @Override
+    public void start(final Application application)
+    {
+        application.run(TOPIC, () ->
+        {
+            final Topic topic = open(application.client(PRODUCER), TOPIC);
+            final Producer<String> producer = topic.producer(Codec.utf8());
+            while (true)
+            {
+                final String id = application.newId();
+                Application.write(TOPIC, id, logOf(topic.partitionOf(id.getBytes(UTF_8))),
+                    () -> Application.await(producer.send(id, id)));
+            }
+        });
+        GROUPS.forEach(group -> application.consume(group, TOPIC, () ->
+        {
+            try (TopicListener listener = open(application.client(CONSUMER), TOPIC)
+                .listen(group, Codec.utf8(), record -> Event.DELIVERED.report(group, record.value())))
+            {
+                listener.completion().get();
+            }
+        }));
+    }
+
+    /** The name of a partition's log. */
+    public static String logOf(final int partition)
+    {
+        return TOPIC + "/" + partition;
+    }
+
+    static Topic open(final SynodClient client, final String name) throws Exception
+    {
+        return Application.await(Topics.on(client.logs()).open(name));
+    }
+
+    /** The values of all records of a topic. */
+    static List<String> readAll(final SynodClient client, final String name) throws Exception
+    {
+        final Topic topic = open(client, name);
+        final long[] ends = IntStream.range(0, topic.partitions())
+            .mapToLong(partition -> MainLog.endOf(topic.partitionLog(partition))).toArray();
+        final List<String> values = new ArrayList<>();
+        try (TopicConsumer all =
+            topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> values.add(record.value())))
+        {
+            Application.pollUntil(() -> ends.length == all.assignments().stream()
+                .filter(each -> each.nextSequence() >= ends[each.partition()]).count(),
+                () -> all.poll(1000, Duration.ofMillis(100)));
+        }
+        return values;
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
+    {
+        return Map.of(TOPIC, readAll(auditor, TOPIC));
+    }
+}

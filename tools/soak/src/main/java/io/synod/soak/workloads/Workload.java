@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.util.List;
+import java.util.Map;
+
+import io.synod.NamedLogs;
+import io.synod.node.SynodClient;
+
+/** One way to use Synod. Add it to {@link #all}, and it meets every procedure. */
+public interface Workload
+{
+    /** New instances of all workloads. */
+    static List<Workload> all()
+    {
+        return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),
+            new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes());
+    }
+
+    /** The least rights that the manual says its clients need. */
+    default List<Grant> grants()
+    {
+        return List.of();
+    }
+
+    /** The arguments of the {@code synod} commands that create what it needs. */
+    default List<String> creationCommands()
+    {
+        return List.of();
+    }
+
+    /** Creates, once, what no command can create. */
+    default void create(final Application application, final NamedLogs logs) throws Exception
+    {
+        // Most workloads need nothing.
+    }
+
+    /** Registers its consumers, and starts its tasks. */
+    void start(Application application) throws Exception;
+
+    /** Reads back all that it has stored, with a new client. Returns the ids by stream, or by consumer for a copy. */
+    Map<String, List<String>> audit(Application application, SynodClient auditor) throws Exception;
+}

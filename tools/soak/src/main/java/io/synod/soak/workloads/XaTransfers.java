@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import jakarta.transaction.TransactionManager;
+import org.mariadb.jdbc.MariaDbDataSource;
+import org.postgresql.xa.PGXADataSource;
+
+import io.synod.LogPosition;
+import io.synod.NamedLogs;
+import io.synod.node.SynodClient;
+import io.synod.soak.ledger.Guarantee;
+import io.synod.store.Store;
+import io.synod.topics.Assignment;
+import io.synod.topics.TopicRecord;
+import io.synod.xa.SynodXa;
+
+/**
+ * Writes rows to PostgreSQL and MariaDB in XA transactions: transfers of its own, and each order together with the
+ * consumer's offset. Only one transaction is open at a time, so {@link #isCommittedElsewhere} can judge a branch.
+ */
+public final class XaTransfers implements Workload
+{
+    private static final String STREAM = "transfers";
+    private static final String SHIPMENTS = "shipments";
+    private static final List<String> DATABASES = List.of("postgres", "mariadb");
+    private static final Grant GRANT = new Grant("teller", "--may append,read --prefix xa/soak/");
+
+    private SynodXa xa;
+
+    /** Whether the other database has rows that this one lacks. The function returns the ids in a database's table. */
+    public static boolean isCommittedElsewhere(final String database, final Rows rows) throws SQLException
+    {
+        final String other = DATABASES.get(1 - DATABASES.indexOf(database));
+        for (final String table : List.of(STREAM, SHIPMENTS))
+        {
+            if (rows.count(other, table) > rows.count(database, table))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Access to the databases. */
+    public interface Rows
+    {
+        /** The number of committed rows in a table. */
+        long count(String database, String table) throws SQLException;
+    }
+
+    private static List<Table> tables(final String name)
+    {
+        return DATABASES.stream().map(database -> new Table(database, name)).toList();
+    }
+
+    private static List<Table> allTables()
+    {
+        return Stream.of(STREAM, SHIPMENTS).flatMap(name -> tables(name).stream()).toList();
+    }
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(GRANT, Orders.CONSUMER);
+    }
+
+    @Override
+    public void create(final Application application, final NamedLogs logs) throws SQLException
+    {
+        for (final Table table : allTables())
+        {
+            table.create();
+        }
+    }
+
+    @Override
+    public void start(final Application application) throws Exception
+    {
+        final PGXADataSource postgres = new PGXADataSource();
+        postgres.setUrl(Application.setting("postgres"));
+        xa = SynodXa.builder(Store.on(application.client(GRANT)), "soak").database("postgres", postgres)
+            .database("mariadb", new MariaDbDataSource(Application.setting("mariadb")))
+            .startTimeout(Duration.ofMinutes(2)).start();
+        tables(STREAM).forEach(table -> Event.EXPECT.report(table.consumer(), STREAM, Guarantee.EXACTLY_ONCE));
+        tables(SHIPMENTS).forEach(
+            table -> Event.EXPECT.report(table.consumer(), Orders.TOPIC, Guarantee.EXACTLY_ONCE_UNTIL_RESTORED));
+        application.run(STREAM, () ->
+        {
+            while (true)
+            {
+                final String id = application.newId();
+                Application.write(STREAM, id, "databases", () -> insert(STREAM, id, () -> {}));
+            }
+        });
+        application.run(SHIPMENTS,
+            () -> (Application.isReleased() ? new BySequence() : new ByPosition()).consume(application, SHIPMENTS));
+    }
+
+    /** Inserts an id into both databases, and runs more work in the same transaction. */
+    private synchronized void insert(final String name, final String id, final Task.Body more) throws Exception
+    {
+        final TransactionManager manager = xa.transactionManager();
+        manager.begin();
+        try
+        {
+            for (final Table table : tables(name))
+            {
+                try (Connection connection = xa.dataSource(table.database()).getConnection())
+                {
+                    table.insert(connection, id);
+                }
+            }
+            more.run();
+        }
+        catch (final Exception ex)
+        {
+            manager.rollback();
+            throw ex instanceof SQLException ? new IOException("a database has failed", ex) : ex;
+        }
+        manager.commit();
+    }
+
+    private boolean ship(final TopicRecord<String> order, final Task.Body advance) throws Exception
+    {
+        // Before and after the commit: the ledger needs to know whether a backup can have preceded it.
+        final Runnable report =
+            () -> tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), order.value()));
+        report.run();
+        insert(SHIPMENTS, order.value(), advance);
+        report.run();
+        return true;
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws SQLException
+    {
+        final Map<String, List<String>> found = new TreeMap<>();
+        for (final Table table : allTables())
+        {
+            found.put(table.consumer(), table.ids());
+        }
+        return found;
+    }
+
+    /** As the manual describes it. */
+    private final class ByPosition implements OrderHandler
+    {
+        private final Map<Integer, LogPosition> stored = new HashMap<>();
+
+        @Override
+        public void seek(final Assignment assignment) throws Exception
+        {
+            final LogPosition position = Application.await(xa.position(Orders.logOf(assignment.partition())));
+            stored.put(assignment.partition(), position);
+            assignment.seek(position);
+        }
+
+        @Override
+        public boolean handle(final TopicRecord<String> order) throws Exception
+        {
+            final LogPosition expected = stored.put(order.partition(), order.logPosition());
+            return ship(order,
+                () -> xa.storeBranch().advance(Orders.logOf(order.partition()), expected, order.logPosition()));
+        }
+    }
+
+    /** As the manual of the last release describes it. */
+    private final class BySequence implements OrderHandler
+    {
+        private final long[] stored = new long[Orders.PARTITIONS];
+
+        @Override
+        public void seek(final Assignment assignment) throws Exception
+        {
+            final int partition = assignment.partition();
+            stored[partition] = Application.await(xa.offset(Orders.logOf(partition)));
+            assignment.seek(Math.max(1, stored[partition]));
+        }
+
+        @Override
+        public boolean handle(final TopicRecord<String> order) throws Exception
+        {
+            final long expected = stored[order.partition()];
+            stored[order.partition()] = order.sequence() + 1;
+            return ship(order,
+                () -> xa.storeBranch().advance(Orders.logOf(order.partition()), expected, order.sequence() + 1));
+        }
+    }
+}
