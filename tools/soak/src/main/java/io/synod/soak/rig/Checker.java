@@ -25,6 +25,8 @@ public final class Checker
 
     private final Rig rig;
     private final Ledger ledger;
+    /** The steps that this check has printed. */
+    private final Set<String> printed = new HashSet<>();
     /** A client may notice a loss only after a lease has expired, so a loss explains the stops of two checks. */
     private int lossesBeforePreviousCheck;
     private int lossesBeforeThisCheck;
@@ -40,6 +42,7 @@ public final class Checker
     public void check() throws Exception
     {
         final long startNs = System.nanoTime();
+        printed.clear();
         rig.await(() -> withStops(ledger.silentSince(startNs)));
         final long dueNs = System.nanoTime();
         rig.await(() -> withStops(audit(dueNs)));
@@ -82,11 +85,15 @@ public final class Checker
             {
                 throw new IllegalStateException("no procedure explains that " + stop);
             }
-            rig.shell().note(stop.toString());
             // Several tasks may recommend the same command.
             final Optional<String> command = stop.command().filter(commands::add);
-            rig.shell().say("  " + stop.task() + " has stopped with " + stop.reason() + "; " + command
-                .map(arguments -> "synod " + arguments).or(stop::statement).orElse("opening it again"));
+            rig.shell().note(stop.toString());
+            final String step = "  " + stop.task() + " has stopped with " + stop.reason() + "; " +
+                command.map(arguments -> "synod " + arguments).or(stop::statement).orElse("resuming it");
+            if (printed.add(step))
+            {
+                rig.shell().say(step);
+            }
             if (command.isPresent())
             {
                 all.addAll(Rig.problemOf(rig.cluster().synod(command.get())));

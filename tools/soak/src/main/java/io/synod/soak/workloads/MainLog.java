@@ -22,7 +22,7 @@ final class MainLog implements Workload
     private static final String STREAM = "main";
     private static final String READER = "main-reader";
     private static final String MARK = "soak:";
-    /** The main log hosts a store, which accepts only its own writes from a client without {@code read}. */
+    /** The store of 0.1.0, which the main log hosts, replaces the text of a client without {@code read}. */
     private static final Grant GRANT = new Grant(STREAM, "--may append,read");
 
     @Override
