@@ -53,6 +53,7 @@
         <module>gateways/connections</module>
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>
+        <module>tools/manual</module>
         <module>tools/packages</module>
         <module>integrations/jdbc</module>
         <module>integrations/micrometer</module>
