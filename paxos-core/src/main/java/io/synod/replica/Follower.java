@@ -8,6 +8,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.role.Acceptor;
 import io.synod.role.CatchUp;
+import io.synod.role.EarlyEntries;
 
 /**
  * A member while another one leads or campaigns: promises, accepts, learns what is decided, and fetches the decided
@@ -17,6 +18,7 @@ final class Follower extends ReplicaPart
 {
     private final Acceptor acceptor;
     private final CatchUp catchUp;
+    private final EarlyEntries early = new EarlyEntries();
 
     /** The ballot whose leader is to be told which slot this member expects; {@code NONE} if nothing is to be told. */
     private long gapBallot = Ballot.NONE;
@@ -159,22 +161,35 @@ final class Follower extends ReplicaPart
         {
             catchUp.onOther(from, entry.slot(), log.decidedThrough(), step.nowNs());
             step.ignore(Ignored.UNWANTED_FILL);
+            if (entry.slot() > log.decidedThrough() + 1 && times.isMeasured(from))
+            {
+                early.add(entry);
+            }
             return;
         }
+        Entry next = entry;
+        while (next != null && store(from, next))
+        {
+            final long slot = log.decidedThrough() + 1;
+            next = log.isTruncated(slot) ? null : early.take(slot);
+        }
+    }
+
+    private boolean store(final int from, final Entry entry)
+    {
         if (log.gate.isFull())
         {
             catchUp.onDropped();
             step.ignore(Ignored.GATE_FULL);
-            return;
+            return false;
         }
-        if (log.storeDecided(entry))
-        {
-            catchUp.onFilled(from, entry.slot(), step.nowNs());
-        }
-        else
+        if (!log.storeDecided(entry))
         {
             catchUp.onDropped();
+            return false;
         }
+        catchUp.onFilled(from, entry.slot(), step.nowNs());
+        return true;
     }
 
     /** A peer fetches entries. If it is the candidate that has this member's promise, its campaign goes on. */
@@ -210,6 +225,7 @@ final class Follower extends ReplicaPart
     /** This member becomes a candidate. */
     void end()
     {
+        early.clear();
         catchUp.abandon(log.decidedThrough(), step.nowNs());
     }
 
@@ -227,6 +243,8 @@ final class Follower extends ReplicaPart
             return 0;
         }
         final long decidedThrough = log.decidedThrough();
+        // The leader's stream or a snapshot may have brought them.
+        early.take(decidedThrough);
         final long ahead = links.ahead(decidedThrough, step.nowNs());
         final long followed = elector.followedBallot();
         final long leader = followed == Ballot.NONE ? MemberSet.EMPTY : MemberSet.of(Ballot.memberId(followed));

@@ -19,6 +19,10 @@ final class IdleMutants
     private static final String REST = "replica/Rest.java";
     private static final String TASK = "logs/SleepingTask.java";
     private static final String REPLICAS = "logs/SleepingReplicas.java";
+    /** The rare seeds have their schedules only if fetched entries that arrive early are dropped, which is safe. */
+    private static final String EARLY = "role/EarlyEntries.java";
+    private static final String KEEPS_EARLY = "MAX_BYTES = 256 << 10;";
+    private static final String DROPS_EARLY = "MAX_BYTES = 0;";
 
     static final List<Mutant> ALL = List.of(
         Mutant.of("A silent node wakes nobody", "V11", PULSES,
@@ -99,14 +103,17 @@ final class IdleMutants
             ""),
         Mutant.of("One late heartbeat fixes the length of a deferral", "V1", "replica/Replica.java",
             "elector.reviewDeferral(nowNs);",
-            "").shownBy(1_798_331_018_702_182L),
+            "")
+            .and(EARLY, KEEPS_EARLY, DROPS_EARLY).shownBy(1_798_331_018_702_182L),
         Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
             " && durablePosition >= membershipPosition;",
-            ";").shownBy(1_798_331_421_731_107L),
+            ";")
+            .and(EARLY, KEEPS_EARLY, DROPS_EARLY).shownBy(1_798_331_421_731_107L),
         Mutant.of("A peer that has truncated a value is offered it without a body for ever", "V2",
             "role/PeerCursor.java",
             "needsBodies |= wanted == expectedSlot;",
-            "").shownBy(1_798_332_458_323_750L));
+            "")
+            .and(EARLY, KEEPS_EARLY, DROPS_EARLY).shownBy(1_798_332_458_323_750L));
 
     private IdleMutants()
     {

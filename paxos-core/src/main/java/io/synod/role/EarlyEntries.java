@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.role;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.Entry;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Decided entries that have overtaken an earlier one of a fetch. They wait here for their turn, as in TCP's
+ * out-of-order queue. If they were dropped, each reordered response would cost a timeout, and a member could fetch more
+ * slowly than the log grows. This class allocates, but only when a link has reordered or lost an entry.
+ */
+@Internal
+public final class EarlyEntries
+{
+    private static final int MAX_BYTES = 256 << 10;
+    /** About the heap that an entry takes without its body. */
+    private static final int OVERHEAD = 192;
+
+    /** By slot; null while there are none. */
+    private NavigableMap<Long, Entry> entries;
+    private int bytes;
+
+    /** Keeps a copy of an entry, unless there is no room for it. */
+    public void add(final Entry entry)
+    {
+        if (entry.length() > MAX_BYTES - OVERHEAD - bytes || entries != null && entries.containsKey(entry.slot()))
+        {
+            return;
+        }
+        final byte[] body = new byte[entry.length()];
+        entry.buffer().getBytes(entry.offset(), body);
+        entries = entries == null ? new TreeMap<>() : entries;
+        entries.put(entry.slot(), new Entry().slot(entry.slot()).ballot(entry.ballot())
+            .originBallot(entry.originBallot()).firstSequence(entry.firstSequence()).timeNs(entry.timeNs())
+            .epoch(entry.epoch()).commandCount(entry.commandCount()).checksum(entry.checksum()).kind(entry.kind())
+            .body(new UnsafeBuffer(body), 0, body.length));
+        bytes += OVERHEAD + body.length;
+    }
+
+    /** Removes the entries up to a slot, and returns the one of that slot; null if it is not here. */
+    public Entry take(final long slot)
+    {
+        Entry last = null;
+        while (entries != null && entries.firstKey() <= slot)
+        {
+            last = entries.pollFirstEntry().getValue();
+            bytes -= OVERHEAD + last.length();
+            entries = entries.isEmpty() ? null : entries;
+        }
+        return last != null && last.slot() == slot ? last : null;
+    }
+
+    public void clear()
+    {
+        entries = null;
+        bytes = 0;
+    }
+}
