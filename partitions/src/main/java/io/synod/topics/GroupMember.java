@@ -1,19 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
-
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.recipes.LiveKeys;
@@ -29,6 +16,20 @@ import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import org.agrona.CloseHelper;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A consumer's part in its group: it holds a lease, and claims and releases partitions. The polling thread calls
@@ -297,20 +298,29 @@ final class GroupMember
         final HeldLease last = lease;
         try (store; live; last)
         {
-            timers.forEach(timer -> timer.cancel(false));
-            final List<Assignment> held = readers.assignments();
-            readers.revoke(held);
-            if (options.commitInterval().isPresent())
-            {
-                awaitLastCommit(held.stream().filter(each -> !each.isCommitted()).toList());
-            }
+            await(commitLast());
         }
     }
 
-    private void awaitLastCommit(final List<Assignment> assignments)
+    /** Like {@link #close}, without blocking and without a timeout. */
+    CompletableFuture<Void> closeAsync()
     {
-        final Throwable failure = offsets.commitPositions(assignments).orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS)
-            .handle((done, ex) -> ex).join();
+        final HeldLease last = lease;
+        return commitLast().whenComplete((done, ex) -> CloseHelper.closeAll(last, live, store));
+    }
+
+    private CompletableFuture<Void> commitLast()
+    {
+        timers.forEach(timer -> timer.cancel(false));
+        final List<Assignment> held = readers.assignments();
+        readers.revoke(held);
+        return offsets.commitPositions(
+            held.stream().filter(each -> options.commitInterval().isPresent() && !each.isCommitted()).toList());
+    }
+
+    private void await(final CompletableFuture<Void> lastCommit)
+    {
+        final Throwable failure = lastCommit.orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS).handle((done, ex) -> ex).join();
         if (failure != null && Futures.reasonOf(failure) != Reason.NO_SUCH_LOG)
         {
             System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " has closed " +

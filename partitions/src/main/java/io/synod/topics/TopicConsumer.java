@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-
-import io.synod.Subscription;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 
 /**
  * Delivers the records of a topic to a handler when it is polled. Open one with {@link Topic#consumer}. For a thread
@@ -191,6 +191,14 @@ public final class TopicConsumer implements AutoCloseable
     void stop()
     {
         readers.stop();
+    }
+
+    /** See {@link SimulatedConsumers#close}. */
+    CompletableFuture<Void> closeAsync()
+    {
+        readers.stop();
+        isReleased = true;
+        return member.closeAsync();
     }
 
     /** Returns whether {@link #close} was called. */

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics.lag;
 
+import io.synod.Consistency;
+import io.synod.MachineContext;
+import io.synod.OrderedLog;
+import io.synod.store.Store;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
+import org.agrona.concurrent.SystemNanoClock;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -8,20 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-
-import org.agrona.concurrent.SystemNanoClock;
-
-import io.synod.Consistency;
-import io.synod.MachineContext;
-import io.synod.OrderedLog;
-import io.synod.store.Store;
-import io.synod.topics.format.StoredGroups;
-import io.synod.topics.format.TopicLogs;
 
 /** While its replica leads, compares the offsets of a topic's groups with the ends of the partitions. */
 final class LagReporter
@@ -44,8 +43,10 @@ final class LagReporter
 
     void start()
     {
-        final Future<?> timer = context.executor().scheduleWithFixedDelay(
-            this::measure, ThreadLocalRandom.current().nextLong(INTERVAL_MS), INTERVAL_MS, TimeUnit.MILLISECONDS);
+        // Topics that start together measure at different times.
+        final long delayMs = new SplittableRandom(context.logId()).nextLong(INTERVAL_MS);
+        final Future<?> timer =
+            context.executor().scheduleWithFixedDelay(this::measure, delayMs, INTERVAL_MS, TimeUnit.MILLISECONDS);
         context.onClose(() -> timer.cancel(false));
     }
 
@@ -57,11 +58,14 @@ final class LagReporter
         }
         else if (round.isDone())
         {
-            round = CompletableFuture.completedFuture(topic.groups()).thenCompose(context.logs()::logAsync)
+            final CompletableFuture<Map<String, OptionalLong>> found = CompletableFuture.completedFuture(topic.groups())
+                .thenCompose(context.logs()::logAsync)
                 .thenComposeAsync(this::readOffsets, context.executor())
-                .thenComposeAsync(this::findLags, context.executor())
-                .orTimeout(INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .whenCompleteAsync((lags, ex) -> onMeasured(lags), context.executor());
+                .thenComposeAsync(this::findLags, context.executor());
+            // On the context's executor, so that it follows the time of a simulation.
+            final Future<?> unused = context.executor().schedule(
+                () -> found.cancel(false), INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            round = found.whenCompleteAsync((lags, ex) -> onMeasured(lags), context.executor());
         }
     }
 
