@@ -1,53 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-
+import io.synod.CommandHandler;
 import io.synod.LogInfo;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
-import io.synod.simulator.Fault;
-import io.synod.simulator.MachineClient;
-import io.synod.simulator.MachineCluster;
+import io.synod.Subscription;
+import io.synod.simulator.LogClient;
+import io.synod.simulator.LogSubscription;
 import io.synod.simulator.MachineSource;
+import io.synod.simulator.NodeFaults;
 
-/** A log whose replicas and clients run the production code of consensus, journals, snapshots and sessions. */
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A named log on {@link WholeNodes}, with the production code of consensus, journals, snapshots and sessions. */
 final class ConsensusLog extends SimulatedLog implements MachineSource
 {
-    private static final long BUSY_POLL_NS = VirtualWorld.MS;
-    private static final long IDLE_POLL_NS = 50 * VirtualWorld.MS;
-    /** For the replicas of other logs, and for the sessions of crashed processes until they expire. */
-    private static final int SPARE_CLIENTS = 256;
+    private static final long RETRY_NS = 10 * VirtualWorld.MS;
 
     private final VirtualWorld world;
-    private final VirtualCatalog catalog;
-    private final boolean isLossy;
-    /** The living replicas, by member id. */
+    private final ConsensusCatalog catalog;
+    /** The running replicas, by node. */
     private final Map<Integer, Context> contexts = new HashMap<>();
-    private MachineCluster cluster;
-    private boolean isDropped;
 
-    ConsensusLog(
-        final VirtualWorld world,
-        final VirtualCatalog catalog,
-        final LogInfo info,
-        final MachineKind kind,
-        final boolean mayBeLossy)
+    ConsensusLog(final ConsensusCatalog catalog, final LogInfo info, final MachineKind kind)
     {
         super(info, kind);
-        this.world = world;
         this.catalog = catalog;
-        isLossy = mayBeLossy && world.random.nextBoolean();
-    }
-
-    @Override
-    void start()
-    {
-        final MachineCluster.Sizes sizes = new MachineCluster.Sizes(
-            info.replicas().size(), SPARE_CLIENTS + world.settings.programs(), world.settings.longest());
-        cluster = new MachineCluster(world.random.nextLong(), sizes, isLossy, world.events, this);
+        world = catalog.world;
     }
 
     @Override
@@ -61,11 +45,8 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     @Override
     public void onCrash(final int memberId)
     {
-        final Context context = contexts.remove(memberId);
-        if (context != null)
-        {
-            context.process.kill();
-        }
+        processOn(memberId).ifPresent(VirtualProcess::kill);
+        contexts.remove(memberId);
     }
 
     @Override
@@ -74,128 +55,85 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
         world.tell("replica " + memberId + " leads " + info.name());
     }
 
+    Optional<VirtualProcess> processOn(final int nodeId)
+    {
+        return Optional.ofNullable(contexts.get(nodeId)).map(context -> context.process);
+    }
+
     @Override
     Inlet connect(final VirtualProcess process)
     {
-        return new Connection(process);
-    }
-
-    @Override
-    long lastSequence()
-    {
-        return cluster.lastSequence();
-    }
-
-    @Override
-    void inject(final LogsFault fault, final long durationNs)
-    {
-        final int member = world.random.nextInt(info.replicas().size());
-        final int choice = world.random.nextInt(1 << 20);
-        final Optional<VirtualProcess> process = Optional.ofNullable(contexts.get(member)).map(found -> found.process);
-        world.onFault(fault.name(), "replica " + member + " of " + info.name());
-        switch (fault)
-        {
-            case REPLICA_CRASH -> cluster.inject(
-                choice % 4 == 0 ? Fault.Kind.CRASH_INSIDE : Fault.Kind.CRASH, member, 1 + choice % 37, durationNs);
-            case REPLICA_PAUSE ->
-            {
-                cluster.inject(Fault.Kind.PAUSE, member, 0, durationNs);
-                process.ifPresent(paused -> paused.pause(durationNs));
-            }
-            case LEADER_CHANGE -> cluster.inject(Fault.Kind.HAND_OVER, member, member, 0);
-            case QUORUM_LOSS -> stopLeader(durationNs);
-            case CLOCK_JUMP -> cluster.inject(Fault.Kind.CLOCK_STEP, member, 0, durationNs << choice % 10);
-            case NETWORK_PARTITION ->
-            {
-                final int other = choice % info.replicas().size();
-                cluster.inject(other == member ? Fault.Kind.CUT_LEADER : Fault.Kind.CUT, member, other, 0);
-                // Long enough for an election in most cases.
-                world.after(4 * durationNs, () -> cluster.inject(Fault.Kind.HEAL_ALL, 0, 0, 0));
-            }
-            case SESSION_EXPIRY -> cluster.inject(Fault.Kind.EXPIRE, member, choice, 0);
-            case MEMBERSHIP_CHANGE -> cluster.inject(Fault.Kind.CHANGE_MEMBERS, member, choice, 0);
-            default -> process.ifPresent(cut -> cut.cutOneConnection(durationNs));
-        }
-    }
-
-    @Override
-    void calm()
-    {
-        cluster.calm();
-    }
-
-    @Override
-    void stopLeader(final long durationNs)
-    {
-        cluster.inject(Fault.Kind.CRASH_ALL, 0, 0, durationNs);
-    }
-
-    @Override
-    void restore(final long sequence)
-    {
-        throw new UnsupportedOperationException("restore needs a simulation withoutConsensus()");
-    }
-
-    @Override
-    void drop()
-    {
-        isDropped = true;
-        cluster.close();
-    }
-
-    /** Polls a client for as long as its process lives, and pauses with it. */
-    private final class Connection implements Inlet
-    {
-        private final VirtualProcess process;
-        private final MachineClient client = cluster.connect();
-        /** Only the latest scheduled poll runs. */
-        private long polls;
-
-        private Connection(final VirtualProcess process)
-        {
-            this.process = process;
-            process.onKill(client::vanish);
-        }
-
-        @Override
-        public void receiveAfter(final long delayNs, final VirtualRequest request)
+        final LogClient client = new LogClient(catalog.nodes, info.id(), process.nodeId, process::after);
+        process.onKill(client::vanish);
+        return (delayNs, request) ->
         {
             if (request.bytes.length > world.settings.longest())
             {
                 world.fail(new LongCommand(request.bytes.length));
                 return;
             }
-            process.after(delayNs, () ->
-            {
-                if (isDropped)
-                {
-                    request.onFailure(dropped());
-                }
-                else
-                {
-                    client.send(request);
-                    poll();
-                }
-            });
-        }
+            client.sendAfter(delayNs, request);
+        };
+    }
 
-        private void poll()
+    @Override
+    Subscription subscribe(final VirtualProcess process, final long fromSequence, final CommandHandler handler)
+    {
+        return new LogSubscription(catalog.nodes, info.id(), process.nodeId, fromSequence, handler);
+    }
+
+    @Override
+    long lastSequence()
+    {
+        return catalog.nodes.lastSequence(info.id());
+    }
+
+    @Override
+    void findEnd(final CompletableFuture<Long> end)
+    {
+        if (catalog.nodes.isDropped(info.id()))
         {
-            if (isDropped)
-            {
-                client.vanish().forEach(request -> request.onFailure(dropped()));
-                return;
-            }
-            client.poll(world.nowNs());
-            final long poll = ++polls;
-            process.after(client.isWaiting() ? BUSY_POLL_NS : IDLE_POLL_NS, () ->
-            {
-                if (poll == polls)
-                {
-                    poll();
-                }
-            });
+            end.completeExceptionally(dropped());
         }
+        else if (catalog.nodes.hasLeader(info.id()))
+        {
+            end.complete(lastSequence() + 1);
+        }
+        else
+        {
+            world.after(RETRY_NS, () -> findEnd(end));
+        }
+    }
+
+    @Override
+    void inject(final LogsFault fault, final long durationNs)
+    {
+        final List<Integer> replicas =
+            catalog.nodes.logs().stream().filter(log -> log.id() == info.id()).findAny().orElseThrow().replicas();
+        final int node = replicas.get(world.random.nextInt(replicas.size()));
+        final NodeFaults faults = catalog.nodes.faults();
+        world.onFault(fault.name(), "node " + node + " with a replica of " + info.name());
+        switch (fault)
+        {
+            case REPLICA_CRASH -> faults.crash(node, durationNs);
+            case REPLICA_PAUSE -> catalog.pause(node, durationNs);
+            case LEADER_CHANGE -> faults.handOver(info.id(), node);
+            case QUORUM_LOSS -> stopLeader(durationNs);
+            case POWER_FAILURE -> faults.crashAll(durationNs);
+            case CATALOG_STALL -> faults.stallCatalog(node, 4 * durationNs);
+            case CLOCK_JUMP -> faults.stepClock(node, durationNs << world.random.nextInt(10));
+            // Long enough for an election in most cases.
+            case NETWORK_PARTITION -> faults.cut(node, 4 * durationNs);
+            case SESSION_EXPIRY -> faults.expireSession(info.id());
+            case MEMBERSHIP_CHANGE -> faults.changeNodes();
+            default -> processOn(node).ifPresent(process -> process.cutOneConnection(durationNs));
+        }
+    }
+
+    @Override
+    void stopLeader(final long durationNs)
+    {
+        catalog.nodes.faults().stopLog(info.id(), durationNs);
     }
 
     /** One life of a replica. */
@@ -209,7 +147,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
         @Override
         public boolean isLeader()
         {
-            return process.isAlive() && cluster != null && cluster.leads(memberId());
+            return process.isAlive() && catalog.nodes.leads(info.id(), memberId());
         }
     }
 }

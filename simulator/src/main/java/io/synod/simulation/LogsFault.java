@@ -5,7 +5,8 @@ package io.synod.simulation;
 enum LogsFault
 {
     REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,
-    NETWORK_PARTITION, SESSION_EXPIRY, MEMBERSHIP_CHANGE, PROGRAM_CRASH, PROGRAM_PAUSE, PROGRAM_CUT;
+    NETWORK_PARTITION, SESSION_EXPIRY, MEMBERSHIP_CHANGE, POWER_FAILURE, CATALOG_STALL,
+    PROGRAM_CRASH, PROGRAM_PAUSE, PROGRAM_CUT;
 
     boolean strikesProgram()
     {
@@ -15,7 +16,6 @@ enum LogsFault
     /** With consensus, a replica installs a snapshot whenever it needs one. */
     boolean isPossible(final boolean hasConsensus)
     {
-        return hasConsensus ? this != SNAPSHOT_INSTALL :
-            this != NETWORK_PARTITION && this != SESSION_EXPIRY && this != MEMBERSHIP_CHANGE;
+        return hasConsensus ? this != SNAPSHOT_INSTALL : compareTo(NETWORK_PARTITION) < 0 || strikesProgram();
     }
 }

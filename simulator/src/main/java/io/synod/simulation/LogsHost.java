@@ -20,7 +20,7 @@ public interface LogsHost
 
     /**
      * Returns this process's access to the logs. They support the methods that append, submit and query, and none of
-     * them blocks.
+     * them blocks. With consensus they also support subscriptions, which the program polls without a timeout.
      */
     NamedLogs logs();
 

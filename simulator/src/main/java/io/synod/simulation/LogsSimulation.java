@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import io.synod.LogOptions;
+import io.synod.MachineKind;
+import io.synod.protocol.InvariantViolation;
+import org.agrona.BitUtil;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,12 +20,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import org.agrona.BitUtil;
-
-import io.synod.LogOptions;
-import io.synod.MachineKind;
-import io.synod.protocol.InvariantViolation;
-
 /**
  * Tests state machines and clients that use several named logs, on one thread and in virtual time. Use it for
  * everything that crosses logs, such as messages and transactions.
@@ -32,12 +31,13 @@ import io.synod.protocol.InvariantViolation;
  *     .atEnd(Auditor::start)
  *     .run(Seeds.first(100));
  * }</pre>
- * As in any {@link Simulation}, each log runs Synod's production code for consensus, journals, snapshots and clients,
- * unless you call {@link #withoutConsensus}. The catalog is only modeled, and each log has its own members. A seed
- * decides the delays and the faults:
+ * Unless you call {@link #withoutConsensus}, the logs share three to five simulated nodes. These run Synod's production
+ * code for the main log, the catalog, consensus, journals, the write-ahead file, snapshots and clients. A seed decides
+ * the delays and the faults:
  * <ul>
- * <li>Replicas crash, pause, and restart from snapshots. Leaders change, and a former leader may not know it yet.
- * <li>The network loses messages and is partitioned. Sessions expire. Members are removed, added and replaced.
+ * <li>Nodes crash, lose power and pause, with all their replicas. Leaders change, and a former one may not know it yet.
+ * <li>The network loses and reorders messages, and is partitioned. Sessions expire.
+ * <li>Nodes are added, removed and replaced, or lose directories. The catalog then moves replicas.
  * <li>A log loses its quorum, its clock jumps forward, or a client cannot reach it.
  * <li>A command ends with an unknown outcome, and is in the log at once, later or never.
  * <li>Programs pause, and crash and restart.
@@ -76,7 +76,8 @@ public final class LogsSimulation
      * Adds a log that exists from the start. Programs can create others.
      *
      * @param name    the log's name.
-     * @param options of which only the state machine, the replicas and the properties matter here.
+     * @param options of which the state machine, the replicas, the properties and the retention in bytes matter here.
+     *                Without that retention, a log with a state machine is truncated as early as possible.
      * @return this.
      */
     public LogsSimulation log(final String name, final LogOptions options)
@@ -127,6 +128,29 @@ public final class LogsSimulation
     }
 
     /**
+     * Adds the state machines, logs and programs of another simulation, so that both workloads share the nodes and
+     * their faults. The added programs get the next numbers. Its first and last programs run after those of this one.
+     *
+     * @param other is not changed. Its other settings are ignored.
+     * @return this.
+     */
+    public LogsSimulation and(final LogsSimulation other)
+    {
+        other.kinds.forEach(kinds::putIfAbsent);
+        other.logs.forEach(this::log);
+        programs.addAll(other.programs);
+        first = inTurn(first, other.first);
+        last = inTurn(last, other.last);
+        return this;
+    }
+
+    private static Function<LogsHost, CompletableFuture<?>> inTurn(
+        final Function<LogsHost, CompletableFuture<?>> earlier, final Function<LogsHost, CompletableFuture<?>> later)
+    {
+        return host -> earlier.apply(host).thenCompose(done -> later.apply(host));
+    }
+
+    /**
      * Disables random faults. Delays and snapshots remain.
      *
      * @return this.
@@ -140,7 +164,7 @@ public final class LogsSimulation
     /**
      * Replaces each log by an ordered list of commands, which its replicas apply at their own pace. Runs are then much
      * faster, also compare the replicas' results and snapshots, and support {@link LogsHost#restore}. They have no
-     * network partitions, expiring sessions or membership changes.
+     * network partitions, expiring sessions, membership changes or subscriptions.
      *
      * @return this.
      */
@@ -222,12 +246,18 @@ public final class LogsSimulation
     {
         try
         {
-            final VirtualCatalog catalog = new VirtualCatalog(world, kinds);
-            logs.forEach(catalog::create);
+            final int replicas = logs.values().stream().mapToInt(LogOptions::replicas).max().orElse(0);
+            final SimulatedCatalog catalog =
+                hasConsensus ? new ConsensusCatalog(world, kinds, replicas) : new VirtualCatalog(world, kinds);
+            catalog.createAll(logs);
             final VirtualRun run = new VirtualRun(world, catalog);
             run.alone(first);
             run.together(programs);
             run.alone(last);
+            if (world.failure() == null)
+            {
+                catalog.finish();
+            }
         }
         catch (final RuntimeException | AssertionError | InvariantViolation ex)
         {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import java.util.concurrent.ScheduledExecutorService;
-
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.NamedLogs;
+
+import java.util.concurrent.ScheduledExecutorService;
 
 /** The surroundings of one life of a replica in a {@link LogsSimulation}. */
 abstract class ReplicaContext implements MachineContext
@@ -15,11 +15,11 @@ abstract class ReplicaContext implements MachineContext
     private final LogInfo info;
     private final int memberId;
 
-    ReplicaContext(final VirtualWorld world, final VirtualCatalog catalog, final LogInfo info, final int memberId)
+    ReplicaContext(final VirtualWorld world, final SimulatedCatalog catalog, final LogInfo info, final int memberId)
     {
         this.info = info;
         this.memberId = memberId;
-        process = new VirtualProcess(world, catalog, "replica " + memberId + " of " + info.name());
+        process = new VirtualProcess(world, catalog, memberId, "replica " + memberId + " of " + info.name());
     }
 
     @Override

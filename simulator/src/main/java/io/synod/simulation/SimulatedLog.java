@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import io.synod.CommandHandler;
 import io.synod.LogInfo;
 import io.synod.MachineKind;
+import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+
+import java.util.concurrent.CompletableFuture;
 
 /** A log of a {@link LogsSimulation}, with consensus or without. */
 abstract class SimulatedLog
@@ -25,22 +29,18 @@ abstract class SimulatedLog
         this.kind = kind;
     }
 
-    abstract void start();
-
     abstract Inlet connect(VirtualProcess process);
 
     abstract long lastSequence();
 
     abstract void inject(LogsFault fault, long durationNs);
 
-    /** Ends the faults that have no duration. */
-    abstract void calm();
-
     abstract void stopLeader(long durationNs);
 
-    abstract void restore(long sequence);
+    abstract Subscription subscribe(VirtualProcess process, long fromSequence, CommandHandler handler);
 
-    abstract void drop();
+    /** Completes a future with the sequence of the next command, as soon as the log has a leader. */
+    abstract void findEnd(CompletableFuture<Long> end);
 
     final RuntimeException dropped()
     {

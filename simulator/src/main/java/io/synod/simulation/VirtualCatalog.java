@@ -1,79 +1,143 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** The logs of a run, by name. */
-final class VirtualCatalog
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The catalog of a run without consensus: a map. */
+final class VirtualCatalog extends SimulatedCatalog
 {
-    private final VirtualWorld world;
-    private final Map<String, MachineKind> kinds;
-    private final Map<String, SimulatedLog> logs = new TreeMap<>();
+    private final Map<String, VirtualLog> logs = new TreeMap<>();
     private int lastId = 1;
-    private boolean isCalm;
 
     VirtualCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds)
     {
-        this.world = world;
-        this.kinds = kinds;
+        super(world, kinds);
     }
 
-    SimulatedLog create(final String name, final LogOptions options)
+    @Override
+    void createAll(final Map<String, LogOptions> first)
+    {
+        first.forEach(this::create);
+    }
+
+    private SimulatedLog create(final String name, final LogOptions options)
     {
         if (logs.containsKey(name))
         {
             throw new SynodException(Reason.LOG_EXISTS, "log " + name + " already exists");
         }
-        final MachineKind kind = options.machine().map(kinds::get).orElse(null);
-        if (kind == null && options.machine().isPresent())
-        {
-            throw new SynodException(Reason.NO_STATE_MACHINE, "log " + name + " needs the kind of state machine " +
-                options.machine().get() + ": pass it to Simulation.ofLogs");
-        }
+        final MachineKind kind = kindOf(name, options);
         final List<Integer> replicas = IntStream.range(0, options.replicas()).boxed().toList();
         final LogInfo info = new LogInfo(name, ++lastId, options, replicas, LogInfo.State.LIVE);
-        final SimulatedLog log = world.hasConsensus() ?
-            new ConsensusLog(world, this, info, kind, !isCalm && world.hasFaults()) :
-            new VirtualLog(world, this, info, kind);
+        final VirtualLog log = new VirtualLog(world, this, info, kind);
         logs.put(name, log);
         log.start();
         return log;
     }
 
+    @Override
     Optional<SimulatedLog> find(final String name)
     {
         return Optional.ofNullable(logs.get(name));
     }
 
-    SimulatedLog get(final String name)
+    private Void drop(final String name)
     {
-        return find(name).orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "there is no log " + name));
-    }
-
-    void drop(final String name)
-    {
-        get(name).drop();
+        logs.get(get(name).info.name()).drop();
         logs.remove(name);
+        return null;
     }
 
-    void calm()
-    {
-        isCalm = true;
-        logs.values().forEach(SimulatedLog::calm);
-    }
-
+    @Override
     List<SimulatedLog> all()
     {
         return List.copyOf(logs.values());
+    }
+
+    @Override
+    void calm()
+    {
+        // Each fault of these logs has a duration.
+    }
+
+    @Override
+    void finish()
+    {
+        // The replicas are compared after each command.
+    }
+
+    @Override
+    void restore(final Map<String, Long> sequences)
+    {
+        for (final VirtualLog log : List.copyOf(logs.values()))
+        {
+            if (sequences.containsKey(log.info.name()))
+            {
+                log.restore(sequences.get(log.info.name()));
+            }
+            else
+            {
+                drop(log.info.name());
+            }
+        }
+    }
+
+    @Override
+    Client connect(final VirtualProcess process)
+    {
+        return new DelayedClient(this, process);
+    }
+
+    private record DelayedClient(VirtualCatalog catalog, VirtualProcess process) implements Client
+    {
+        @Override
+        public CompletableFuture<LogInfo> create(final String name, final LogOptions options, final boolean mayExist)
+        {
+            return call(() -> catalog.find(name).filter(log -> mayExist)
+                .orElseGet(() -> catalog.create(name, options)).info);
+        }
+
+        @Override
+        public CompletableFuture<SimulatedLog> open(final String name)
+        {
+            return call(() -> catalog.get(name));
+        }
+
+        @Override
+        public CompletableFuture<Void> drop(final String name)
+        {
+            return call(() -> catalog.drop(name));
+        }
+
+        @Override
+        public CompletableFuture<Optional<LogInfo>> find(final String name)
+        {
+            return call(() -> catalog.find(name).map(log -> log.info));
+        }
+
+        @Override
+        public CompletableFuture<List<LogInfo>> list(final String prefix)
+        {
+            return call(() -> catalog.all().stream().map(log -> log.info).filter(log -> log.name().startsWith(prefix))
+                .toList());
+        }
+
+        private <T> CompletableFuture<T> call(final Supplier<T> request)
+        {
+            return process.executor.<T>newFuture()
+                .completeAsync(request, task -> process.after(catalog.world.delayNs(), task));
+        }
     }
 }

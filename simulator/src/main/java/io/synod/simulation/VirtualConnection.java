@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
-
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
@@ -14,6 +8,12 @@ import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** A process's client of one log. Commands and responses keep their order, unless an outcome is unknown. */
 final class VirtualConnection implements OrderedLog
@@ -23,7 +23,9 @@ final class VirtualConnection implements OrderedLog
 
     private final VirtualWorld world;
     private final VirtualProcess process;
+    private final SimulatedLog log;
     private final SimulatedLog.Inlet inlet;
+    private final WaitingSubscription.Query handlerQuery = new WaitingSubscription.Query();
     private long arrivalNs;
     private long responseNs;
 
@@ -31,6 +33,7 @@ final class VirtualConnection implements OrderedLog
     {
         this.world = world;
         this.process = process;
+        this.log = log;
         inlet = log.connect(process);
     }
 
@@ -108,7 +111,8 @@ final class VirtualConnection implements OrderedLog
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
     {
-        return send(query, Objects.requireNonNull(consistency, "consistency"), (sequence, reply) -> reply);
+        Objects.requireNonNull(consistency, "consistency");
+        return handlerQuery.resume(query, () -> send(query, consistency, (sequence, reply) -> reply));
     }
 
     @Override
@@ -138,7 +142,24 @@ final class VirtualConnection implements OrderedLog
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
-        throw new UnsupportedOperationException("a simulated log has no subscriptions: query its state machine");
+        final Subscription subscription = log.subscribe(process, fromSequence, handler);
+        process.onKill(subscription::close);
+        return new WaitingSubscription(subscription, handlerQuery);
+    }
+
+    @Override
+    public int logId()
+    {
+        return log.info.id();
+    }
+
+    @Override
+    public CompletableFuture<Long> endSequence()
+    {
+        final CompletableFuture<Long> end = new CompletableFuture<>();
+        world.after(world.delayNs(), () -> log.findEnd(end));
+        return process.executor.<CompletableFuture<Long>>newFuture().completeAsync(() -> end, Runnable::run)
+            .thenCompose(found -> found.whenCompleteAsync((sequence, thrown) -> {}, process.executor));
     }
 
     @Override

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import io.synod.Appender;
+import io.synod.CommandHandler;
+import io.synod.LogInfo;
+import io.synod.MachineKind;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-
-import io.synod.Appender;
-import io.synod.LogInfo;
-import io.synod.MachineKind;
-import io.synod.SynodException;
-import io.synod.UnknownOutcomeException;
+import java.util.concurrent.CompletableFuture;
 
 /** A log without consensus: it decides commands in the order of their arrival, whenever it has a leader. */
 final class VirtualLog extends SimulatedLog
@@ -48,7 +51,6 @@ final class VirtualLog extends SimulatedLog
         clockNs = EPOCH_NS + info.id() % 3 * 2_000L * VirtualWorld.MS;
     }
 
-    @Override
     void start()
     {
         replicas.clear();
@@ -95,9 +97,23 @@ final class VirtualLog extends SimulatedLog
     }
 
     @Override
-    void calm()
+    Subscription subscribe(final VirtualProcess process, final long fromSequence, final CommandHandler handler)
     {
-        // Each fault of this log has a duration.
+        throw new UnsupportedOperationException(
+            "a log without consensus has no subscriptions: query its state machine, or remove withoutConsensus()");
+    }
+
+    @Override
+    void findEnd(final CompletableFuture<Long> end)
+    {
+        whenLed(() ->
+        {
+            if (isDropped)
+            {
+                end.completeExceptionally(dropped());
+            }
+            end.complete(lastSequence() + 1);
+        });
     }
 
     private void receiveAfter(final long delayNs, final long sessionId, final VirtualRequest request)
@@ -220,7 +236,6 @@ final class VirtualLog extends SimulatedLog
         replica.close().forEach(query -> receiveAfter(world.delayNs(), 0, query));
     }
 
-    @Override
     void restore(final long sequence)
     {
         restores++;
@@ -231,7 +246,6 @@ final class VirtualLog extends SimulatedLog
         start();
     }
 
-    @Override
     void drop()
     {
         isDropped = true;

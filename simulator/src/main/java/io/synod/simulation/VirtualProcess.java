@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.simulator.SimExecutor;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,32 +15,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-
-import io.synod.LogInfo;
-import io.synod.LogOptions;
-import io.synod.NamedLogs;
-import io.synod.OrderedLog;
-import io.synod.simulator.SimExecutor;
 
 /** One life of a program or a replica: its tasks and its connections to the logs, which pause and die together. */
 final class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {
     final SimExecutor executor = new SimExecutor(this);
+    /** The node on which it runs, or {@link WholeNodes#OUTSIDE}. */
+    final int nodeId;
     private final VirtualWorld world;
-    private final VirtualCatalog catalog;
+    private final SimulatedCatalog catalog;
     private final String name;
+    private final SimulatedCatalog.Client catalogClient;
     private final Map<SimulatedLog, VirtualConnection> connections = new LinkedHashMap<>();
     private final Queue<Runnable> late = new ArrayDeque<>();
     private final List<Runnable> killActions = new ArrayList<>();
     private long pausedUntilNs;
     private boolean isAlive = true;
 
-    VirtualProcess(final VirtualWorld world, final VirtualCatalog catalog, final String name)
+    VirtualProcess(final VirtualWorld world, final SimulatedCatalog catalog, final int nodeId, final String name)
     {
         this.world = world;
         this.catalog = catalog;
+        this.nodeId = nodeId;
         this.name = name;
+        catalogClient = catalog.connect(this);
     }
 
     @Override
@@ -107,7 +111,12 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     @Override
     public OrderedLog log(final String logName)
     {
-        return connections.computeIfAbsent(catalog.get(logName), log -> new VirtualConnection(world, this, log));
+        return connect(catalog.get(logName));
+    }
+
+    private OrderedLog connect(final SimulatedLog log)
+    {
+        return connections.computeIfAbsent(log, key -> new VirtualConnection(world, this, log));
     }
 
     @Override
@@ -115,47 +124,37 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     {
         return catalog.find(logName).filter(connections::containsKey).isPresent() ?
             executor.<OrderedLog>newFuture().completeAsync(() -> log(logName), Runnable::run) :
-            call(() -> log(logName));
+            catalogClient.open(logName).thenApply(this::connect);
     }
 
     @Override
     public CompletableFuture<LogInfo> create(final String logName, final LogOptions options)
     {
-        return call(() -> catalog.create(logName, options).info);
+        return catalogClient.create(logName, options, false);
     }
 
     @Override
     public CompletableFuture<LogInfo> createIfAbsent(final String logName, final LogOptions options)
     {
-        return call(() -> catalog.find(logName).orElseGet(() -> catalog.create(logName, options)).info);
+        return catalogClient.create(logName, options, true);
     }
 
     @Override
     public CompletableFuture<Void> drop(final String logName)
     {
-        return call(() ->
-        {
-            catalog.drop(logName);
-            return null;
-        });
+        return catalogClient.drop(logName);
     }
 
     @Override
     public CompletableFuture<Optional<LogInfo>> find(final String logName)
     {
-        return call(() -> catalog.find(logName).map(log -> log.info));
+        return catalogClient.find(logName);
     }
 
     @Override
     public CompletableFuture<List<LogInfo>> list(final String prefix)
     {
-        return call(() -> catalog.all().stream().map(log -> log.info).filter(log -> log.name().startsWith(prefix))
-            .toList());
-    }
-
-    private <T> CompletableFuture<T> call(final Supplier<T> request)
-    {
-        return executor.<T>newFuture().completeAsync(request, task -> after(world.delayNs(), task));
+        return catalogClient.list(prefix);
     }
 
     @Override

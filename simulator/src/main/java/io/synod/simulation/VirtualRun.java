@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import io.synod.NamedLogs;
+import io.synod.simulator.WholeNodes;
+import org.agrona.concurrent.NanoClock;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,19 +18,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.agrona.concurrent.NanoClock;
-
-import io.synod.NamedLogs;
-
 /** Starts the programs of one run, and injects the faults. */
 final class VirtualRun
 {
     private final VirtualWorld world;
-    private final VirtualCatalog catalog;
+    private final SimulatedCatalog catalog;
     private final Map<Class<?>, Object> shared = new HashMap<>();
     private final List<Host> running = new ArrayList<>();
 
-    VirtualRun(final VirtualWorld world, final VirtualCatalog catalog)
+    VirtualRun(final VirtualWorld world, final SimulatedCatalog catalog)
     {
         this.world = world;
         this.catalog = catalog;
@@ -95,7 +95,8 @@ final class VirtualRun
 
     private void inject(final LogsFault kind, final long durationNs)
     {
-        final List<SimulatedLog> logs = catalog.all().stream().filter(log -> log.kind != null).toList();
+        final List<SimulatedLog> logs = catalog.all().stream()
+            .filter(log -> log.kind != null || world.hasConsensus()).toList();
         if (kind.strikesProgram() && !running.isEmpty())
         {
             inject(kind, any(running), durationNs);
@@ -133,7 +134,7 @@ final class VirtualRun
         {
             this.number = number;
             this.program = program;
-            process = new VirtualProcess(world, catalog, "program " + number);
+            process = new VirtualProcess(world, catalog, WholeNodes.OUTSIDE, "program " + number);
         }
 
         @Override
@@ -212,17 +213,7 @@ final class VirtualRun
         public void restore(final Map<String, Long> sequences)
         {
             world.onFault("RESTORE", sequences);
-            for (final SimulatedLog log : catalog.all())
-            {
-                if (sequences.containsKey(log.info.name()))
-                {
-                    log.restore(sequences.get(log.info.name()));
-                }
-                else
-                {
-                    catalog.drop(log.info.name());
-                }
-            }
+            catalog.restore(sequences);
         }
     }
 }

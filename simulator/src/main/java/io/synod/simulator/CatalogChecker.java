@@ -1,35 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
 
-/** Knows the truth about every log of a {@link CatalogRun}, and checks the rules of {@code catalog.md}. */
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Knows the truth about every log of a {@link WholeNodes} run, and checks the rules of {@code catalog.md}. */
 final class CatalogChecker
 {
     /** What has been decided in one log. */
     static final class Truth
     {
-        long formation;
+        SimCluster formation;
         Group group;
         long acknowledged;
         /** The fewest voters that the catalog has ever wanted. */
         int fewestWanted = Integer.MAX_VALUE;
     }
 
-    final Map<Integer, Truth> logs = new TreeMap<>();
+    private final Map<Integer, Truth> logs = new TreeMap<>();
     /** The newest state of the catalog that any node has had. */
     final Map<Integer, CatalogEntry> entries = new TreeMap<>();
-    long memberships;
     private final Set<Integer> dropped = new HashSet<>();
     private final Set<Integer> droppable = new HashSet<>();
     private final Map<Long, Long> digests = new HashMap<>();
@@ -40,7 +39,23 @@ final class CatalogChecker
         return logs.computeIfAbsent(id, key -> new Truth());
     }
 
-    void onFormed(final int id, final long formation, final Group group)
+    /** Returns null until the log has been formed. */
+    Group membershipOf(final int id)
+    {
+        return truthOf(id).group;
+    }
+
+    long acknowledged(final int id)
+    {
+        return truthOf(id).acknowledged;
+    }
+
+    boolean isDropped(final int id)
+    {
+        return dropped.contains(id);
+    }
+
+    void onFormed(final int id, final SimCluster formation, final Group group)
     {
         final Truth truth = truthOf(id);
         final boolean hasCommands = id == Catalog.ID ? revision > 0 : truth.acknowledged > 0;
@@ -49,10 +64,10 @@ final class CatalogChecker
         truth.group = group;
     }
 
-    void onAcknowledged(final int id, final long formation, final long sequence, final long acknowledgedBefore)
+    void onAcknowledged(final int id, final long sequence, final long acknowledgedBefore)
     {
         final Truth truth = truthOf(id);
-        Violation.check(dropped.contains(id) || (formation == truth.formation && sequence > acknowledgedBefore),
+        Violation.check(dropped.contains(id) || sequence > acknowledgedBefore,
             "C1", "a log has lost acknowledged commands", id, sequence, acknowledgedBefore);
         Violation.check(!dropped.contains(id) || droppable.contains(id),
             "C1", "a client uses a log whose creation has started over", id);
@@ -93,23 +108,23 @@ final class CatalogChecker
         }
     }
 
-    void onMembership(final int id, final long formation, final Group group)
+    void onMembership(final int id, final SimCluster formation, final Group group)
     {
         final Truth truth = logs.get(id);
-        if (formation != truth.formation || group.epoch() <= truth.group.epoch())
+        if (!formation.equals(truth.formation) || group.epoch() <= truth.group.epoch())
         {
             return;
         }
         final Group before = truth.group;
         truth.group = new Group(group.description(), group.fromSlot());
-        memberships++;
         final CatalogEntry entry = entries.get(id);
         Violation.check(entry == null || (group.voters() & ~entry.actual().members()) == MemberSet.EMPTY,
             "C3", "the catalog does not list a voter", id, group.epoch());
         final int gone = MemberSet.first(before.voters() & ~group.voters());
         final boolean isReplaced = gone != MemberSet.NOBODY && group.membership().isMember(gone) &&
             group.digest(gone) != before.digest(gone);
-        Violation.check(gone == MemberSet.NOBODY || isReplaced || MemberSet.size(group.voters()) >= truth.fewestWanted,
+        Violation.check(id == WholeNodes.MAIN_LOG || gone == MemberSet.NOBODY || isReplaced ||
+            MemberSet.size(group.voters()) >= truth.fewestWanted,
             "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
     }
 

@@ -1,245 +1,239 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-
-import io.synod.ReplicatedStateMachine;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.CatalogMachine;
 import io.synod.catalog.Replicas;
-import io.synod.catalog.Roll;
-import io.synod.feed.BatchCursor;
-import io.synod.feed.LogCursor;
-import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberOrder;
 
-/** A machine of a {@link CatalogRun}: its directories, its production agent, and its copy of the catalog. */
-final class CatalogNode implements Replicas
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The directories of one of the {@link WholeNodes}, and the production agent that opens and deletes them. */
+final class CatalogNode implements Replicas, SimNode.Tenant
 {
     private static final long TICK_NS = 20_000_000L;
     private static final long DISK_NS = 5_000_000L;
 
-    /** A command or a query, as the state machine takes it. */
-    private record Input(long sequence, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length)
-        implements ReplicatedStateMachine.Command, ReplicatedStateMachine.Query
-    {
-    }
-
-    /** A request that waits until the catalog has applied a sequence. The query is null for a command. */
-    private record Waiting(long sequence, DirectBuffer query, CompletableFuture<byte[]> response)
-    {
-    }
-
     final int id;
-    final Map<Integer, CatalogReplica> disk = new TreeMap<>();
-    /** Null while the machine is down. */
-    CatalogAgent agent;
-    /** Until then the agent and the applier, respectively, get no CPU. */
-    long agentStallNs;
-    long applierStallNs;
-    private final CatalogRun run;
+    /** By log id, including the main log. Empty if the machine is not in use. */
+    final NavigableMap<Integer, CatalogReplica> directories = new TreeMap<>();
+
+    private final WholeNodes whole;
+    private final SimNode node;
     private final Set<Integer> busy = new TreeSet<>();
-    private final List<Waiting> waiting = new ArrayList<>();
-    private final Map<Long, byte[]> responses = new HashMap<>();
-    private Roll nodes = Roll.NONE;
+    /** Null while the node is down. */
+    private CatalogAgent agent;
+    private LogClient client;
     private CatalogMachine machine;
-    private long applied;
+    private boolean isInUse;
+    private boolean isCatalogChanged;
+    private long agentStallNs;
+    private long applierStallNs;
+    private long applyLimit;
     private int life;
     private long dueNs;
 
-    CatalogNode(final CatalogRun run, final int id)
+    CatalogNode(final WholeNodes whole, final SimNode node)
     {
-        this.run = run;
-        this.id = id;
+        this.whole = whole;
+        this.node = node;
+        id = node.memberId;
+        node.shutDown();
+        node.host(this);
     }
 
-    void start()
+    /** Starts an empty node if it is one of the main log's founders. With no founders, it asks for admission. */
+    void install(final long founders)
     {
-        if (agent == null)
+        if (founders == MemberSet.EMPTY || MemberSet.contains(founders, id))
         {
-            agent = new CatalogAgent(id, this, run.linkOf(id), () -> dueNs = 0, run.events.nowNs());
-            newMachine();
-            dueNs = 0;
-            later(0, this::tick);
+            isInUse = true;
+            directories.put(WholeNodes.MAIN_LOG, new CatalogReplica(whole, id, WholeNodes.MAIN_LOG));
+            directories.get(WholeNodes.MAIN_LOG).open(null, founders);
+            // The nodes get the option for named logs one after another.
+            stall(true, founders == MemberSet.EMPTY ? 0 : whole.random.exponential(WholeNodes.SECOND_NS / 5));
+            node.start();
         }
     }
 
-    void crash()
+    /** Stops the node for good, and loses its disk. */
+    void erase()
+    {
+        isInUse = false;
+        node.shutDown();
+        directories.values().forEach(CatalogReplica::delete);
+        directories.clear();
+        node.disk.erase();
+    }
+
+    /** Restarts the node without the directories of some named logs. */
+    void lose(final Collection<Integer> logIds)
+    {
+        node.shutDown();
+        logIds.forEach(logId -> directories.remove(logId).delete());
+        node.start();
+    }
+
+    void mend()
+    {
+        agentStallNs = 0;
+        applierStallNs = 0;
+        if (isInUse)
+        {
+            node.mend();
+            node.members().forEach(SimMember::mend);
+        }
+    }
+
+    /** Gives no CPU to the agent, or else to the catalog's state machine. */
+    void stall(final boolean isAgent, final long durationNs)
+    {
+        agentStallNs = isAgent ? whole.events.nowNs() + durationNs : agentStallNs;
+        applierStallNs = isAgent ? applierStallNs : whole.events.nowNs() + durationNs;
+    }
+
+    boolean isRunning()
+    {
+        return agent != null;
+    }
+
+    @Override
+    public long peers()
+    {
+        return directories.get(WholeNodes.MAIN_LOG).roll().members();
+    }
+
+    @Override
+    public void onStart()
+    {
+        client = new LogClient(whole, Catalog.ID, id, node);
+        agent = new CatalogAgent(id, this, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
+        dueNs = 0;
+        later(0, this::tick);
+    }
+
+    @Override
+    public void onCrash()
     {
         life++;
         agent = null;
         busy.clear();
-        disk.values().forEach(CatalogReplica::close);
-        failWaiting();
+        directories.values().forEach(CatalogReplica::onCrash);
+        if (client != null)
+        {
+            client.vanish();
+        }
     }
 
-    private void newMachine()
+    private void wake()
     {
+        dueNs = 0;
+        isCatalogChanged = true;
+    }
+
+    CatalogMachine newCatalog()
+    {
+        applyLimit = 0;
         machine = agent.newMachine();
-        applied = 0;
-        responses.clear();
-        failWaiting();
+        return machine;
     }
 
-    private void failWaiting()
+    /** The last slot that the catalog's state machine may apply now. */
+    long applyLimit()
     {
-        final List<Waiting> lost = List.copyOf(waiting);
-        waiting.clear();
-        lost.forEach(request -> request.response().completeExceptionally(CatalogRun.lost()));
+        return whole.isHealed ? Long.MAX_VALUE : applyLimit;
+    }
+
+    void afterStep(final int logId)
+    {
+        directories.get(logId).afterStep();
+        if (logId == Catalog.ID && isCatalogChanged)
+        {
+            isCatalogChanged = false;
+            whole.checker.onApplied(agent.catalog(), machine.digest());
+        }
+    }
+
+    boolean mayRemove(final int nodeId)
+    {
+        return agent.mayRemove(nodeId);
     }
 
     private void later(final long delayNs, final Runnable action)
     {
-        final int ofLife = life;
-        run.events.after(delayNs, () ->
-        {
-            if (life == ofLife)
-            {
-                action.run();
-            }
-        });
+        node.after(delayNs, action);
     }
 
     private void tick()
     {
-        later(run.random.between(TICK_NS / 2, TICK_NS), this::tick);
-        final long nowNs = run.events.nowNs();
-        if (MemberSet.size(run.reached(id) & run.nodes.voters()) > MemberSet.size(run.nodes.voters()) / 2)
+        later(whole.random.between(TICK_NS / 2, TICK_NS), this::tick);
+        final int ofLife = life;
+        for (final CatalogReplica directory : directories.values())
         {
-            nodes = run.nodes;
+            directory.seek();
+            if (life != ofLife)
+            {
+                return;
+            }
         }
-        disk.values().forEach(CatalogReplica::tick);
-        if (nowNs >= applierStallNs)
+        final long nowNs = whole.events.nowNs();
+        final CatalogReplica own = directories.get(Catalog.ID);
+        if (nowNs >= applierStallNs && own != null && own.isRunning())
         {
-            apply(run.random.pick(1, 3, 100));
+            // Only a few entries at a time, so that the agent sees the states of a replay.
+            applyLimit = own.appliedThrough() + whole.random.pick(1, 3, 100);
         }
         if (nowNs >= dueNs && nowNs >= agentStallNs)
         {
-            dueNs = nowNs + agent.work(nowNs);
+            dueNs = nowNs + agent.work(node.nowNs());
         }
-    }
-
-    /** Applies only some commands, so that the agent sees the states of a replay. */
-    private void apply(final int limit)
-    {
-        final CatalogReplica own = disk.get(Catalog.ID);
-        if (own != null && own.replica != null && applied < own.replica.decidedSequence())
-        {
-            final LogCursor cursor = new LogCursor(own.journal::read);
-            final Entry entry = new Entry();
-            cursor.seek(applied + 1);
-            for (int i = 0; i < limit && cursor.read(own.replica.decidedThrough(), entry); i++)
-            {
-                final BatchCursor batch = new BatchCursor()
-                    .wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence()).skipTo(applied + 1);
-                batch.next();
-                applied++;
-                machine.onCommand(new Input(applied, 0, 0, batch.buffer(), batch.offset(), batch.length()),
-                    (buffer, offset, length) -> responses.put(applied, copy(buffer, offset, length)));
-                cursor.moveTo(applied + 1);
-                run.checker.onApplied(agent.catalog(), machine.digest());
-            }
-        }
-        for (final Waiting request : List.copyOf(waiting))
-        {
-            if (request.sequence() <= applied && waiting.remove(request))
-            {
-                respond(request);
-            }
-        }
-    }
-
-    private void respond(final Waiting request)
-    {
-        if (request.query() == null)
-        {
-            request.response().complete(responses.get(request.sequence()));
-            return;
-        }
-        machine.onQuery(new Input(applied, 0, 0, request.query(), 0, request.query().capacity()),
-            (buffer, offset, length) -> request.response().complete(copy(buffer, offset, length)));
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
-    }
-
-    /** Serves a command or a linearizable query of the catalog. Returns null if this node cannot do that now. */
-    CompletableFuture<byte[]> serve(final byte[] request, final boolean isQuery)
-    {
-        final CatalogReplica own = agent == null ? null : disk.get(Catalog.ID);
-        final CompletableFuture<Long> decided = own == null ? null : own.propose(isQuery ? null : request);
-        return decided == null ? null : decided.thenCompose(sequence ->
-        {
-            final CompletableFuture<byte[]> response = new CompletableFuture<>();
-            waiting.add(new Waiting(sequence, isQuery ? new UnsafeBuffer(request) : null, response));
-            return response;
-        });
     }
 
     @Override
     public Local nodes()
     {
-        return new Local(false, false, MemberSet.EMPTY, nodes, false, run.reached(id), null, false);
+        return directories.get(WholeNodes.MAIN_LOG).local();
     }
 
     @Override
     public Collection<Integer> ids()
     {
-        return List.copyOf(disk.keySet());
+        return List.copyOf(directories.tailMap(Catalog.ID).keySet());
     }
 
     @Override
     public Local replica(final int logId)
     {
-        return busy.contains(logId) ? Local.BUSY : disk.containsKey(logId) ? disk.get(logId).local() : null;
+        if (busy.contains(logId))
+        {
+            return Local.BUSY;
+        }
+        return directories.containsKey(logId) ? directories.get(logId).local() : null;
     }
 
     @Override
     public void found(final CatalogEntry entry, final long founders)
     {
-        open(entry, founders, false);
+        onDisk(entry.id(), () ->
+        {
+            directories.computeIfAbsent(entry.id(), logId -> new CatalogReplica(whole, id, logId))
+                .open(entry, founders);
+            whole.operator.onOpened(this);
+        });
     }
 
     @Override
     public void join(final CatalogEntry entry)
     {
-        open(entry, MemberSet.EMPTY, true);
-    }
-
-    private void open(final CatalogEntry entry, final long founders, final boolean isJoining)
-    {
-        onDisk(entry.id(), () ->
-        {
-            final CatalogReplica replica =
-                disk.computeIfAbsent(entry.id(), logId -> new CatalogReplica(run, this, logId, run.newDigest()));
-            replica.close();
-            replica.isJoining = isJoining;
-            replica.founders = founders;
-            replica.leadsFirst = !isJoining && entry.wanted().leader() == id;
-            if (entry.id() == Catalog.ID)
-            {
-                newMachine();
-            }
-            run.onOpened(this);
-        });
+        found(entry, MemberSet.EMPTY);
     }
 
     @Override
@@ -247,16 +241,16 @@ final class CatalogNode implements Replicas
     {
         onDisk(logId, () ->
         {
-            final CatalogReplica deleted = disk.remove(logId);
-            run.checker.onDeleted(logId, id, deleted.digest);
-            deleted.close();
+            final CatalogReplica deleted = directories.remove(logId);
+            whole.checker.onDeleted(logId, id, deleted.digest);
+            deleted.delete();
         });
     }
 
     private void onDisk(final int logId, final Runnable change)
     {
         busy.add(logId);
-        later(run.random.exponential(DISK_NS), () ->
+        later(whole.random.exponential(DISK_NS), () ->
         {
             change.run();
             busy.remove(logId);
@@ -267,11 +261,11 @@ final class CatalogNode implements Replicas
     @Override
     public void change(final int logId, final int epoch, final MemberOrder order)
     {
-        later(run.random.exponential(DISK_NS), () ->
+        later(whole.random.exponential(DISK_NS), () ->
         {
-            if (disk.containsKey(logId))
+            if (directories.containsKey(logId))
             {
-                disk.get(logId).change(epoch, order);
+                directories.get(logId).change(epoch, order);
             }
         });
     }

@@ -3,113 +3,145 @@ package io.synod.simulator;
 
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
-import io.synod.catalog.Roll;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
+import io.synod.transport.client.MemberChange;
+import io.synod.transport.client.MemberOrder;
 
-/** Adds, removes and replaces the nodes of a {@link CatalogRun}, one at a time, and lets their disks fail. */
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Adds, removes and replaces {@link WholeNodes} through the main log, one at a time, and lets their disks fail. */
 final class CatalogOperator
 {
-    private static final long STEP_NS = 100_000_000L;
-
+    private static final long STEP_NS = 50_000_000L;
     /**
      * Until a lost disk is noticed, a removal can leave two voters of which one is that disk. That is the same as
      * losing it right after the removal, which no log survives.
      */
     private static final long NOTICE_NS = 1_000_000_000L;
 
-    private final CatalogRun run;
-    private long failedNs = -NOTICE_NS;
+    /** The names of the logs that may have lost their majority. */
+    final Set<String> doomed = new HashSet<>();
     boolean isBusy;
+    boolean hasLostDisks;
 
-    CatalogOperator(final CatalogRun run)
+    private final WholeNodes whole;
+    private long failedNs = -NOTICE_NS;
+
+    CatalogOperator(final WholeNodes whole)
     {
-        this.run = run;
+        this.whole = whole;
     }
 
     void act()
     {
-        final CatalogNode node = run.machines[run.random.between(0, CatalogRun.MAX_NODES - 1)];
-        if (isBusy || run.checker.entries.isEmpty())
+        final CatalogNode node = whole.machines.get(whole.random.between(0, whole.machines.size() - 1));
+        if (isBusy || whole.checker.entries.isEmpty())
         {
             return;
         }
-        if (!MemberSet.contains(run.nodes.members(), node.id))
+        if (!whole.membership().isMember(node.id))
         {
             admit(node);
             return;
         }
-        final int choice = run.random.between(0, 4);
-        if (choice < 2 && MemberSet.size(run.nodes.voters()) > 1 && run.events.nowNs() - failedNs >= NOTICE_NS)
+        final int choice = whole.random.between(0, 4);
+        final boolean mayShrink = MemberSet.size(whole.membership().voters()) > (whole.settings.mayLoseLogs() ? 1 : 3);
+        if (choice < 2 && mayShrink && whole.events.nowNs() - failedNs >= NOTICE_NS)
         {
-            isBusy = true;
             remove(node);
         }
-        else if (choice >= 2 && isCatalogSafe())
+        else if (choice == 2)
         {
-            fail(node, choice);
+            damage(node);
+        }
+        else if (choice > 2 && mayLoseDisk(node))
+        {
+            node.erase();
+            onLoss(node);
+            final Consumer<CatalogNode> next = choice == 4 && mayShrink ? this::remove : this::admit;
+            next.accept(node);
         }
     }
 
-    /** Deletes some directories of a running node, unless the catalog might not survive that. */
-    void damage(final CatalogNode node)
+    /** Faults at random times would seldom hit the few milliseconds in which a replica starts. */
+    void onOpened(final CatalogNode node)
     {
-        if (!isBusy && node.agent != null && !run.checker.entries.isEmpty() && isCatalogSafe())
+        if (!whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(0.05))
         {
-            fail(node, 2);
+            whole.events.after(whole.random.exponential(STEP_NS),
+                whole.random.chance(0.5) ? () -> damage(node) : () -> strike(node.id));
         }
     }
 
-    private void fail(final CatalogNode node, final int choice)
+    /** Crashes, stalls, pauses or cuts off a node for a few seconds. */
+    void strike(final int nodeId)
     {
-        node.crash();
-        node.disk.keySet().removeIf(id -> choice != 2 || run.random.chance(0.5));
-        run.hasLostDisks = true;
-        failedNs = run.events.nowNs();
-        run.users.forEach(user -> user.isDoomed |= isDoomed(user.name, node.id));
-        if (choice == 2)
+        final long durationNs = whole.random.exponential(2 * WholeNodes.SECOND_NS);
+        final NodeFaults faults = whole.faults();
+        switch (whole.isHealed ? -1 : whole.random.between(0, 8))
         {
-            node.start();
-        }
-        else if (choice == 3)
-        {
-            admit(node);
-        }
-        else
-        {
-            isBusy = true;
-            run.dead = MemberSet.with(run.dead, node.id);
-            remove(node);
+            case 0, 1, 2 -> faults.crash(nodeId, durationNs);
+            case 3, 4, 5 -> faults.stallCatalog(nodeId, durationNs);
+            case 6, 7 -> faults.cut(nodeId, durationNs);
+            case 8 -> faults.pause(nodeId, durationNs / 2);
+            default ->
+            {
+                // The faults are over.
+            }
         }
     }
 
-    private boolean isCatalogSafe()
+    /** Deletes some directories of a running node. */
+    private void damage(final CatalogNode node)
     {
-        final CatalogEntry entry = run.checker.entries.get(Catalog.ID);
-        return entry.isSettled() && entry.actual().voters() == run.nodes.voters() &&
-            MemberSet.size(intact(Catalog.ID)) == MemberSet.size(run.nodes.voters()) &&
-            MemberSet.size(run.nodes.voters()) >= 3;
+        if (!isBusy && !whole.isHealed && node.isRunning() && mayLoseDisk(node))
+        {
+            node.lose(node.ids().stream().filter(id -> whole.random.chance(0.5)).toList());
+            onLoss(node);
+        }
+    }
+
+    private void onLoss(final CatalogNode node)
+    {
+        hasLostDisks = true;
+        failedNs = whole.events.nowNs();
+        whole.checker.entries.values().stream()
+            .filter(entry -> entry.id() != Catalog.ID && isAtRisk(entry, node.id, intact(entry.id())))
+            .forEach(entry -> doomed.add(entry.name()));
+    }
+
+    /** The main log and the catalog must survive. So must all other logs, unless the settings allow their loss. */
+    private boolean mayLoseDisk(final CatalogNode node)
+    {
+        final CatalogEntry catalog = whole.checker.entries.get(Catalog.ID);
+        final long voters = whole.membership().voters();
+        return catalog != null && catalog.isSettled() && catalog.actual().voters() == voters &&
+            MemberSet.size(voters) >= 3 && intact(Catalog.ID) == voters && intact(WholeNodes.MAIN_LOG) == voters &&
+            (whole.settings.mayLoseLogs() || whole.checker.entries.values().stream()
+            .noneMatch(entry -> isAtRisk(entry, node.id, MemberSet.without(intact(entry.id()), node.id))));
     }
 
     /** A log that loses a replica in the middle of a change may not survive either. */
-    private boolean isDoomed(final String name, final int node)
+    private static boolean isAtRisk(final CatalogEntry entry, final int node, final long intact)
     {
-        return run.checker.entries.values().stream()
-            .filter(entry -> entry.name().equals(name) && MemberSet.contains(entry.nodes(), node))
-            .anyMatch(entry -> !entry.isSettled() ||
-                MemberSet.size(intact(entry.id())) <= MemberSet.size(entry.actual().voters()) / 2);
+        return MemberSet.contains(entry.nodes(), node) &&
+            (!entry.isSettled() || MemberSet.size(intact) <= MemberSet.size(entry.actual().voters()) / 2);
     }
 
-    /** The voters that have their directories, and have been admitted. */
+    /** The voters that have their directories, and know the membership durably. */
     private long intact(final int id)
     {
-        final Group group = run.checker.logs.get(id).group;
+        final Group group = whole.checker.membershipOf(id);
         long intact = MemberSet.EMPTY;
-        for (final CatalogNode node : run.machines)
+        for (final CatalogNode node : whole.machines)
         {
-            final CatalogReplica replica = node.disk.get(id);
-            if (replica != null && group.isVoter(node.id) && group.digest(node.id) == replica.digest &&
-                replica.local().roll().epoch() == group.epoch())
+            final CatalogReplica replica = node.directories.get(id);
+            if (replica != null && group != null && group.isVoter(node.id) && group.digest(node.id) == replica.digest &&
+                replica.roll().epoch() == group.epoch())
             {
                 intact = MemberSet.with(intact, node.id);
             }
@@ -120,38 +152,59 @@ final class CatalogOperator
     private void admit(final CatalogNode node)
     {
         isBusy = true;
-        final long member = MemberSet.of(node.id);
-        run.dead &= ~member;
-        run.nodes = new Roll(run.nodes.epoch() + 1, run.nodes.voters() & ~member, member);
-        node.start();
-        run.events.after(run.random.exponential(STEP_NS), () ->
-        {
-            run.nodes = new Roll(run.nodes.epoch() + 1, run.nodes.voters() | member, MemberSet.EMPTY);
-            isBusy = false;
-        });
+        node.install(MemberSet.EMPTY);
+        promote(node);
     }
 
-    /** Asks the first voter that knows the current list of nodes, which stands for the leader of log 0. */
+    private void promote(final CatalogNode node)
+    {
+        final long digest = node.directories.get(WholeNodes.MAIN_LOG).digest;
+        final boolean isAdmitted = whole.log(WholeNodes.MAIN_LOG).chosen.names(node.id, digest);
+        if (isAdmitted && whole.membership().isVoter(node.id))
+        {
+            isBusy = false;
+            return;
+        }
+        final MemberChange change = isAdmitted ? MemberChange.PROMOTE : MemberChange.ADMIT_LEARNER;
+        leader().ifPresent(leader -> order(leader, change, node.id));
+        whole.events.after(STEP_NS, () -> promote(node));
+    }
+
+    /** The node is shut down once the remaining voters know of its removal. Often a new node takes its id at once. */
     private void remove(final CatalogNode node)
     {
-        for (final CatalogNode leader : run.machines)
+        isBusy = true;
+        final long voters = whole.membership().voters();
+        if (!whole.membership().isMember(node.id) && intact(WholeNodes.MAIN_LOG) == voters)
         {
-            if (leader.agent != null && run.nodes.equals(leader.nodes().roll()) &&
-                leader.disk.containsKey(Catalog.ID) && leader.disk.get(Catalog.ID).replica != null)
+            node.erase();
+            isBusy = false;
+            if (!whole.isHealed && whole.random.chance(0.3))
             {
-                if (!leader.agent.mayRemove(node.id))
-                {
-                    break;
-                }
-                run.checker.onRemoved(node.id);
-                run.nodes = new Roll(run.nodes.epoch() + 1, MemberSet.without(run.nodes.voters(), node.id), 0);
-                run.dead = MemberSet.with(run.dead, node.id);
-                node.crash();
-                node.disk.clear();
-                isBusy = false;
-                return;
+                admit(node);
             }
+            return;
         }
-        run.events.after(STEP_NS, () -> remove(node));
+        leader().filter(leader -> whole.membership().isMember(node.id) && leader.mayRemove(node.id)).ifPresent(leader ->
+        {
+            whole.checker.onRemoved(node.id);
+            final boolean isSelf = leader.id == node.id;
+            order(leader, isSelf ? MemberChange.TRANSFER : MemberChange.REMOVE,
+                isSelf ? MemberSet.first(MemberSet.without(voters, node.id)) : node.id);
+        });
+        whole.events.after(STEP_NS, () -> remove(node));
+    }
+
+    /** The node that leads the main log, if it knows the current list of nodes. */
+    private Optional<CatalogNode> leader()
+    {
+        return whole.log(WholeNodes.MAIN_LOG).leader().map(member -> whole.machines.get(member.memberId))
+            .filter(node -> node.nodes().roll().epoch() == whole.membership().epoch());
+    }
+
+    private void order(final CatalogNode leader, final MemberChange change, final int nodeId)
+    {
+        leader.directories.get(WholeNodes.MAIN_LOG)
+            .change(whole.membership().epoch(), new MemberOrder(change, nodeId));
     }
 }

@@ -1,329 +1,226 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-
-import io.synod.SynodException;
+import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Replicas;
 import io.synod.catalog.Roll;
-import io.synod.failure.Reason;
 import io.synod.memory.Memberships;
-import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
-import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 import io.synod.replica.Replica;
-import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
-import io.synod.role.Limits;
-import io.synod.session.LogState;
-import io.synod.transport.MemberIdentity;
-import io.synod.transport.PeerAdapter;
-import io.synod.transport.PeerEncoder;
-import io.synod.transport.PeerIdentity;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * One directory of a named log in a {@link CatalogRun}, with the production replica while its node runs. Forming and
- * joining, which use files in production, are modelled: the replicas look at each other over working links.
+ * One node's directory of one log in {@link WholeNodes}. Forming and joining, which use files in production, are
+ * modelled: the directories look at each other over working links. The directory then has a {@link SimMember}.
  */
 final class CatalogReplica
 {
-    private static final Limits LIMITS = new Limits(16, 1 << 16, 1 << 15, 1 << 14, 256, 4, 16, 16);
-
-    /** A proposal that waits to be decided: a command by its sequence, anything else by its slot. */
-    private record Proposed(long ballot, long slot, long sequence, CompletableFuture<Long> decided)
-    {
-    }
-
     final int id;
     /** Identifies the directory. */
     final long digest;
-    private final CatalogRun run;
-    private final CatalogNode node;
-    boolean isJoining;
-    long founders;
-    boolean leadsFirst;
-    /** Identifies the log that was formed, of which there must be only one for an id. */
-    long formation;
-    /** The durable membership; null until the replica has founded or joined the log. */
-    private DirectBuffer description;
-    private long fromSlot;
-    MemoryJournal journal = new MemoryJournal();
-    private int durableRecords;
 
-    /** Null unless it takes part. */
-    Replica replica;
-    private ReplicaView view;
-    private PeerAdapter adapter;
-    private final List<Proposed> proposed = new ArrayList<>();
-    private String fault;
-    private boolean isRemoved;
-    private boolean isSyncing;
-    private long sessionBallot;
-    private long sessionId;
-    private long requestId;
+    private final WholeNodes whole;
+    private final int nodeId;
+    private final int incarnation;
+    /** Null for the main log. */
+    private CatalogEntry entry;
+    /** Empty if the replica joins its log. */
+    private long founders;
+    private boolean leadsFirst;
+    private boolean isRefused;
+    /** Null until the replica has founded or joined the log. */
+    private SimCluster log;
+    /** The newest membership that the replica would still know after a crash. */
+    private Roll roll = Roll.NONE;
 
-    CatalogReplica(final CatalogRun run, final CatalogNode node, final int id, final long digest)
+    CatalogReplica(final WholeNodes whole, final int nodeId, final int id)
     {
-        this.run = run;
-        this.node = node;
+        this.whole = whole;
+        this.nodeId = nodeId;
         this.id = id;
-        this.digest = digest;
+        incarnation = whole.newIncarnation();
+        digest = SimBirth.digestOf(nodeId, incarnation);
     }
 
-    Replicas.Local local()
+    /** Opens the directory with a plan. A replica that runs is restarted. */
+    void open(final CatalogEntry newEntry, final long newFounders)
     {
-        final Membership durable = description == null ? null : Group.membershipIn(description);
-        long heard = MemberSet.of(node.id);
-        for (int peer = 0; replica != null && peer < CatalogRun.MAX_NODES; peer++)
+        entry = newEntry;
+        founders = newFounders;
+        leadsFirst = entry != null && !isJoining() && entry.wanted().leader() == nodeId;
+        isRefused = false;
+        if (log != null)
         {
-            heard |= peer != node.id && view.isHeard(peer) ? MemberSet.of(peer) : MemberSet.EMPTY;
+            member().crash(0);
         }
-        return new Replicas.Local(false, isJoining, founders,
-            durable == null ? Roll.NONE : new Roll(durable.epoch(), durable.voters(), durable.learners()),
-            leads(), heard, fault, isRemoved);
+    }
+
+    void delete()
+    {
+        if (log != null)
+        {
+            member().dieForGood();
+            log.replace(SimBirth.absent(nodeId));
+        }
+    }
+
+    /** The node has crashed. After its restart, a founder that was refused tries again. */
+    void onCrash()
+    {
+        isRefused = false;
+    }
+
+    private SimMember member()
+    {
+        return log.member(nodeId);
+    }
+
+    boolean isRunning()
+    {
+        return log != null && member().isAlive();
     }
 
     boolean leads()
     {
-        return replica != null && replica.role() == Role.LEADER;
+        return log != null && member().leads();
     }
 
-    /** Stops the replica. The journal keeps what was synced, and by chance some more. */
-    void close()
+    /** The last slot that the running replica's state machine has applied. */
+    long appliedThrough()
     {
-        durableRecords = run.random.between(durableRecords, journal.records().size());
-        journal = MemoryJournal.afterCrash(journal, durableRecords, record -> {});
-        replica = null;
-        fault = null;
-        isRemoved = false;
-        isSyncing = false;
-        sessionBallot = 0;
-        settle();
+        return member().clientSide.hostedSnapshots().appliedThrough();
     }
 
-    private void stop(final String cause, final boolean wasRemoved)
+    Roll roll()
     {
-        close();
-        fault = cause;
-        isRemoved = wasRemoved;
+        return roll;
     }
 
-    void tick()
+    private boolean isJoining()
     {
-        if (fault == null && description == null)
-        {
-            begin();
-        }
-        if (fault == null && description != null && replica == null)
-        {
-            start();
-        }
-        if (replica != null)
-        {
-            work();
-        }
+        return founders == MemberSet.EMPTY;
     }
 
-    private void begin()
+    private boolean isWaiting()
+    {
+        return log == null && !isRefused;
+    }
+
+    Replicas.Local local()
+    {
+        long heard = MemberSet.of(nodeId);
+        for (int peer = 0; isRunning() && peer < whole.machines.size(); peer++)
+        {
+            heard |= peer != nodeId && member().replica().view().isHeard(peer) ? MemberSet.of(peer) : MemberSet.EMPTY;
+        }
+        final boolean isRemoved = log != null && member().isDeadForGood();
+        final String fault = isRemoved ? "removed" : isRefused ? "the log was formed with another directory" : null;
+        return new Replicas.Local(false, isJoining(), founders, roll, leads(), heard, fault, isRemoved);
+    }
+
+    /** Looks for the other founders, or for a member that has admitted this directory. */
+    void seek()
     {
         final long[] digests = new long[Long.SIZE];
         long waiting = MemberSet.EMPTY;
-        for (int peer = 0; peer < CatalogRun.MAX_NODES; peer++)
+        for (int peer = 0; isWaiting() && peer < whole.machines.size(); peer++)
         {
             final CatalogReplica other =
-                isJoining || MemberSet.contains(founders, peer) ? run.reach(node.id, peer, id) : null;
-            if (other != null && other.replica != null)
+                isJoining() || MemberSet.contains(founders, peer) ? whole.reach(nodeId, peer, id) : null;
+            if (other != null && other.isRunning())
             {
                 meet(other);
-                if (description != null || fault != null)
-                {
-                    return;
-                }
             }
-            else if (other != null && other.isWaiting() && !other.isJoining && other.founders == founders)
+            else if (other != null && other.isWaiting() && other.founders == founders)
             {
                 waiting = MemberSet.with(waiting, peer);
                 digests[peer] = other.digest;
             }
         }
-        if (!isJoining && waiting == founders && MemberSet.first(founders) == node.id)
+        if (isWaiting() && !isJoining() && waiting == founders && MemberSet.first(founders) == nodeId)
         {
-            description = Memberships.describe(
-                new Membership(1, founders, MemberSet.EMPTY, Quorum.majority(MemberSet.size(founders))), digests);
-            fromSlot = Slot.NONE;
-            formation = digest;
-            run.checker.onFormed(id, formation, new Group(description, fromSlot));
+            final Group group = new Group(Memberships.describe(membership(1, founders, 0), digests), Slot.NONE);
+            begin(whole.form(id, entry, group), group);
         }
     }
 
-    private boolean isWaiting()
+    private void meet(final CatalogReplica other)
     {
-        return description == null && fault == null;
-    }
-
-    private void meet(final CatalogReplica member)
-    {
-        final Group group = member.view.group();
-        if (group.membership().isMember(node.id) && group.digest(node.id) == digest)
+        final Group group = other.member().replica().view().group();
+        if (group.membership().isMember(nodeId) && group.digest(nodeId) == digest)
         {
-            description = group.description();
-            fromSlot = group.fromSlot();
-            formation = member.formation;
+            begin(other.log, group);
         }
-        else if (!isJoining)
+        else
         {
-            stop("the log was formed with another directory", false);
+            isRefused = !isJoining();
         }
     }
 
-    private void start()
+    private void begin(final SimCluster formed, final Group group)
     {
-        final Group group = new Group(description, fromSlot);
-        final PeerIdentity identity = new PeerIdentity(new MemberIdentity(1, id, node.id), group);
-        final PeerEncoder encoder = new PeerEncoder(identity, (to, head, headLength, body, offset, length) ->
+        log = formed;
+        roll = rollOf(group);
+        log.replace(new SimBirth(nodeId, incarnation, group.description(), group.fromSlot(), null));
+        final SimMember member = member();
+        if (whole.isHealed)
         {
-            final UnsafeBuffer frame = new UnsafeBuffer(new byte[headLength + length]);
-            frame.putBytes(0, head, 0, headLength);
-            frame.putBytes(headLength, body, offset, length);
-            run.send(node.id, to, id, frame);
-            return true;
-        });
-        replica = new Replica(
-            ReplicaConfig.defaults(node.id, group.membership()).withLimits(LIMITS).withSeed(run.random.nextLong()),
-            group, journal, encoder, LogState.EMPTY);
-        replica.treatDemotionsAsRemovals();
-        view = replica.view();
-        adapter = new PeerAdapter(identity, replica.inbox());
+            member.mend();
+        }
         if (leadsFirst)
         {
-            leadsFirst = false;
-            work();
-            replica.campaign();
+            member.input(() -> member.replica().campaign());
         }
     }
 
-    void onFrame(final DirectBuffer frame)
+    void afterStep()
     {
-        if (replica != null)
-        {
-            adapter.onFrame(frame, 0, frame.capacity());
-            work();
-        }
-    }
-
-    private void work()
-    {
-        replica.doWork(run.events.nowNs(), run.events.nowNs());
-        sync();
-        settle();
+        final ReplicaView view = member().replica().view();
         final Group group = view.group();
-        run.checker.onMembership(id, formation, group);
-        if (leads() && view.hasDecidedOwn() && sessionBallot != replica.leaderBallot())
-        {
-            sessionId = replica.openSession();
-            sessionBallot = sessionId > 0 ? replica.leaderBallot() : 0;
-            requestId = 0;
-        }
-        if (view.checkDismissed())
-        {
-            stop("removed", true);
-        }
-        else if (!view.isRemoved() && view.markedThrough() >= group.fromSlot() &&
+        whole.checker.onMembership(id, log, group);
+        if (group.epoch() > roll.epoch() && !view.isRemoved() && view.markedThrough() >= group.fromSlot() &&
             view.durablePosition() >= view.markPosition())
         {
-            description = group.description();
-            fromSlot = group.fromSlot();
+            roll = rollOf(group);
         }
     }
 
-    private void sync()
+    private static Roll rollOf(final Group group)
     {
-        if (isSyncing || durableRecords == journal.records().size())
-        {
-            return;
-        }
-        isSyncing = true;
-        final Replica syncing = replica;
-        final int records = journal.records().size();
-        final long position = journal.tailPosition();
-        run.events.after(run.random.exponential(1_000_000), () ->
-        {
-            if (syncing.equals(replica))
-            {
-                isSyncing = false;
-                durableRecords = records;
-                replica.onDurable(position);
-                work();
-            }
-        });
+        return new Roll(group.epoch(), group.voters(), group.membership().learners());
     }
 
-    /** Appends a command, or a barrier if it is null. The future has the last sequence up to it; null if refused. */
-    CompletableFuture<Long> propose(final byte[] command)
-    {
-        if (!leads() || sessionBallot != replica.leaderBallot() || replica.decidedThrough() < sessionId)
-        {
-            return null;
-        }
-        final long result = command == null ?
-            replica.tick() : replica.offer(sessionId, requestId + 1, new UnsafeBuffer(command), 0, command.length);
-        if (result <= 0)
-        {
-            return null;
-        }
-        requestId += command == null ? 0 : 1;
-        final CompletableFuture<Long> decided = new CompletableFuture<>();
-        proposed.add(new Proposed(sessionBallot, command == null ? result : 0, command == null ? 0 : result, decided));
-        work();
-        return decided;
-    }
-
-    private void settle()
-    {
-        while (!proposed.isEmpty())
-        {
-            final Proposed first = proposed.get(0);
-            if (!leads() || replica.leaderBallot() != first.ballot())
-            {
-                proposed.remove(0).decided().completeExceptionally(
-                    new SynodException(Reason.UNKNOWN_OUTCOME, "the leader has changed"));
-            }
-            else if (replica.decidedThrough() >= first.slot() && replica.decidedSequence() >= first.sequence())
-            {
-                proposed.remove(0).decided().complete(first.slot() == 0 ? first.sequence() : replica.decidedSequence());
-            }
-            else
-            {
-                return;
-            }
-        }
-    }
-
-    /** What a member does with an order of its node's agent. */
+    /** What a leader does with an order for an epoch. A null order proposes the same members again. */
     void change(final int epoch, final MemberOrder order)
     {
-        if (!leads() || view.group().epoch() != epoch)
+        if (leads())
         {
-            return;
+            final SimMember member = member();
+            member.input(() ->
+            {
+                if (member.leads() && member.replica().view().group().epoch() == epoch)
+                {
+                    change(member.replica(), order);
+                }
+            });
         }
+    }
+
+    private void change(final Replica replica, final MemberOrder order)
+    {
+        final ReplicaView view = replica.view();
         final long voters = view.membership().voters();
         final long learners = view.membership().learners();
         final long[] digests = Group.digestsIn(view.group().description());
         if (order == null)
         {
-            change(voters, learners, digests);
-            work();
+            propose(replica, voters, learners, digests);
             return;
         }
         final long member = MemberSet.of(order.memberId());
@@ -331,17 +228,17 @@ final class CatalogReplica
         {
             case ADMIT_LEARNER ->
             {
-                final CatalogReplica applicant = run.reach(node.id, order.memberId(), id);
-                if (applicant != null && applicant.isWaiting() && applicant.isJoining &&
+                final CatalogReplica applicant = whole.reach(nodeId, order.memberId(), id);
+                if (applicant != null && applicant.isWaiting() && applicant.isJoining() &&
                     applicant.digest != digests[order.memberId()])
                 {
                     digests[order.memberId()] = applicant.digest;
-                    change(voters & ~member, learners | member, digests);
+                    propose(replica, voters & ~member, learners | member, digests);
                 }
             }
-            case PROMOTE -> change(voters | (learners & member), learners & ~member, digests);
-            case DEMOTE -> change(voters & ~member, learners | (voters & member), digests);
-            case REMOVE -> change(voters & ~member, learners & ~member, digests);
+            case PROMOTE -> propose(replica, voters | (learners & member), learners & ~member, digests);
+            case DEMOTE -> propose(replica, voters & ~member, learners | (voters & member), digests);
+            case REMOVE -> propose(replica, voters & ~member, learners & ~member, digests);
             default ->
             {
                 if (view.priorityOf(order.memberId()) != Heartbeat.NOT_READY)
@@ -350,15 +247,19 @@ final class CatalogReplica
                 }
             }
         }
-        work();
     }
 
-    private void change(final long voters, final long learners, final long[] digests)
+    private static void propose(final Replica replica, final long voters, final long learners, final long[] digests)
     {
         if (voters != MemberSet.EMPTY)
         {
-            replica.changeMembership(Memberships.describe(new Membership(
-                view.group().epoch() + 1, voters, learners, Quorum.majority(MemberSet.size(voters))), digests));
+            replica.changeMembership(
+                Memberships.describe(membership(replica.view().group().epoch() + 1, voters, learners), digests));
         }
+    }
+
+    private static Membership membership(final int epoch, final long voters, final long learners)
+    {
+        return new Membership(epoch, voters, learners, Quorum.majority(MemberSet.size(voters)));
     }
 }

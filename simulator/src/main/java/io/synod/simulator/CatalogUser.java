@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-
 import io.synod.LogOptions;
 import io.synod.SynodException;
+import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogClient;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.simulator.check.Violation;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** An application in a {@link CatalogRun} that creates one name, appends to it, drops it, and starts again. */
 final class CatalogUser
@@ -17,50 +18,74 @@ final class CatalogUser
     private static final long PAUSE_NS = 500_000_000L;
 
     final String name;
-    private final CatalogRun run;
-    private final CatalogClient client;
+    private final WholeNodes whole;
+    private final CatalogClient catalog;
     private final double dropChance;
-    /** 0 while the log does not exist. */
-    int id;
-    /** The log has lost its majority, so all that can be done is to drop it. */
-    boolean isDoomed;
-    boolean isWaiting;
-    long acknowledgedNs;
 
-    CatalogUser(final CatalogRun run, final String name)
+    /** 0 while the log does not exist. */
+    private int id;
+    private LogClient log;
+    private boolean isWaiting;
+    private boolean isAppending;
+    private boolean isServed;
+
+    CatalogUser(final WholeNodes whole, final String name)
     {
-        this.run = run;
+        this.whole = whole;
         this.name = name;
-        client = new CatalogClient(run.linkOf(CatalogRun.OUTSIDE), run.random::nextLong);
-        dropChance = run.random.pick(0, 0, 5, 40) / 100.0;
+        catalog = new CatalogClient(new FaultyCatalogLink(whole, connect(Catalog.ID), false), whole.random::nextLong);
+        dropChance = whole.random.pick(0, 0, 5, 40) / 100.0;
         next();
+    }
+
+    private LogClient connect(final int logId)
+    {
+        return new LogClient(whole, logId, WholeNodes.OUTSIDE, whole.events::after);
+    }
+
+    /** Whether the log exists, and has acknowledged a command since the nodes were healed. */
+    boolean isServed()
+    {
+        return isServed && !isWaiting && id != 0 && !isDoomed();
+    }
+
+    /** The log may have lost its majority, so all that can be done is to drop it. */
+    private boolean isDoomed()
+    {
+        return whole.operator.doomed.contains(name);
     }
 
     private void next()
     {
         isWaiting = false;
-        run.events.after(run.random.exponential(PAUSE_NS), this::act);
+        whole.events.after(whole.random.exponential(PAUSE_NS), this::act);
     }
 
     private void act()
     {
         if (id == 0)
         {
-            final LogOptions options = LogOptions.defaults().withReplicas(run.random.pick(1, 1, 2, 3, 3, 3, 5));
-            await(client.create(name, options, false), entry -> id = entry.id());
+            final LogOptions options = LogOptions.defaults().withReplicas(whole.random.pick(1, 1, 2, 3, 3, 3, 5));
+            await(catalog.create(name, options, false), entry ->
+            {
+                id = entry.id();
+                log = connect(id);
+                isAppending = false;
+                append();
+            });
         }
-        else if (run.random.chance(isDoomed ? 0.1 : run.isHealed ? 0 : dropChance))
+        else if (whole.random.chance(isDoomed() ? 0.1 : whole.isHealed ? 0 : dropChance))
         {
-            run.checker.onDropping(name);
-            await(client.drop(name), entry ->
+            whole.onDropping(name);
+            await(catalog.drop(name), entry ->
             {
                 id = 0;
-                isDoomed = false;
+                whole.operator.doomed.remove(name);
             });
         }
         else
         {
-            append(id);
+            append();
             next();
         }
     }
@@ -68,11 +93,11 @@ final class CatalogUser
     private <T> void await(final CompletableFuture<T> request, final Consumer<T> onSuccess)
     {
         isWaiting = true;
-        final CompletableFuture<T> unused = request.whenComplete((result, failure) -> run.events.after(0, () ->
+        final CompletableFuture<T> unused = request.whenComplete((result, failure) -> whole.events.after(0, () ->
         {
             // A creation fails if a founder loses its directory in the middle of it.
             final Reason reason = SynodException.failureOf(failure).map(SynodFailure::reason).orElse(null);
-            Violation.check(failure == null || (id == 0 && reason == Reason.NO_SUCH_LOG && run.hasLostDisks),
+            Violation.check(failure == null || (id == 0 && reason == Reason.NO_SUCH_LOG && whole.operator.hasLostDisks),
                 "C5", "a request of the only user of a name fails: " + failure, id);
             if (failure == null)
             {
@@ -82,23 +107,25 @@ final class CatalogUser
         }));
     }
 
-    /** Tries every replica that claims to lead, as a client with an outdated route might. */
-    private void append(final int logId)
+    private void append()
     {
-        for (int node = 0; node < CatalogRun.MAX_NODES; node++)
+        if (isAppending)
         {
-            final CatalogReplica replica = run.reach(CatalogRun.OUTSIDE, node, logId);
-            final CatalogChecker.Truth truth = run.checker.logs.get(logId);
-            final long before = truth == null ? 0 : truth.acknowledged;
-            final CompletableFuture<Long> decided = replica == null ? null : replica.propose(new byte[1]);
-            if (decided != null)
-            {
-                final CompletableFuture<Void> unused = decided.thenAccept(sequence -> run.events.after(0, () ->
-                {
-                    run.checker.onAcknowledged(logId, replica.formation, sequence, before);
-                    acknowledgedNs = run.events.nowNs();
-                }));
-            }
+            return;
         }
+        isAppending = true;
+        final int logId = id;
+        final long before = whole.checker.acknowledged(logId);
+        final LogClient.Call call = new LogClient.Call(new byte[1], null);
+        log.sendAfter(0, call);
+        final CompletableFuture<?> unused = call.result.whenComplete((reply, failure) -> whole.events.after(0, () ->
+        {
+            isAppending &= logId != id;
+            if (failure == null)
+            {
+                whole.checker.onAcknowledged(logId, call.sequence, before);
+                isServed = whole.isHealed;
+            }
+        }));
     }
 }

@@ -12,8 +12,18 @@ public interface MachineSource
     ReplicatedStateMachine newMachine(int memberId);
 
     /** A member has died. */
-    void onCrash(int memberId);
+    default void onCrash(final int memberId)
+    {
+    }
 
     /** A member leads. */
-    void onLeader(int memberId);
+    default void onLeader(final int memberId)
+    {
+    }
+
+    /** The last slot that a member's machine may apply now. */
+    default long applyLimit(final int memberId)
+    {
+        return Long.MAX_VALUE;
+    }
 }

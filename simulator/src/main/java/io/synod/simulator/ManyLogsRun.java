@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
+
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
-
-import io.synod.annotation.Internal;
-import io.synod.protocol.InvariantViolation;
-import io.synod.protocol.MemberSet;
-import io.synod.simulator.check.Violation;
 
 /**
- * A run of three logs on the same nodes, with pulses and sleeping replicas: a busy log, one that is used now and then,
- * and one that no client touches. First all faults of {@link SimRun} strike. Then the clients leave, and single faults
- * strike logs that sleep. {@link IdleChecks} has the rules beyond those of every run.
+ * The view of {@link SimNodes} that tests pulses and sleeping replicas. It places three logs itself, with any quorums
+ * and without the catalog: a busy log, one that is used now and then, and one that no client touches.
+ * <p>
+ * First all faults of {@link SimRun} strike. Then the clients leave, and single faults strike logs that sleep.
+ * {@link IdleChecks} has the rules beyond those of every run.
  */
 @Internal
 public final class ManyLogsRun
@@ -33,7 +32,9 @@ public final class ManyLogsRun
     {
         options = options(seed);
         random = new SimRandom(seed, "many logs");
-        nodes = new SimNodes(options);
+        // Rot is placed by the journal's own durable position, which the write-ahead file leaves behind.
+        final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
+        nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
         everybody = options.membership().members();
         final List<ClientOptions> clients =
@@ -42,9 +43,8 @@ public final class ManyLogsRun
         final double share = random.pick(100, 30, 10) / 100.0;
         for (final ClientOptions ofLog : clients)
         {
-            final int logId = nodes.nextLogId();
-            final SimCluster log = nodes.addLog(options.forLog(logId, ofLog), lines == null ? null :
-                line -> lines.accept("{\"log\":" + logId + "," + line.substring(1)));
+            final int logId = nodes.logs.size() + 1;
+            final SimCluster log = nodes.addLog(logId, options.forLog(logId, ofLog), null, null, lines);
             planFaults(log, logId == 1, share);
         }
         nodes.logs.get(1).clients.areRare = true;
@@ -72,46 +72,7 @@ public final class ManyLogsRun
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final ManyLogsRun run = new ManyLogsRun(seed, lines);
-        String failure = null;
-        try
-        {
-            run.runPhases();
-        }
-        catch (final Violation found)
-        {
-            failure = found.getMessage();
-        }
-        catch (final InvariantViolation found)
-        {
-            failure = "Verify: " + found.getMessage();
-        }
-        catch (final RuntimeException | AssertionError found)
-        {
-            failure = "Exception: " + found + SimRun.at(found);
-        }
-        return run.report(seed, failure);
-    }
-
-    private SimReport report(final long seed, final String failure)
-    {
-        final List<SimReport> logs = nodes.logs.stream().map(log -> SimRun.report(log, null, false)).toList();
-        final ToLongFunction<ToLongFunction<SimReport>> sum = count -> logs.stream().mapToLong(count).sum();
-        return new SimReport(
-            seed,
-            failure,
-            nodes.trace.digest() + sum.applyAsLong(SimReport::digest),
-            nodes.events.nowNs(),
-            sum.applyAsLong(SimReport::steps),
-            sum.applyAsLong(SimReport::elections),
-            sum.applyAsLong(SimReport::crashes),
-            nodes.network.linkChanges() + sum.applyAsLong(SimReport::linkChanges),
-            sum.applyAsLong(SimReport::commands),
-            sum.applyAsLong(SimReport::slots),
-            nodes.network.sent() + sum.applyAsLong(SimReport::messages),
-            sum.applyAsLong(SimReport::truncations),
-            sum.applyAsLong(SimReport::installs),
-            sum.applyAsLong(SimReport::memberships),
-            false);
+        return run.nodes.report(seed, SimRun.failureOf(run::runPhases));
     }
 
     /** The plan of the first log has the faults of the nodes and links. In the others, a crash stops one replica. */

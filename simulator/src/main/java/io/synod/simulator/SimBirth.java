@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.memory.Memberships;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
+import org.agrona.DirectBuffer;
 
 /**
  * Who the member of a machine is. One that has lost its disk is another one with the same id.
@@ -25,6 +24,17 @@ record SimBirth(int memberId, int incarnation, DirectBuffer description, long fr
     static SimBirth first(final int memberId, final Membership membership)
     {
         return new SimBirth(memberId, 0, Memberships.describe(membership, Memberships.digests()), Slot.NONE, null);
+    }
+
+    /** Takes the place of a node that has no replica of the log. It never starts. */
+    static SimBirth absent(final int memberId)
+    {
+        return new SimBirth(memberId, 0, null, Slot.NONE, null);
+    }
+
+    boolean isAbsent()
+    {
+        return description == null;
     }
 
     static long digestOf(final int memberId, final int incarnation)

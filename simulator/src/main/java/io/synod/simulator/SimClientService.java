@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.ArrayList;
-import java.util.List;
-
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
-
 import io.synod.desk.DeskConfig;
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
@@ -28,6 +22,11 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A member's side of its clients: the ends of their links, and in each of its lives a service and a table of feeds,
@@ -99,7 +98,7 @@ final class SimClientService implements ResponseLinks, Feeds
         replica = newReplica;
         entries = new Entries(journal, replica);
         host = application == null ? null :
-            new SimHost(application.newMachine(memberId), replica, entries, store, options, random, clock,
+            new SimHost(application, replica, entries, store, options, random, clock,
                 maxWholeReply);
         expiry = new ExpiryWatch(memberId, options.clients().sessionTimeoutNs());
         service = new ClientService(replica, config, this, this, host == null ? new WithoutMachine() : host);
@@ -240,17 +239,13 @@ final class SimClientService implements ResponseLinks, Feeds
             host.work(nowNs);
         }
         final int workCount = service.work(nowNs) + feeds.work(replica.decidedThrough(), nowNs);
-        if (host != null)
-        {
-            host.apply();
-        }
-        return workCount;
+        return host == null ? workCount : workCount + host.apply(nowNs);
     }
 
     /** For how long no step is needed. In a node, another thread serves the feeds. */
     long restNs()
     {
-        return feeds.feedCount() > 0 ? 0 : service.restNs();
+        return feeds.feedCount() > 0 ? 0 : Math.min(service.restNs(), host == null ? Long.MAX_VALUE : host.restNs());
     }
 
     /** Null without a state machine. */

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.replica.ReplicaView;
+import io.synod.simulator.check.ChosenLog;
+import io.synod.simulator.check.MemberChecker;
+import io.synod.simulator.check.OrderChecker;
+import org.agrona.collections.Long2LongHashMap;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,15 +16,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-
-import org.agrona.collections.Long2LongHashMap;
-
-import io.synod.protocol.MemberSet;
-import io.synod.quorum.Group;
-import io.synod.replica.ReplicaView;
-import io.synod.simulator.check.ChosenLog;
-import io.synod.simulator.check.MemberChecker;
-import io.synod.simulator.check.OrderChecker;
 
 /** Members, clients, a network between them and a truth above them, put together from the options of a seed. */
 final class SimCluster
@@ -26,6 +25,7 @@ final class SimCluster
     /** Null if each member has a machine to itself. */
     private final SimNodes nodes;
     private final int logId;
+    private final Consumer<SimMember> afterStep;
     final ChosenLog chosen;
     private final MachineSource application;
     final OrderChecker order;
@@ -38,6 +38,16 @@ final class SimCluster
     final SimOperator operator;
     final SimRestores restores;
 
+    /**
+     * The nodes that host a log.
+     *
+     * @param afterStep null if each node has a member from the start. Otherwise the log begins without members, the
+     *                  caller adds them with {@link #replace}, and this is called after each of their steps.
+     */
+    record Hosting(SimNodes nodes, int logId, Consumer<SimMember> afterStep)
+    {
+    }
+
     SimCluster(final SimOptions options, final Consumer<String> lines)
     {
         this(options, null, lines);
@@ -49,25 +59,18 @@ final class SimCluster
         this(options, application, null, lines);
     }
 
-    /** One of several logs on the same nodes, unless those are null. */
-    SimCluster(
-        final SimOptions options, final MachineSource application, final SimNodes nodes, final Consumer<String> lines)
-    {
-        this(options, application, nodes, nodes == null ? new EventQueue() : nodes.events, lines);
-    }
-
-    /** Shares its time with whatever else uses the events. */
+    /** One of several logs on the same nodes, unless the hosting is null. */
     SimCluster(
         final SimOptions options,
         final MachineSource application,
-        final SimNodes nodes,
-        final EventQueue events,
+        final Hosting hosting,
         final Consumer<String> lines)
     {
         this.options = options;
-        this.nodes = nodes;
-        this.events = events;
-        logId = nodes == null ? 0 : nodes.nextLogId();
+        nodes = hosting == null ? null : hosting.nodes();
+        logId = hosting == null ? 0 : hosting.logId();
+        afterStep = hosting == null ? null : hosting.afterStep();
+        events = nodes == null ? new EventQueue() : nodes.events;
         this.application = application;
         order = new OrderChecker(application == null);
         chosen = new ChosenLog(options.membership());
@@ -82,7 +85,7 @@ final class SimCluster
             services.add(new SimClientService(
                 i, options, application, logId != 0, () -> members.get(memberId).pollClients()));
             services.get(i).formation(1);
-            members.add(born(SimBirth.first(i, options.membership())));
+            members.add(born(afterStep == null ? SimBirth.first(i, options.membership()) : SimBirth.absent(i)));
         }
         operator = new SimOperator(this);
         restores = new SimRestores(this);
@@ -98,7 +101,7 @@ final class SimCluster
         final MemberChecker checker = new MemberChecker(
             birth.memberId(), birth.incarnation(), birth.digest(), chosen, order, runOfBallot, this::led);
         final SimMember.Place place =
-            new SimMember.Place(nodes == null ? null : nodes.all.get(birth.memberId()), logId, network);
+            new SimMember.Place(nodes == null ? null : nodes.all.get(birth.memberId()), logId, network, afterStep);
         return new SimMember(birth, options, events, place, checker, trace, services.get(birth.memberId()));
     }
 
@@ -114,8 +117,13 @@ final class SimCluster
     /** A new machine takes the place of one that is gone for good. */
     void replace(final SimBirth birth)
     {
-        members.set(birth.memberId(), born(birth));
-        clients.onReplaced(members.get(birth.memberId()));
+        final SimMember member = born(birth);
+        members.set(birth.memberId(), member);
+        clients.onReplaced(member);
+        if (member.sharesDisk())
+        {
+            member.start();
+        }
     }
 
     /**

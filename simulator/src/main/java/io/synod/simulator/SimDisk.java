@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.function.Consumer;
-
-import org.agrona.DirectBuffer;
-import org.agrona.collections.LongArrayList;
-
 import io.synod.backup.Restore;
 import io.synod.journal.Durability;
 import io.synod.journal.Incarnation;
@@ -21,6 +14,13 @@ import io.synod.port.Journal;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /**
  * One machine's disk with the production journal on it, forced after every step with a delay. Forces can be slow, or
@@ -32,6 +32,10 @@ final class SimDisk extends SimPart
     private static final long RESTORE_STEP_NS = 1_000_000L;
 
     private final int memberId;
+    private final Incarnation incarnation;
+    /** Null if the journal has a disk to itself. */
+    private final NodeDisk nodeDisk;
+    private final boolean usesWriteAhead;
     private final MemberChecker checker;
     private final CrashPoint crashPoint;
     private final Runnable onForced;
@@ -55,8 +59,13 @@ final class SimDisk extends SimPart
     private long slowUntilNs;
     private long slowByNs;
 
+    /** Whose journal it is. The node's disk is null if the journal has a disk to itself. */
+    record Directory(SimBirth birth, int logId, NodeDisk nodeDisk)
+    {
+    }
+
     SimDisk(
-        final int memberId,
+        final Directory directory,
         final SimOptions options,
         final EventQueue events,
         final MemberChecker checker,
@@ -64,15 +73,19 @@ final class SimDisk extends SimPart
         final Runnable onForced,
         final Runnable onFailed)
     {
-        super(options, events, new SimRandom(options.seed(), "disk" + memberId));
-        this.memberId = memberId;
+        super(options, events, new SimRandom(options.seed(), "disk" + directory.birth().memberId()));
+        memberId = directory.birth().memberId();
+        nodeDisk = directory.nodeDisk();
+        usesWriteAhead = nodeDisk != null && directory.logId() != 0;
+        // The write-ahead file must tell the directories of one log apart.
+        incarnation = new Incarnation(options.seed(), usesWriteAhead ? directory.birth().digest() : memberId);
         this.checker = checker;
         this.crashPoint = crashPoint;
         this.onForced = onForced;
         this.onFailed = onFailed;
         storage = new BlockStorage(crashPoint::onCall);
         // Runs the journals and tables of named logs, which grow on demand.
-        if (Boolean.getBoolean("synod.small"))
+        if (usesWriteAhead || Boolean.getBoolean("synod.small"))
         {
             storage.small();
         }
@@ -81,10 +94,8 @@ final class SimDisk extends SimPart
             storage.tellRoom();
         }
         rot = new Rot(storage, options.disks().segmentLength(), random);
-        config = JournalConfig.defaults(CLUSTER_ID, memberId)
-            .withSegmentLength(options.disks().segmentLength())
-            .withDurability(options.disks().durability())
-            .withIndexPageSlots(8)
+        config = new JournalConfig(CLUSTER_ID, memberId, usesWriteAhead ? directory.logId() : 0,
+            options.disks().segmentLength(), options.disks().durability(), 0, 8)
             .checkHolds(options.limits().maxBatchLength());
     }
 
@@ -98,7 +109,12 @@ final class SimDisk extends SimPart
         isForcing = false;
         isFailing = false;
         mayRefuse = isFull || storage.isForceFailing();
-        mapped = MappedJournal.open(storage, config, new Incarnation(options.seed(), memberId));
+        mapped = null;
+        mapped = MappedJournal.open(storage, config, incarnation);
+        if (usesWriteAhead)
+        {
+            mapped.shareForces(nodeDisk.file(), () -> {});
+        }
         int left = 0;
         while (left < ends.size() && ends.getLong(left) <= mapped.tailPosition())
         {
@@ -155,14 +171,19 @@ final class SimDisk extends SimPart
     }
 
     /** The machine dies, or only the process. Returns true for the machine: what was not forced is lost then. */
-    boolean crash()
+    boolean crash(final boolean isNodeRunning)
     {
         isForcing = false;
-        final boolean isPowerLost = options.disks().durability() == Durability.FLUSHED && random.chance(0.7);
+        if (nodeDisk != null && isNodeRunning)
+        {
+            CloseHelper.close(mapped);
+            return false;
+        }
+        final boolean isPowerLost = nodeDisk != null ?
+            nodeDisk.isPowerLost() : options.disks().durability() == Durability.FLUSHED && random.chance(0.7);
         if (isPowerLost)
         {
-            final double kept = random.pick(0, 1, 2, 3) / 3.0;
-            storage.losePower((name, block) -> random.chance(kept), changes -> random.between(0, changes));
+            NodeDisk.losePower(storage, random);
         }
         return isPowerLost;
     }
@@ -207,6 +228,11 @@ final class SimDisk extends SimPart
 
     private void await(final long delayNs)
     {
+        if (usesWriteAhead)
+        {
+            nodeDisk.sync(this, delayNs);
+            return;
+        }
         final long mine = ++forces;
         events.after(delayNs, () ->
         {
@@ -232,6 +258,17 @@ final class SimDisk extends SimPart
             onFailed.run();
             return;
         }
+        onSynced();
+    }
+
+    /** Adds the new records to the next frame of the write-ahead file, or syncs them if they do not fit. */
+    void stage()
+    {
+        mapped.syncer().doWork(events.nowNs());
+    }
+
+    void onSynced()
+    {
         isForcing = false;
         final long position = mapped.durablePosition();
         // What was appended while the force ran may be on the disk too, but it is not reported yet.
@@ -261,6 +298,21 @@ final class SimDisk extends SimPart
     void fail()
     {
         isFailing = true;
+    }
+
+    boolean isFailing()
+    {
+        return isFailing;
+    }
+
+    boolean isForcing()
+    {
+        return isForcing;
+    }
+
+    BlockStorage storage()
+    {
+        return storage;
     }
 
     long used()

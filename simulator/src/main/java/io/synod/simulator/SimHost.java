@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.ReplicatedStateMachine;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
@@ -19,6 +17,7 @@ import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
+import org.agrona.DirectBuffer;
 
 /**
  * The state machine that a member hosts, in one of its lives: what a node does for it on two threads, here in one. Each
@@ -31,8 +30,11 @@ final class SimHost implements MemberServices
     /** Enough for digests. */
     private static final int RING_LENGTH = 1 << 13;
     private static final int QUERIES_LENGTH = 1 << 16;
+    /** As on a node, the applier gets steps for this long after its last work, to send its digests. */
+    private static final long LINGER_NS = 500_000_000L;
 
     private final Replica replica;
+    private final MachineSource source;
     private final SimRandom random;
     private final ApplierMailbox mailbox;
     private final ApplierAgent applier;
@@ -40,13 +42,16 @@ final class SimHost implements MemberServices
     private Role role = Role.FOLLOWER;
     /** What the applier may read. */
     private long publishedThrough;
+    private int workCount;
+    private long lingersUntilNs;
+    private long restNs;
 
     /**
      * Starts a machine from the newest snapshot. {@code maxReply} is the longest answer that the service does not keep
      * as it is.
      */
     SimHost(
-        final ReplicatedStateMachine machine,
+        final MachineSource source,
         final Replica replica,
         final EntryReader log,
         final SnapshotStore store,
@@ -57,6 +62,8 @@ final class SimHost implements MemberServices
     {
         this.replica = replica;
         this.random = random;
+        this.source = source;
+        final ReplicatedStateMachine machine = source.newMachine(replica.memberId());
         // The machine's own exceptions are known to whoever watches it.
         mailbox = new ApplierMailbox(problem -> {}, new Sleeper(),
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
@@ -87,32 +94,45 @@ final class SimHost implements MemberServices
     /** Before the replica does its work. */
     void begin(final long nowNs)
     {
-        host.work(nowNs);
+        workCount = host.work(nowNs);
     }
 
     /** After the replica has done its work, and before clients hear of it. */
     void work(final long nowNs)
     {
-        host.passQueries(nowNs);
+        workCount += host.passQueries(nowNs);
         if (replica.role() != role)
         {
             role = replica.role();
             host.onRole(role);
         }
-        if (replica.decidedThrough() != publishedThrough && random.chance(IS_SHORT_TRIED))
+        if (replica.decidedThrough() != publishedThrough && replica.decidedThrough() == applicable() &&
+            random.chance(IS_SHORT_TRIED))
         {
             host.applyShort();
         }
     }
 
-    /** The other thread, which takes what is published at the end of a duty cycle. */
-    void apply()
+    private long applicable()
     {
-        publishedThrough = replica.decidedThrough();
-        if (random.chance(IS_PROMPT))
-        {
-            applier.doWork();
-        }
+        return Math.min(replica.decidedThrough(), source.applyLimit(replica.memberId()));
+    }
+
+    /** The other thread, which takes what is published at the end of a duty cycle. Returns the work of this step. */
+    int apply(final long nowNs)
+    {
+        publishedThrough = Math.max(publishedThrough, applicable());
+        final boolean isPrompt = random.chance(IS_PROMPT);
+        final int applied = isPrompt ? applier.doWork() : 0;
+        lingersUntilNs = applied + workCount > 0 ? nowNs + LINGER_NS : lingersUntilNs;
+        restNs = !isPrompt || !isAtEnd() ? 0 : nowNs < lingersUntilNs ? LINGER_NS / 2 : Long.MAX_VALUE;
+        return workCount + applied;
+    }
+
+    /** For how long no step is needed. */
+    long restNs()
+    {
+        return Math.min(restNs, host.restNs());
     }
 
     void onFrame(final DirectBuffer frame, final int length)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
@@ -13,6 +11,7 @@ import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestAdapter;
+import org.agrona.DirectBuffer;
 
 /**
  * What lies between one client and one member: a stream of requests, one of answers, one of commands. While it lives
@@ -46,6 +45,8 @@ final class SimLink extends SimPart
     /** What the client knows of that. */
     private boolean isUp;
     private long cuts;
+    /** Null if the client polls at its own pace, and the member mostly does too. */
+    private Runnable onArrival;
 
     SimLink(
         final SimOptions options,
@@ -68,6 +69,12 @@ final class SimLink extends SimPart
 
     // The client's end.
 
+    /** From now on each frame wakes its receiver. */
+    void onArrival(final Runnable wakeClient)
+    {
+        onArrival = wakeClient;
+    }
+
     boolean isUp()
     {
         return isUp && isClientThere;
@@ -88,7 +95,7 @@ final class SimLink extends SimPart
             noteAppends(head, headLength, body, bodyOffset, length);
         }
         // A replica that sleeps does not poll by itself. Its node wakes it for each frame.
-        if (isConnected && (random.chance(WAKES_MEMBER) || isCalm && member.isNamedLog()))
+        if (isConnected && (random.chance(WAKES_MEMBER) || isCalm && member.isNamedLog() || onArrival != null))
         {
             events.after(arrivesNs - events.nowNs(), member::wake);
         }
@@ -222,7 +229,11 @@ final class SimLink extends SimPart
         {
             return false;
         }
-        send(stream, head, headLength, body, bodyOffset, length);
+        final long arrivesNs = send(stream, head, headLength, body, bodyOffset, length);
+        if (onArrival != null)
+        {
+            events.after(arrivesNs - events.nowNs(), onArrival);
+        }
         return true;
     }
 
@@ -333,6 +344,10 @@ final class SimLink extends SimPart
         requests.lose(0);
         isConnected = true;
         isUp = true;
+        if (onArrival != null)
+        {
+            onArrival.run();
+        }
     }
 
     private boolean drawBackPressure()

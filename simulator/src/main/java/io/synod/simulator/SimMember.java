@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
-
-import org.agrona.DirectBuffer;
-
 import io.synod.journal.StorageFault;
 import io.synod.logs.SleepingTask;
 import io.synod.memory.MemoryRecord;
@@ -25,6 +20,11 @@ import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
+import org.agrona.DirectBuffer;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
 
 /**
  * A machine with one member on it: its clock, its disk, and its lives. Every step of the replica happens here, and is
@@ -49,7 +49,8 @@ final class SimMember extends SimPart
 
     /** Null if the member has a machine to itself. Otherwise the node runs it by a task, one for each life. */
     private final SimNode node;
-    private final int logId;
+    final int logId;
+    private final Consumer<SimMember> afterStep;
     private SleepingTask task;
     private Replica replica;
     private Group group;
@@ -64,8 +65,8 @@ final class SimMember extends SimPart
     private long crashes;
     private long steps;
 
-    /** Where a member runs. The node is null if the member has a machine to itself. */
-    record Place(SimNode node, int logId, SimNetwork network)
+    /** Where a member runs. The node is null if the member has a machine to itself; see also the hosting. */
+    record Place(SimNode node, int logId, SimNetwork network, Consumer<SimMember> afterStep)
     {
     }
 
@@ -84,6 +85,8 @@ final class SimMember extends SimPart
         wire = new SimWire(memberId, place.network(), trace);
         node = place.node();
         logId = place.logId();
+        afterStep = place.afterStep();
+        isDeadForGood = birth.isAbsent();
         this.checker = checker;
         this.trace = trace;
         this.clientSide = clientSide;
@@ -94,11 +97,20 @@ final class SimMember extends SimPart
             .withLimits(options.limits())
             .withPriority(options.priorityOf(memberId))
             .withSeed(random.nextLong());
-        disk = new SimDisk(memberId, options, events, checker, crashPoint, this::forced,
-            () -> crash(random.exponential(options.timing().leaderTimeoutNs())));
+        disk = new SimDisk(new SimDisk.Directory(birth, logId, node == null ? null : node.disk), options, events,
+            checker, crashPoint, this::forced, () -> fail(options.timing().leaderTimeoutNs()));
         snapshots = new SimSnapshots(memberId, options, events, crashPoint);
         restoredSlot = birth.backup() == null ? Slot.NONE : restore(birth.backup());
-        start();
+        if (!sharesDisk())
+        {
+            start();
+        }
+    }
+
+    /** Such a member starts only when its node lists it, because a crash during its start strikes the node. */
+    boolean sharesDisk()
+    {
+        return node != null && node.disk != null;
     }
 
     private long restore(final DirectBuffer backup)
@@ -117,7 +129,23 @@ final class SimMember extends SimPart
 
     // The machine's lives.
 
-    /** The machine dies. What was not forced is lost, but for the first few records, by chance. */
+    /** A fault in the middle of a step. On a shared disk it stops the node, as in production. */
+    private void fail(final long meanDownNs)
+    {
+        if (sharesDisk())
+        {
+            node.fail();
+        }
+        else
+        {
+            crash(random.exponential(meanDownNs));
+        }
+    }
+
+    /**
+     * The machine dies. What was not forced is lost, but for the first few records, by chance. If the member shares its
+     * disk with others that continue, it closes its journal instead.
+     */
     void crash(final long downNs)
     {
         if (!isAlive)
@@ -134,7 +162,7 @@ final class SimMember extends SimPart
         crashPoint.disarm();
         waiting.clear();
         trace.crash(memberId, disk.records());
-        snapshots.crash(disk.crash());
+        snapshots.crash(disk.crash(node != null && node.isAlive()));
         clientSide.onCrash();
         final long mine = crashes;
         events.after(downNs, () ->
@@ -187,13 +215,17 @@ final class SimMember extends SimPart
             final Outbox outbox = new SpyOutbox(memberId, encoder, journal, crashPoint, checker, wire.network(), trace);
             replica = new Replica(config, group, journal, outbox, snapshot, restoredSlot);
             replica.reads().leases(options.leaseNs());
+            if (afterStep != null)
+            {
+                replica.treatDemotionsAsRemovals();
+            }
             clientSide.onStart(replica, journal, snapshots.store(), new SimPeers(identity, wire, group), clock);
             snapshots.start(replica, journal, clientSide.hostedSnapshots(), identity, wire);
             adapter = new PeerAdapter(identity, replica.inbox());
         }
         catch (final CrashNow died)
         {
-            crash(random.exponential(options.timing().heartbeatIntervalNs()));
+            fail(options.timing().heartbeatIntervalNs());
             return;
         }
         catch (final StorageFault fault)
@@ -211,7 +243,10 @@ final class SimMember extends SimPart
         else
         {
             task = new Hosted();
-            replica.stand(task.standing());
+            if (logId != 0)
+            {
+                replica.stand(task.standing());
+            }
             task.wake();
         }
     }
@@ -235,7 +270,8 @@ final class SimMember extends SimPart
         @Override
         protected long restNs()
         {
-            return Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
+            // The main log never sleeps.
+            return logId == 0 ? 0 : Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
         }
     }
 
@@ -373,7 +409,7 @@ final class SimMember extends SimPart
         }
         catch (final CrashNow | StorageFault died)
         {
-            crash(random.exponential(options.timing().leaderTimeoutNs()));
+            fail(options.timing().leaderTimeoutNs());
             return;
         }
         checker.onStep(replica, disk.memory());
@@ -383,6 +419,10 @@ final class SimMember extends SimPart
             trace.decided(memberId, replica);
         }
         trace.state(memberId, replica);
+        if (afterStep != null)
+        {
+            afterStep.accept(this);
+        }
         if (replica.view().checkDismissed())
         {
             checker.onDismissed();

@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Queue;
-import java.util.function.Supplier;
-
-import org.agrona.DirectBuffer;
-
 import io.synod.logs.SleepingReplicas;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
+import org.agrona.DirectBuffer;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * A process that hosts one member of each of several logs, with the production scheduler and pulses. Its members share
- * its clock, its pauses and its crashes; each can also stop alone.
+ * A process that hosts members of several logs, with the production scheduler and pulses. Its members share its clock,
+ * its disk, its pauses and its crashes; each can also stop alone.
  */
-final class SimNode extends SimPart
+final class SimNode extends SimPart implements LogClient.Owner
 {
     private static final long CLUSTER_ID = 7;
     /** No sweep in any run: it would hide a missed wake-up. */
@@ -25,26 +26,57 @@ final class SimNode extends SimPart
     private static final int CAMPAIGNS = 2;
     private static final int STEPS_AT_ONCE = 3;
 
+    /** What runs in the process beside the members. */
+    interface Tenant
+    {
+        /** Runs before the members start. */
+        void onStart();
+
+        void onCrash();
+
+        /** The nodes that get pulses. */
+        long peers();
+    }
+
     final int memberId;
+    /** Null if each journal syncs alone. */
+    final NodeDisk disk;
     final SimClock clock;
     private final SimWire wire;
     private final Supplier<List<SimMember>> members;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     /** Null while the node is down. */
     private SleepingReplicas replicas;
+    /** May be null. */
+    private Tenant tenant;
     private long crashes;
     private long pausedUntilNs;
 
     SimNode(
-        final SimOptions options, final EventQueue events, final SimWire wire, final Supplier<List<SimMember>> members)
+        final SimOptions options,
+        final EventQueue events,
+        final SimWire wire,
+        final boolean hasWriteAhead,
+        final Supplier<List<SimMember>> members)
     {
         super(options, events, new SimRandom(options.seed(), "node" + wire.memberId()));
         memberId = wire.memberId();
         this.wire = wire;
         this.members = members;
         clock = new SimClock(options, events, random);
+        disk = hasWriteAhead ? new NodeDisk(memberId, options, events, this::fail) : null;
         start();
         tick();
+    }
+
+    void host(final Tenant newTenant)
+    {
+        tenant = newTenant;
+    }
+
+    List<SimMember> members()
+    {
+        return members.get();
     }
 
     void start()
@@ -55,9 +87,38 @@ final class SimNode extends SimPart
                 new SleepingReplicas.Node(CLUSTER_ID, memberId, options.timing(), random.nextLong(), CAMPAIGNS, wire),
                 new Sleeper(), SWEEP_NS);
             pausedUntilNs = 0;
-            run();
-            members.get().forEach(SimMember::start);
+            if (disk == null || disk.open(journals()))
+            {
+                if (tenant != null)
+                {
+                    tenant.onStart();
+                }
+                run();
+                members.get().forEach(SimMember::start);
+            }
         }
+    }
+
+    /** The journals of the named logs, by log id. */
+    private Map<Integer, SimDisk> journals()
+    {
+        final Map<Integer, SimDisk> journals = new TreeMap<>();
+        members.get().stream().filter(member -> member.logId != 0 && !member.birth.isAbsent())
+            .forEach(member -> journals.put(member.logId, member.disk));
+        return journals;
+    }
+
+    /** Crashes in the middle of an operation, and restarts soon. */
+    void fail()
+    {
+        crash(random.exponential(options.timing().leaderTimeoutNs()));
+    }
+
+    /** Crashes, and stays down until the next {@link #start}. */
+    void shutDown()
+    {
+        crash(0);
+        crashes++;
     }
 
     void crash(final long downNs)
@@ -68,7 +129,15 @@ final class SimNode extends SimPart
         }
         replicas = null;
         waiting.clear();
+        if (disk != null)
+        {
+            disk.crash();
+        }
         members.get().forEach(member -> member.crash(0));
+        if (tenant != null)
+        {
+            tenant.onCrash();
+        }
         final long mine = ++crashes;
         events.after(downNs, () ->
         {
@@ -88,6 +157,10 @@ final class SimNode extends SimPart
 
     void mend()
     {
+        if (disk != null)
+        {
+            disk.mend();
+        }
         pausedUntilNs = 0;
         start();
         resume();
@@ -139,10 +212,37 @@ final class SimNode extends SimPart
     private void run()
     {
         int steps = 0;
-        while (steps < STEPS_AT_ONCE && replicas.work(MemberSet.ofFirst(options.memberCount()), clock.localNs()) > 0)
+        while (steps < STEPS_AT_ONCE && isAlive() && replicas.work(peers(), clock.localNs()) > 0)
         {
             steps++;
         }
+    }
+
+    private long peers()
+    {
+        return tenant == null ? MemberSet.ofFirst(options.memberCount()) : tenant.peers();
+    }
+
+    @Override
+    public void after(final long delayNs, final Runnable action)
+    {
+        final long crashesBefore = crashes;
+        events.after(delayNs, () ->
+        {
+            if (crashes == crashesBefore && isPaused())
+            {
+                waiting.add(action);
+            }
+            else if (crashes == crashesBefore)
+            {
+                action.run();
+            }
+        });
+    }
+
+    long nowNs()
+    {
+        return clock.localNs();
     }
 
     SleepingReplicas replicas()

@@ -4,45 +4,81 @@ package io.synod.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
-/** Nodes that host several logs, each a {@link SimCluster}. All logs share the time and the state of the links. */
+/**
+ * Nodes that host several logs, each a {@link SimCluster}. The logs share the time, the state of the links, and each
+ * node's clock, disk and crashes. {@link WholeNodes} lets the catalog place them.
+ */
 final class SimNodes
 {
-    final EventQueue events = new EventQueue();
+    final EventQueue events;
     /** Carries the pulses. Cutting one of its links cuts it for all logs. */
     final SimNetwork network;
     final Trace trace;
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
 
-    SimNodes(final SimOptions options)
+    /** Without a write-ahead file, each journal syncs alone, and can crash alone. */
+    SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)
     {
+        this.events = events;
         trace = new Trace(events, null);
         network = new SimNetwork(options, events, (to, frame, length) -> all.get(to).onPulseFrame(frame, length));
         for (int i = 0; i < options.memberCount(); i++)
         {
             final int memberId = i;
-            all.add(new SimNode(options, events, new SimWire(i, network, trace),
+            all.add(new SimNode(options, events, new SimWire(i, network, trace), hasWriteAhead,
                 () -> logs.stream().map(log -> log.member(memberId)).toList()));
         }
     }
 
-    /** Adds a log with a member on each node. Its trace goes to {@code lines} unless that is null. */
-    SimCluster addLog(final SimOptions options, final Consumer<String> lines)
+    /**
+     * Adds a log.
+     *
+     * @param machines  null if the log has no state machine.
+     * @param afterStep see {@link SimCluster.Hosting}.
+     * @param lines     receives the trace; may be null.
+     */
+    SimCluster addLog(
+        final int logId,
+        final SimOptions options,
+        final MachineSource machines,
+        final Consumer<SimMember> afterStep,
+        final Consumer<String> lines)
     {
-        final SimCluster log = new SimCluster(options, null, this, lines);
+        final SimCluster log = new SimCluster(options, machines, new SimCluster.Hosting(this, logId, afterStep),
+            lines == null ? null : line -> lines.accept("{\"log\":" + logId + "," + line.substring(1)));
         logs.add(log);
+        log.members.stream().filter(SimMember::sharesDisk).forEach(SimMember::start);
         return log;
-    }
-
-    /** The id of the log that is added next. */
-    int nextLogId()
-    {
-        return logs.size() + 1;
     }
 
     void pass(final long durationNs)
     {
         logs.get(0).runUntil(events.nowNs() + durationNs);
+    }
+
+    /** The totals of all logs. */
+    SimReport report(final long seed, final String failure)
+    {
+        final List<SimReport> reports = logs.stream().map(log -> SimRun.report(log, null, false)).toList();
+        final ToLongFunction<ToLongFunction<SimReport>> sum = count -> reports.stream().mapToLong(count).sum();
+        return new SimReport(
+            seed,
+            failure,
+            trace.digest() + sum.applyAsLong(SimReport::digest),
+            events.nowNs(),
+            sum.applyAsLong(SimReport::steps),
+            sum.applyAsLong(SimReport::elections),
+            sum.applyAsLong(SimReport::crashes),
+            network.linkChanges() + sum.applyAsLong(SimReport::linkChanges),
+            sum.applyAsLong(SimReport::commands),
+            sum.applyAsLong(SimReport::slots),
+            network.sent() + sum.applyAsLong(SimReport::messages),
+            sum.applyAsLong(SimReport::truncations),
+            sum.applyAsLong(SimReport::installs),
+            sum.applyAsLong(SimReport::memberships),
+            false);
     }
 }

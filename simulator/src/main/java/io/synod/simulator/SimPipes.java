@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.IntPredicate;
-
-import org.agrona.concurrent.UnsafeBuffer;
-
 import io.synod.codecs.peer.AcceptDecoder;
-import io.synod.codecs.peer.FillDecoder;
+import io.synod.codecs.peer.FetchDecoder;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.BulkPacer;
 import io.synod.transport.PeerAdapter;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Links between members as the transport provides them on a wide-area network. Each direction is a reliable, ordered
@@ -39,21 +37,12 @@ final class SimPipes extends SimPart
     private final Pipe[][] pipes;
     private final int[] lives;
     private final boolean[] isDown;
-    private final long[] streamBytes;
-    private final long[] repeatedBytes;
-    /** The first frame of each entry that was sent, unless it was lost with its sender. */
-    private final Map<Copy, Sent> copies = new HashMap<>();
+    /** By receiver. */
+    private final List<ByteLedger> ledgers;
     private final double loss;
     private final boolean hasBypass;
-
-    /** An entry that was sent to one life of a member: in an accept of a ballot, or in a fill, with ballot 0. */
-    private record Copy(int to, int life, long ballot, long slot)
-    {
-    }
-
-    private record Sent(int from, int length, long arrivesNs)
-    {
-    }
+    /** The highest ballot of any accept. */
+    private long topBallot;
 
     /** One direction of a link. */
     private static final class Pipe
@@ -86,8 +75,7 @@ final class SimPipes extends SimPart
         pipes = new Pipe[n][n];
         lives = new int[n];
         isDown = new boolean[n];
-        streamBytes = new long[n];
-        repeatedBytes = new long[n];
+        ledgers = Stream.generate(() -> new ByteLedger(options.limits().windowSlots())).limit(n).toList();
         hasBypass = options.limits().maxCommandLength() > MAX_LENGTH_WITHOUT_BYPASS || random.chance(0.5);
         loss = hasBypass && random.chance(0.4) ? 0.01 : 0;
         final boolean isUniform = random.chance(0.5);
@@ -131,8 +119,7 @@ final class SimPipes extends SimPart
         if (!isBypassing)
         {
             pipe.arrivesNs = Math.max(pipe.arrivesNs, pipe.sentNs + (isLost ? 4 : 1) * pipe.oneWayNs);
-            final Copy copy = count(to, new UnsafeBuffer(frame), new Sent(from, frame.length, pipe.arrivesNs));
-            deliver(from, to, frame, copy, pipe.arrivesNs);
+            deliver(from, to, frame, count(from, to, new UnsafeBuffer(frame), pipe.arrivesNs), pipe.arrivesNs);
         }
         else if (!isLost)
         {
@@ -142,41 +129,41 @@ final class SimPipes extends SimPart
         return true;
     }
 
-    /** Returns null if the frame has no entry. */
-    private Copy count(final int to, final UnsafeBuffer frame, final Sent sent)
+    /** Returns null unless the frame is the first copy of an entry. */
+    private ByteLedger.Copy count(final int from, final int to, final UnsafeBuffer frame, final long arrivesNs)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
-        final int block = FrameHeaderDecoder.ENCODED_LENGTH;
-        final int version = FrameHeaderDecoder.SCHEMA_VERSION;
-        Copy copy = null;
-        if (templateId == AcceptDecoder.TEMPLATE_ID)
+        if (templateId == FetchDecoder.TEMPLATE_ID)
         {
-            final AcceptDecoder accept = new AcceptDecoder().wrap(frame, block, AcceptDecoder.BLOCK_LENGTH, version);
-            copy = new Copy(to, lives[to], accept.ballot(), accept.entry().slot());
+            ledger(from).onFetch(frame, events.nowNs());
         }
-        else if (templateId == FillDecoder.TEMPLATE_ID)
+        else if (templateId == AcceptDecoder.TEMPLATE_ID)
         {
-            final FillDecoder fill = new FillDecoder().wrap(frame, block, FillDecoder.BLOCK_LENGTH, version);
-            copy = new Copy(to, lives[to], 0, fill.entry().slot());
+            topBallot = Math.max(topBallot, new AcceptDecoder().wrap(frame, FrameHeaderDecoder.ENCODED_LENGTH,
+                AcceptDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION).ballot());
         }
-        repeatedBytes[to] += copy == null || copies.putIfAbsent(copy, sent) == null ? 0 : frame.capacity();
-        streamBytes[to] += templateId == HeartbeatDecoder.TEMPLATE_ID ? 0 : frame.capacity();
-        return copy;
+        return ledger(to).onFrame(from, frame, topBallot, events.nowNs(), arrivesNs);
     }
 
-    private void deliver(final int from, final int to, final byte[] frame, final Copy copy, final long arrivesNs)
+    private void deliver(
+        final int from, final int to, final byte[] frame, final ByteLedger.Copy copy, final long arrivesNs)
     {
         final int life = lives[from] + lives[to];
         events.after(arrivesNs - events.nowNs(), () ->
         {
             if (lives[from] + lives[to] == life)
             {
-                if (copy != null && copy.ballot == 0 && isCandidate.test(to))
+                final UnsafeBuffer buffer = new UnsafeBuffer(frame);
+                if (copy != null && copy.isFill() && isCandidate.test(to))
                 {
                     // If the campaign fails, the member must fetch the entry again to learn that it is decided.
-                    copies.remove(copy);
+                    ledger(to).forget(copy);
                 }
-                receiver.onFrame(to, new UnsafeBuffer(frame), frame.length);
+                if (!hasBypass && PeerAdapter.templateId(buffer, 0, frame.length) == HeartbeatDecoder.TEMPLATE_ID)
+                {
+                    ledger(to).onHeartbeat(from);
+                }
+                receiver.onFrame(to, buffer, frame.length);
             }
         });
     }
@@ -186,7 +173,8 @@ final class SimPipes extends SimPart
     {
         lives[memberId]++;
         isDown[memberId] = !isAlive;
-        forgetUndelivered(memberId);
+        ledger(memberId).onLife();
+        ledgers.forEach(ledger -> ledger.onStreamLost(memberId, events.nowNs()));
         for (int peer = 0; peer < pipes.length; peer++)
         {
             if (peer != memberId)
@@ -200,40 +188,14 @@ final class SimPipes extends SimPart
         }
     }
 
-    /** Entries that die in their sender's queue have not used the link, and the receiver must get them again. */
-    private void forgetUndelivered(final int from)
+    /** What was sent to a member. */
+    ByteLedger ledger(final int memberId)
     {
-        final List<Copy> lost = copies.entrySet().stream()
-            .filter(sent -> sent.getValue().from == from && sent.getValue().arrivesNs > events.nowNs())
-            .map(Map.Entry::getKey)
-            .toList();
-        lost.forEach(copy -> streamBytes[copy.to] -= copies.remove(copy).length);
+        return ledgers.get(memberId);
     }
 
-    /** Whether heartbeats overtake other frames. */
-    boolean hasBypass()
+    long topBallot()
     {
-        return hasBypass;
-    }
-
-    /** The bytes of all frames but heartbeats that were sent to a member. */
-    long bytesTo(final int memberId)
-    {
-        return streamBytes[memberId];
-    }
-
-    /** The bytes of the accepts that leaders before a ballot sent to a member, without repetitions. */
-    long acceptBytesBefore(final long ballot, final int memberId)
-    {
-        return copies.entrySet().stream()
-            .filter(sent -> sent.getKey().to == memberId && sent.getKey().ballot != 0 && sent.getKey().ballot < ballot)
-            .mapToLong(sent -> sent.getValue().length)
-            .sum();
-    }
-
-    /** The bytes of accepts and fills that repeated an earlier one to the same member. */
-    long repeatedBytesTo(final int memberId)
-    {
-        return repeatedBytes[memberId];
+        return topBallot;
     }
 }

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.function.Consumer;
-import java.util.function.IntPredicate;
-
 import io.synod.annotation.Internal;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
+
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * One run: a phase in which everything may fail and nothing may be wrong, and then a phase in which a quorum-connected
@@ -112,7 +112,29 @@ public final class SimRun
             new SimReport(options.seed(), failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
     }
 
-    static String at(final Throwable found)
+    /** Runs a simulation, and returns its failure; null if it has none. */
+    static String failureOf(final Runnable simulation)
+    {
+        try
+        {
+            simulation.run();
+            return null;
+        }
+        catch (final Violation found)
+        {
+            return found.getMessage();
+        }
+        catch (final InvariantViolation found)
+        {
+            return "Verify: " + found.getMessage();
+        }
+        catch (final RuntimeException | AssertionError found)
+        {
+            return "Exception: " + found + at(found);
+        }
+    }
+
+    private static String at(final Throwable found)
     {
         return found.getStackTrace().length == 0 ? "" : " at " + found.getStackTrace()[0];
     }

@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.ArrayList;
-import java.util.List;
-
-import org.agrona.BitUtil;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2LongHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
-
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
@@ -20,6 +12,13 @@ import io.synod.client.Members;
 import io.synod.failure.Reason;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What a client sends its commands and queries with: the production core, session after session until the client ends.
@@ -162,6 +161,11 @@ final class SimSession implements AckHandler
         {
             listener.onNoAnswer(client, number, SynodException.of(queryId));
         }
+    }
+
+    void work()
+    {
+        core.work();
     }
 
     /** Sends what was offered since the last poll. */

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-
 import io.synod.annotation.Internal;
 import io.synod.journal.Durability;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.InvariantViolation;
-import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.quorum.Membership;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
 import io.synod.simulator.check.Violation;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A run with the default timing on slow, distant links ({@link SimPipes}), and with more load than they can carry. The
@@ -48,13 +46,6 @@ public final class WideAreaRun
     private final SimRandom random;
     private final long everybody;
     private long ballot;
-    /** Members that were a window behind. They fetch entries that an abandoned stream has already sent them. */
-    private long lagged;
-    /**
-     * The member that was restarted. If the leader's stream is late on a slow link, it fetches from a faster peer, and
-     * so gets up to a window of entries twice.
-     */
-    private int restarted = MemberSet.NOBODY;
 
     private WideAreaRun(final long seed, final Consumer<String> lines)
     {
@@ -75,24 +66,7 @@ public final class WideAreaRun
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final WideAreaRun run = new WideAreaRun(seed, lines);
-        String failure = null;
-        try
-        {
-            run.runPhases();
-        }
-        catch (final Violation found)
-        {
-            failure = found.getMessage();
-        }
-        catch (final InvariantViolation found)
-        {
-            failure = "Verify: " + found.getMessage();
-        }
-        catch (final RuntimeException | AssertionError found)
-        {
-            failure = "Exception: " + found + SimRun.at(found);
-        }
-        return SimRun.report(run.cluster, failure, false);
+        return SimRun.report(run.cluster, SimRun.failureOf(run::runPhases), false);
     }
 
     private static SimOptions options(final long seed)
@@ -114,10 +88,9 @@ public final class WideAreaRun
     {
         awaitLeader();
         keepLeader(5 * SECOND);
-        final long firstBallot = ballot;
-        checkBytes(firstBallot, 0);
+        checkBytes();
         restartOne();
-        checkBytes(firstBallot, options.limits().windowBytes());
+        checkBytes();
         cluster.clients.checkEnd();
 
         keepLeaderUntil("V8", 60 * SECOND, () -> options.priorityOf(Ballot.memberId(ballot)) == 0);
@@ -156,8 +129,8 @@ public final class WideAreaRun
     private void restartOne()
     {
         final SimMember away = cluster.member(random.between(0, options.memberCount() - 1));
-        restarted = away.memberId;
         away.crash(3 * SECOND);
+        cluster.events.after(3 * SECOND, () -> pipes.ledger(away.memberId).onRestart(away.replica().decidedThrough()));
         if (away.memberId == Ballot.memberId(ballot))
         {
             awaitLeader();
@@ -220,11 +193,8 @@ public final class WideAreaRun
         }
     }
 
-    /**
-     * Accepts of the rivals that the first stable leader has deposed do not count. The allowance is for what a
-     * restarted member loses in flight, and what a new leader sends again.
-     */
-    private void checkBytes(final long firstBallot, final long allowance)
+    /** The bound is derived in {@code docs/internals/protocol-timers.md}. */
+    private void checkBytes()
     {
         final long offered = cluster.clients.offeredBytes;
         final long slack = 2L * options.limits().maxBatchLength();
@@ -232,16 +202,11 @@ public final class WideAreaRun
         long requestBytes = 0;
         for (final SimMember member : cluster.members)
         {
-            final long sent = pipes.bytesTo(member.memberId) - pipes.acceptBytesBefore(firstBallot, member.memberId);
-            final int copies = MemberSet.contains(lagged, member.memberId) ? 2 : 1;
-            final long overtaken = member.memberId == restarted && copies == 1 ? options.limits().windowBytes() : 0;
-            Violation.check(
-                sent <= copies * (MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots) + slack + allowance + overtaken,
+            final long sent = pipes.ledger(member.memberId).unexplainedBytes(cluster.chosen, pipes.topBallot());
+            Violation.check(sent <= MAX_MEMBER_RATIO * offered + BYTES_PER_SLOT * slots + slack,
                 "B4", "bytes sent to a member, and bytes of commands", sent, offered);
-            final long repeated = pipes.repeatedBytesTo(member.memberId);
-            // A heartbeat in the stream announces the response to a fetch too late, so the member may fetch again.
-            final long refetched = member.memberId == restarted && !pipes.hasBypass() ? allowance : 0;
-            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack + refetched,
+            final long repeated = pipes.ledger(member.memberId).repeatedBytes();
+            Violation.check(repeated <= (MAX_MEMBER_RATIO - 1) * offered + slack,
                 "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
             requestBytes += member.clientSide.requestBytes;
         }
@@ -256,6 +221,7 @@ public final class WideAreaRun
     private void pass(final long durationNs)
     {
         cluster.runUntil(cluster.events.nowNs() + durationNs);
-        lagged |= cluster.setOf(member -> member.replica().view().hasHole());
+        cluster.members.stream().filter(member -> member.replica().view().hasHole())
+            .forEach(member -> pipes.ledger(member.memberId).onHole());
     }
 }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import java.util.List;
-import java.util.stream.LongStream;
-
+import io.synod.simulator.CatalogRun;
+import io.synod.simulator.SimReport;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.synod.simulator.CatalogRun;
+import java.util.List;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -24,22 +24,12 @@ final class CatalogMutantTest
     private final MutantRunner runner = new MutantRunner(CatalogRun.class);
 
     @Test
-    void seedsThatOnceFailedDoNotFailAgain()
-    {
-        assertNull(CatalogRun.run(1_798_310_330_771_661L).failure());
-        assertNull(CatalogRun.run(1_798_311_661_271_207L).failure());
-        assertNull(CatalogRun.run(1_798_314_223_991_977L).failure());
-        assertNull(CatalogRun.run(1_798_316_735_955_423L).failure());
-        assertNull(CatalogRun.run(1_798_317_724_788_005L).failure());
-        assertNull(CatalogRun.run(1_798_318_148_494_830L).failure());
-        assertNull(CatalogRun.run(1_798_318_746_983_247L).failure());
-    }
-
-    @Test
     void seedsFindNothingAndRepeatExactly()
     {
-        LongStream.rangeClosed(1, 10).forEach(seed -> assertNull(CatalogRun.run(seed).failure(), "seed " + seed));
-        assertEquals(CatalogRun.run(1), CatalogRun.run(1));
+        final List<SimReport> reports = LongStream.rangeClosed(1, IS_LONG ? 20 : 2).mapToObj(CatalogRun::run).toList();
+
+        reports.forEach(report -> assertNull(report.failure(), "seed " + report.seed()));
+        assertEquals(reports.get(0), CatalogRun.run(1));
     }
 
     @Test

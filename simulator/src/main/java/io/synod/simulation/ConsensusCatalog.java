@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import io.synod.Consistency;
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.MachineKind;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogClient;
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.CatalogLink;
+import io.synod.simulator.NodeSettings;
+import io.synod.simulator.WholeNodes;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The production catalog, on {@link WholeNodes}. */
+final class ConsensusCatalog extends SimulatedCatalog
+{
+    /** For the replicas of other logs, and for the sessions of crashed processes until they expire. */
+    private static final int SPARE_CLIENTS = 256;
+
+    final WholeNodes nodes;
+    /** By id, including those that were dropped. */
+    private final Map<Integer, ConsensusLog> logs = new TreeMap<>();
+    private final ConsensusLog own;
+
+    /** There are at least {@code replicas} nodes. */
+    ConsensusCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds, final int replicas)
+    {
+        super(world, kinds);
+        final NodeSettings settings = new NodeSettings(Math.max(replicas, 3 + world.random.nextInt(3)),
+            SPARE_CLIENTS + world.settings.programs(), world.settings.longest(),
+            world.hasFaults() && world.random.nextBoolean(), false);
+        nodes = new WholeNodes(world.random.nextLong(), settings, world.events, this::logOf, null);
+        own = new ConsensusLog(this, new Catalog().entry(Catalog.ID).info(), null);
+        if (!world.hasFaults())
+        {
+            nodes.heal();
+        }
+    }
+
+    private ConsensusLog logOf(final LogInfo info)
+    {
+        return logs.computeIfAbsent(info.id(), id -> new ConsensusLog(this, info, kindOf(info.name(), info.options())));
+    }
+
+    @Override
+    void createAll(final Map<String, LogOptions> first)
+    {
+        first.forEach(this::kindOf);
+        new VirtualRun(world, this).alone(host -> CompletableFuture.allOf(first.entrySet().stream()
+            .map(log -> host.logs().create(log.getKey(), log.getValue())).toArray(CompletableFuture<?>[]::new)));
+    }
+
+    @Override
+    Optional<SimulatedLog> find(final String name)
+    {
+        return nodes.logs().stream().filter(info -> info.name().equals(name)).findAny().map(this::logOf);
+    }
+
+    @Override
+    List<SimulatedLog> all()
+    {
+        return nodes.logs().stream().sorted(Comparator.comparing(LogInfo::name)).<SimulatedLog>map(this::logOf)
+            .toList();
+    }
+
+    /** Pauses a node, with the tasks of its state machines. */
+    void pause(final int nodeId, final long durationNs)
+    {
+        nodes.faults().pause(nodeId, durationNs);
+        logs.values().forEach(log -> log.processOn(nodeId).ifPresent(process -> process.pause(durationNs)));
+    }
+
+    @Override
+    void calm()
+    {
+        nodes.heal();
+    }
+
+    @Override
+    void finish()
+    {
+        nodes.settle(() -> null);
+    }
+
+    @Override
+    void restore(final Map<String, Long> sequences)
+    {
+        throw new UnsupportedOperationException("restore needs a simulation withoutConsensus()");
+    }
+
+    @Override
+    Client connect(final VirtualProcess process)
+    {
+        return new RemoteClient(process);
+    }
+
+    /** The production client of the catalog. Its results are futures of the simulation, with virtual timeouts. */
+    private final class RemoteClient implements Client, CatalogLink
+    {
+        private final VirtualProcess process;
+        private final VirtualConnection log;
+        private final CatalogClient client = new CatalogClient(this, world.random::nextLong);
+
+        private RemoteClient(final VirtualProcess process)
+        {
+            this.process = process;
+            log = new VirtualConnection(world, process, own);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> submit(final byte[] command)
+        {
+            return log.submit(command);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
+        {
+            return log.query(query, consistency);
+        }
+
+        @Override
+        public CompletableFuture<LogInfo> create(final String name, final LogOptions options, final boolean mayExist)
+        {
+            return call(() ->
+            {
+                kindOf(name, options);
+                return client.create(name, options, mayExist).thenApply(CatalogEntry::info);
+            });
+        }
+
+        @Override
+        public CompletableFuture<SimulatedLog> open(final String name)
+        {
+            return call(() -> client.awaitCreation(name).thenApply(entry -> logOf(entry.info())));
+        }
+
+        @Override
+        public CompletableFuture<Void> drop(final String name)
+        {
+            nodes.onDropping(name);
+            return call(() -> client.drop(name).thenApply(entry -> null));
+        }
+
+        @Override
+        public CompletableFuture<Optional<LogInfo>> find(final String name)
+        {
+            return call(() -> client.find(name).thenApply(entry -> entry.map(CatalogEntry::info)));
+        }
+
+        @Override
+        public CompletableFuture<List<LogInfo>> list(final String prefix)
+        {
+            return call(() -> client.list(prefix).thenApply(all -> all.stream().map(CatalogEntry::info).toList()));
+        }
+
+        private <T> CompletableFuture<T> call(final Supplier<CompletableFuture<T>> request)
+        {
+            return process.executor.<Supplier<CompletableFuture<T>>>newFuture()
+                .completeAsync(() -> request, Runnable::run).thenCompose(Supplier::get);
+        }
+    }
+}

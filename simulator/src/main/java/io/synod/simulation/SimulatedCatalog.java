@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.MachineKind;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The logs of a run, by name, with consensus or without. */
+abstract class SimulatedCatalog
+{
+    final VirtualWorld world;
+    private final Map<String, MachineKind> kinds;
+
+    /** One process's requests to the catalog. */
+    interface Client
+    {
+        CompletableFuture<LogInfo> create(String name, LogOptions options, boolean mayExist);
+
+        /** Completes when the log can be used. */
+        CompletableFuture<SimulatedLog> open(String name);
+
+        CompletableFuture<Void> drop(String name);
+
+        CompletableFuture<Optional<LogInfo>> find(String name);
+
+        CompletableFuture<List<LogInfo>> list(String prefix);
+    }
+
+    SimulatedCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds)
+    {
+        this.world = world;
+        this.kinds = kinds;
+    }
+
+    abstract Client connect(VirtualProcess process);
+
+    /** Creates the logs that exist from the start. */
+    abstract void createAll(Map<String, LogOptions> logs);
+
+    /** The logs that can be used now, in the order of their names. */
+    abstract List<SimulatedLog> all();
+
+    /** Ends the faults that have no duration. */
+    abstract void calm();
+
+    /** Runs the last checks, after all programs have finished. */
+    abstract void finish();
+
+    /** See {@link LogsHost#restore}. */
+    abstract void restore(Map<String, Long> sequences);
+
+    abstract Optional<SimulatedLog> find(String name);
+
+    final SimulatedLog get(final String name)
+    {
+        return find(name).orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "there is no log " + name));
+    }
+
+    /** Returns null if the log has no state machine. */
+    final MachineKind kindOf(final String name, final LogOptions options)
+    {
+        final MachineKind kind = options.machine().map(kinds::get).orElse(null);
+        if (kind == null && options.machine().isPresent())
+        {
+            throw new SynodException(Reason.NO_STATE_MACHINE, "log " + name + " needs the kind of state machine " +
+                options.machine().get() + ": pass it to Simulation.ofLogs");
+        }
+        return kind;
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import io.synod.Subscription;
+
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Lets a subscription's handler wait for a query of its own log, as the reader of an appender's target does. A wait
+ * throws in a simulation. So the poll ends there, and when the result has arrived, a later poll delivers the command
+ * again, and the same query returns that result.
+ */
+final class WaitingSubscription implements Subscription
+{
+    private final Subscription subscription;
+    private final Query query;
+    /** The query that the handler waits for, and its result; null if there is none. */
+    private byte[] awaited;
+    private CompletableFuture<byte[]> result;
+
+    /** Connects the queries of a connection with the subscription that is being polled. */
+    static final class Query
+    {
+        private WaitingSubscription polled;
+
+        CompletableFuture<byte[]> resume(final byte[] bytes, final Supplier<CompletableFuture<byte[]>> send)
+        {
+            if (polled == null)
+            {
+                return send.get();
+            }
+            polled.result = Arrays.equals(bytes, polled.awaited) ? polled.result : send.get();
+            polled.awaited = polled.result.isDone() ? null : bytes.clone();
+            return polled.result;
+        }
+    }
+
+    WaitingSubscription(final Subscription subscription, final Query query)
+    {
+        this.subscription = subscription;
+        this.query = query;
+    }
+
+    @Override
+    public int poll(final int limit)
+    {
+        if (awaited != null && !result.isDone())
+        {
+            return 0;
+        }
+        final long before = nextSequence();
+        query.polled = this;
+        try
+        {
+            final int delivered = subscription.poll(limit);
+            awaited = null;
+            return delivered;
+        }
+        catch (final IllegalStateException ex)
+        {
+            if (awaited == null || result.isDone())
+            {
+                throw ex;
+            }
+            return (int)(nextSequence() - before);
+        }
+        finally
+        {
+            query.polled = null;
+        }
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return subscription.isServed();
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return subscription.nextSequence();
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return subscription.isClosed();
+    }
+
+    @Override
+    public void close()
+    {
+        subscription.close();
+    }
+}

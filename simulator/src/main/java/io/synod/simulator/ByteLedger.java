@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.codecs.peer.AcceptDecoder;
+import io.synod.codecs.peer.FetchDecoder;
+import io.synod.codecs.peer.FillDecoder;
+import io.synod.codecs.peer.FrameHeaderDecoder;
+import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.protocol.Ballot;
+import io.synod.simulator.check.ChosenLog;
+import io.synod.transport.PeerAdapter;
+import org.agrona.DirectBuffer;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.stream.LongStream;
+
+/**
+ * Accounts for the bytes that {@link SimPipes} carry to one member, for the bound B4. The member needs one copy of each
+ * chosen entry. Each further copy counts against the bound, unless one of the protocol's rules explains that very copy
+ * ({@code docs/internals/protocol-timers.md}).
+ */
+final class ByteLedger
+{
+    private static final int BLOCK = FrameHeaderDecoder.ENCODED_LENGTH;
+    private static final int VERSION = FrameHeaderDecoder.SCHEMA_VERSION;
+
+    /** What carries an entry: the stream of a ballot, or with {@link Ballot#NONE} a fetch, in one life. */
+    private record Channel(int life, long ballot)
+    {
+    }
+
+    /** The first frame of an entry in a channel. The top ballot is the highest that had a stream at that time. */
+    record Copy(
+        int from, Channel channel, long slot, long origin, long topBallot, int length, long sentNs, long arrivesNs)
+    {
+        boolean isFill()
+        {
+            return channel.ballot == Ballot.NONE;
+        }
+    }
+
+    private final int windowSlots;
+    /** By slot, in the order in which they were sent. */
+    private final Map<Long, List<Copy>> copies = new HashMap<>();
+    /** When the member first asked for each slot. */
+    private final Map<Long, Long> askedNs = new HashMap<>();
+    /** By peer: when it sent the oldest heartbeat that was still queued in its stream at the member's last fetch. */
+    private final Map<Integer, Long> uninformedSinceNs = new HashMap<>();
+    private final Map<Integer, Queue<Long>> queuedHeartbeats = new HashMap<>();
+    private int life;
+    private long decidedAtRestart;
+    private boolean hadHole;
+    private long bytes;
+    private long repeatedBytes;
+
+    ByteLedger(final int windowSlots)
+    {
+        this.windowSlots = windowSlots;
+    }
+
+    /** A frame enters a stream to the member. Returns null unless it is the first copy of an entry in its channel. */
+    Copy onFrame(final int from, final DirectBuffer frame, final long topBallot, final long nowNs, final long arrivesNs)
+    {
+        final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
+        if (templateId == HeartbeatDecoder.TEMPLATE_ID)
+        {
+            queuedHeartbeats.computeIfAbsent(from, peer -> new ArrayDeque<>()).add(nowNs);
+            return null;
+        }
+        if (templateId == AcceptDecoder.TEMPLATE_ID)
+        {
+            final AcceptDecoder accept = new AcceptDecoder().wrap(frame, BLOCK, AcceptDecoder.BLOCK_LENGTH, VERSION);
+            return add(new Copy(from, new Channel(life, accept.ballot()), accept.entry().slot(),
+                accept.entry().originBallot(), topBallot, frame.capacity(), nowNs, arrivesNs));
+        }
+        if (templateId == FillDecoder.TEMPLATE_ID)
+        {
+            final FillDecoder fill = new FillDecoder().wrap(frame, BLOCK, FillDecoder.BLOCK_LENGTH, VERSION);
+            return add(new Copy(from, new Channel(life, Ballot.NONE), fill.entry().slot(),
+                fill.entry().originBallot(), topBallot, frame.capacity(), nowNs, arrivesNs));
+        }
+        bytes += frame.capacity();
+        return null;
+    }
+
+    private Copy add(final Copy copy)
+    {
+        final List<Copy> ofSlot = copies.computeIfAbsent(copy.slot, slot -> new ArrayList<>());
+        final Optional<Copy> first = ofSlot.stream().filter(each -> each.channel.equals(copy.channel)).findAny();
+        if (first.isPresent())
+        {
+            repeatedBytes += copy.isFill() && isUnannounced(first.get()) ? 0 : copy.length;
+            return null;
+        }
+        ofSlot.add(copy);
+        bytes += copy.length;
+        return copy;
+    }
+
+    /** Whether the heartbeat that announces a fill was queued in the stream, when the member gave up on it. */
+    private boolean isUnannounced(final Copy fill)
+    {
+        return fill.sentNs >= uninformedSinceNs.getOrDefault(fill.from, Long.MAX_VALUE);
+    }
+
+    /** A heartbeat has come out of a peer's stream. */
+    void onHeartbeat(final int from)
+    {
+        queuedHeartbeats.get(from).poll();
+    }
+
+    /** The member sends a fetch. */
+    void onFetch(final DirectBuffer frame, final long nowNs)
+    {
+        final FetchDecoder fetch = new FetchDecoder().wrap(frame, BLOCK, FetchDecoder.BLOCK_LENGTH, VERSION);
+        if (askedNs.containsKey(fetch.fromSlot()))
+        {
+            uninformedSinceNs.clear();
+            queuedHeartbeats.forEach((peer, sent) -> uninformedSinceNs.put(
+                peer, sent.isEmpty() ? Long.MAX_VALUE : sent.peek()));
+        }
+        LongStream.range(fetch.fromSlot(), fetch.slotLimit()).forEach(slot -> askedNs.putIfAbsent(slot, nowNs));
+    }
+
+    /** The member cannot use a copy, and must get the entry again. */
+    void forget(final Copy copy)
+    {
+        bytes -= copies.get(copy.slot).remove(copy) ? copy.length : 0;
+    }
+
+    /** A member has started or died. What it has queued has not used the link. */
+    void onStreamLost(final int from, final long nowNs)
+    {
+        queuedHeartbeats.getOrDefault(from, new ArrayDeque<>()).clear();
+        copies.values().stream().flatMap(List::stream).filter(copy -> copy.from == from && copy.arrivesNs > nowNs)
+            .toList().forEach(this::forget);
+    }
+
+    /** This member has started or died. */
+    void onLife()
+    {
+        life++;
+        askedNs.clear();
+        queuedHeartbeats.values().forEach(Queue::clear);
+    }
+
+    /** The member restarts, and knows this many slots to be decided. */
+    void onRestart(final long decidedThrough)
+    {
+        decidedAtRestart = decidedThrough;
+    }
+
+    void onHole()
+    {
+        hadHole = true;
+    }
+
+    /** The bytes of the entries that one channel has carried more than once, which only a timeout causes. */
+    long repeatedBytes()
+    {
+        return repeatedBytes;
+    }
+
+    /** The bytes of all other frames but heartbeats, without the copies that the protocol explains. */
+    long unexplainedBytes(final ChosenLog chosen, final long topBallot)
+    {
+        long explained = 0;
+        for (final List<Copy> ofSlot : copies.values())
+        {
+            for (int i = 0; i < ofSlot.size(); i++)
+            {
+                final Copy copy = ofSlot.get(i);
+                final boolean isVoid =
+                    !copy.isFill() && copy.channel.ballot < topBallot && copy.origin != chosen.chosenOrigin(copy.slot);
+                final boolean isReplaced = ofSlot.stream().skip(i + 1L).anyMatch(later -> replaces(later, copy));
+                explained += isVoid || isReplaced ? copy.length : 0;
+            }
+        }
+        return bytes - explained;
+    }
+
+    private boolean replaces(final Copy later, final Copy copy)
+    {
+        if (later.channel.life != copy.channel.life)
+        {
+            return copy.slot > decidedAtRestart - windowSlots;
+        }
+        if (later.topBallot > (copy.isFill() ? copy.topBallot : copy.channel.ballot))
+        {
+            return true;
+        }
+        // One is a fill and the other an accept, or the later one is of a deposed leader.
+        final Copy accept = copy.isFill() ? later : copy;
+        return hadHole || life > 0 && accept.arrivesNs > askedNs.getOrDefault(copy.slot, Long.MAX_VALUE);
+    }
+}

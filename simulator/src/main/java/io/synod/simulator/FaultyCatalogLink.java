@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.Consistency;
+import io.synod.UnknownOutcomeException;
+import io.synod.catalog.CatalogLink;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A connection to the catalog of {@link WholeNodes}. Until the nodes are healed, some requests are late, and some
+ * responses to commands are lost.
+ *
+ * @param repeats whether commands may also arrive a second time, as they do when an agent has given up on them.
+ */
+record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) implements CatalogLink
+{
+    @Override
+    public CompletableFuture<byte[]> submit(final byte[] command)
+    {
+        if (repeats && chance(0.1))
+        {
+            client.sendAfter(whole.random.exponential(WholeNodes.SECOND_NS), new LogClient.Call(command, null));
+        }
+        final boolean isLost = chance(0.05);
+        return send(new LogClient.Call(command, null)).thenApply(reply ->
+        {
+            if (isLost)
+            {
+                throw new UnknownOutcomeException("the response was lost");
+            }
+            return reply;
+        });
+    }
+
+    @Override
+    public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
+    {
+        return send(new LogClient.Call(query, consistency));
+    }
+
+    private CompletableFuture<byte[]> send(final LogClient.Call call)
+    {
+        client.sendAfter(chance(0.02) ? whole.random.exponential(WholeNodes.SECOND_NS) : 0, call);
+        return call.result;
+    }
+
+    private boolean chance(final double probability)
+    {
+        return !whole.isHealed && whole.random.chance(probability);
+    }
+}

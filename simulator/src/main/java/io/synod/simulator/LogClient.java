@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.Consistency;
+import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
+import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongToIntFunction;
+
+/**
+ * One process's client of one log of {@link WholeNodes}: the production client core on simulated links. Like a real
+ * one, it connects for the first request, and disconnects when it has been idle for a while.
+ */
+@Internal
+public final class LogClient
+{
+    private static final long POLL_NS = 25_000_000L;
+    private static final long IDLE_NS = 1_000_000_000L;
+
+    /** The process that runs a client. */
+    public interface Owner
+    {
+        /** Runs an action after a delay, later if the process is paused, and never if it has died. */
+        void after(long delayNs, Runnable action);
+    }
+
+    /** A command or a query, and the receiver of its outcome. */
+    public interface Request
+    {
+        byte[] bytes();
+
+        /** Returns null for a command. */
+        Consistency consistency();
+
+        void onReply(long sequence, byte[] reply);
+
+        void onFailure(RuntimeException failure);
+    }
+
+    private final WholeNodes whole;
+    private final int logId;
+    private final int nodeId;
+    private final Owner owner;
+    private final Map<Integer, Request> waiting = new TreeMap<>();
+    /** The numbers of the requests that wait for a connection, or for a session with room. */
+    private final Queue<Integer> unsent = new ArrayDeque<>();
+    /** Both are null while there is no connection. */
+    private NodeLinks links;
+    private SimSession session;
+    private boolean isTimed;
+    private long usedNs;
+    private int lastNumber;
+
+    /** The client runs on a node, whose cut links it shares, or {@link WholeNodes#OUTSIDE}. */
+    public LogClient(final WholeNodes whole, final int logId, final int nodeId, final Owner owner)
+    {
+        this.whole = whole;
+        this.logId = logId;
+        this.nodeId = nodeId;
+        this.owner = owner;
+    }
+
+    /** Sends a request after a delay. Commands are sent in the order in which their delays end. */
+    public void sendAfter(final long delayNs, final Request request)
+    {
+        owner.after(delayNs, () ->
+        {
+            waiting.put(++lastNumber, request);
+            unsent.add(lastNumber);
+            poll();
+        });
+    }
+
+    /** Ends this client without a word to the members. */
+    public void vanish()
+    {
+        if (links != null)
+        {
+            links.all.vanish();
+        }
+        links = null;
+        session = null;
+    }
+
+    private void poll()
+    {
+        final long nowNs = whole.events.nowNs();
+        usedNs = waiting.isEmpty() ? usedNs : nowNs;
+        if (whole.isDropped(logId))
+        {
+            abandon(SynodException.unsafeToRetry(Reason.NO_SUCH_LOG, "log " + logId + " was dropped", null));
+        }
+        else if (links != null && !links.isOf(whole.log(logId)))
+        {
+            abandon(new UnknownOutcomeException("log " + logId + " was formed again"));
+        }
+        else if (links != null && nowNs - usedNs >= IDLE_NS)
+        {
+            session.close();
+            vanish();
+        }
+        else if (links != null || !waiting.isEmpty() && whole.log(logId) != null)
+        {
+            exchange(nowNs);
+        }
+        if (!isTimed && (links != null || !waiting.isEmpty()))
+        {
+            isTimed = true;
+            owner.after(POLL_NS, () ->
+            {
+                isTimed = false;
+                poll();
+            });
+        }
+    }
+
+    private void exchange(final long nowNs)
+    {
+        if (links == null)
+        {
+            links = new NodeLinks(whole, logId, nodeId, () -> owner.after(0, this::poll));
+            session = new SimSession(0, whole.log(logId).clients, links.all, whole.random.nextLong(), new Outcomes());
+        }
+        links.followNetwork();
+        session.poll(nowNs);
+        boolean hasRoom = true;
+        for (final Integer number : List.copyOf(unsent))
+        {
+            final Request request = waiting.get(number);
+            if (request.consistency() != null)
+            {
+                unsent.remove(number);
+                session.ask(number, request.bytes(), request.consistency());
+            }
+            else
+            {
+                hasRoom = hasRoom && session.submit(number, request.bytes()) && unsent.remove(number);
+            }
+        }
+        // Sends the queries that were just asked.
+        session.work();
+        session.flush();
+    }
+
+    private void abandon(final RuntimeException failure)
+    {
+        final List<Request> lost = List.copyOf(waiting.values());
+        waiting.clear();
+        unsent.clear();
+        vanish();
+        lost.forEach(request -> request.onFailure(failure));
+    }
+
+    /** A request whose outcome is a future. */
+    static final class Call implements Request
+    {
+        final CompletableFuture<byte[]> result = new CompletableFuture<>();
+        long sequence;
+        private final byte[] bytes;
+        private final Consistency consistency;
+
+        Call(final byte[] bytes, final Consistency consistency)
+        {
+            this.bytes = bytes;
+            this.consistency = consistency;
+        }
+
+        @Override
+        public byte[] bytes()
+        {
+            return bytes;
+        }
+
+        @Override
+        public Consistency consistency()
+        {
+            return consistency;
+        }
+
+        @Override
+        public void onReply(final long itsSequence, final byte[] reply)
+        {
+            sequence = itsSequence;
+            result.complete(reply);
+        }
+
+        @Override
+        public void onFailure(final RuntimeException failure)
+        {
+            result.completeExceptionally(failure);
+        }
+    }
+
+    private final class Outcomes implements ClientListener
+    {
+        @Override
+        public void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
+        {
+            // Requests continue in the new session.
+        }
+
+        @Override
+        public void onAcknowledged(final int client, final int number, final long sequence)
+        {
+            // The reply follows.
+        }
+
+        @Override
+        public void onAnswer(final int client, final int number, final long sequence, final byte[] answer)
+        {
+            waiting.remove(number).onReply(sequence, answer);
+        }
+
+        @Override
+        public void onNoAnswer(final int client, final int number, final RuntimeException reason)
+        {
+            waiting.remove(number).onFailure(reason);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.CommandHandler;
+import io.synod.LogTruncatedException;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.annotation.Internal;
+import io.synod.client.SubscriberCore;
+import io.synod.failure.Reason;
+import io.synod.transport.client.CommandsAdapter;
+import io.synod.transport.client.ReplyAdapter;
+
+/** A subscription to a log of {@link WholeNodes}: the production subscriber core on simulated links. */
+@Internal
+public final class LogSubscription implements Subscription
+{
+    private final WholeNodes whole;
+    private final int logId;
+    private final NodeLinks links;
+    private final SubscriberCore core;
+    private final ReplyAdapter replies;
+    private final CommandsAdapter commands;
+    private boolean isClosed;
+
+    /** The subscriber runs on a node, whose cut links it shares, or {@link WholeNodes#OUTSIDE}. */
+    public LogSubscription(
+        final WholeNodes whole,
+        final int logId,
+        final int nodeId,
+        final long fromSequence,
+        final CommandHandler handler)
+    {
+        this.whole = whole;
+        this.logId = logId;
+        links = new NodeLinks(whole, logId, nodeId, () -> {});
+        final SimCluster log = whole.log(logId);
+        core = new SubscriberCore(links.all, log.clients.times(), fromSequence,
+            (sequence, timeNs, sessionId, buffer, offset, length) ->
+            {
+                log.order.onRead(sequence, timeNs, sessionId, buffer, offset, length);
+                handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            },
+            whole.random.between(0, whole.machines.size() - 1));
+        replies = links.all.answersTo(core);
+        commands = links.all.commandsTo(core);
+    }
+
+    @Override
+    public int poll(final int limit)
+    {
+        if (isClosed)
+        {
+            return 0;
+        }
+        if (whole.isDropped(logId))
+        {
+            throw new SynodException(Reason.NO_SUCH_LOG, "log " + logId + " was dropped");
+        }
+        if (core.isTruncated())
+        {
+            throw new LogTruncatedException(core.nextSequence(), core.firstSequence());
+        }
+        final long before = core.nextSequence();
+        links.followNetwork();
+        core.onTime(whole.events.nowNs(), limit);
+        links.all.pollReplies(replies);
+        links.all.pollCommands(commands);
+        core.work();
+        return (int)(core.nextSequence() - before);
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return core.isServed();
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return core.nextSequence();
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return isClosed;
+    }
+
+    @Override
+    public void close()
+    {
+        if (!isClosed)
+        {
+            isClosed = true;
+            core.pause();
+            core.members().disconnect();
+            links.all.vanish();
+        }
+    }
+}

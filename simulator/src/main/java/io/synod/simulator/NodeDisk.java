@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.journal.Durability;
+import io.synod.journal.StorageFault;
+import io.synod.journal.WriteAhead;
+import io.synod.journal.memory.BlockStorage;
+import io.synod.simulator.check.Violation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The disk of a node: the production write-ahead file, which makes the journals of all named logs durable with one
+ * fsync, and the power that the file and all journals lose together.
+ */
+final class NodeDisk extends SimPart
+{
+    private final CrashPoint crashPoint = new CrashPoint();
+    private final Runnable onFailed;
+    private final int ringLength;
+    /** The journals that wait for the next fsync. */
+    private final List<SimDisk> waiting = new ArrayList<>();
+    private BlockStorage storage = new BlockStorage(crashPoint::onCall);
+    private WriteAhead file;
+    private boolean isPowerLost;
+    private boolean isMended;
+    private long syncs;
+
+    /** {@code onFailed} crashes the node. */
+    NodeDisk(final int memberId, final SimOptions options, final EventQueue events, final Runnable onFailed)
+    {
+        super(options, events, new SimRandom(options.seed(), "node disk" + memberId));
+        this.onFailed = onFailed;
+        // Small, so that checkpoints are frequent, and some records are too long for a frame.
+        ringLength = random.pick(16, 32, 128) << 10;
+    }
+
+    /** Writes the frames back into the journals, by log id. Returns false if the node has crashed meanwhile. */
+    boolean open(final Map<Integer, SimDisk> journals)
+    {
+        if (!isMended && random.chance(options.crashInside() / 8))
+        {
+            crashPoint.arm(random.between(1, 10));
+        }
+        try
+        {
+            file = WriteAhead.open(storage, ringLength, random.between(1L, 1L << 60), journals.keySet(),
+                logId -> journals.get(logId).storage());
+            return true;
+        }
+        catch (final CrashNow died)
+        {
+            onFailed.run();
+            return false;
+        }
+        catch (final StorageFault fault)
+        {
+            Violation.check(journals.values().stream().anyMatch(SimDisk::isFull), "S3",
+                "a sound write-ahead file is refused: " + fault.getMessage());
+            onFailed.run();
+            return false;
+        }
+    }
+
+    WriteAhead file()
+    {
+        return file;
+    }
+
+    /** Syncs a journal after a delay, or with the journals that are already waiting. */
+    void sync(final SimDisk journal, final long delayNs)
+    {
+        if (waiting.isEmpty())
+        {
+            syncAfter(delayNs);
+        }
+        if (!waiting.contains(journal))
+        {
+            waiting.add(journal);
+        }
+    }
+
+    private void syncAfter(final long delayNs)
+    {
+        final long mine = ++syncs;
+        events.after(delayNs, () ->
+        {
+            if (mine == syncs)
+            {
+                syncAll();
+            }
+        });
+    }
+
+    private void syncAll()
+    {
+        final List<SimDisk> journals = waiting.stream().filter(SimDisk::isForcing).toList();
+        waiting.clear();
+        final boolean isFailing = journals.stream().anyMatch(SimDisk::isFailing);
+        try
+        {
+            if (isFailing)
+            {
+                storage.failNextForce();
+            }
+            journals.forEach(SimDisk::stage);
+            file.work();
+        }
+        catch (final StorageFault | CrashNow died)
+        {
+            Violation.check(isFailing || died instanceof CrashNow, "S3", "a fault that nothing caused: " + died);
+            onFailed.run();
+            return;
+        }
+        finally
+        {
+            storage.healForce();
+        }
+        // The step of one replica may stop another one, or the node.
+        journals.stream().filter(SimDisk::isForcing).forEach(SimDisk::onSynced);
+    }
+
+    /** The node's process dies. By chance its machine does too, and the journals must then lose their power. */
+    void crash()
+    {
+        syncs++;
+        waiting.clear();
+        crashPoint.disarm();
+        isPowerLost = options.disks().durability() == Durability.FLUSHED && random.chance(0.7);
+        if (isPowerLost)
+        {
+            losePower(storage, random);
+        }
+    }
+
+    /** Keeps a random share of the blocks and names that were not synced. */
+    static void losePower(final BlockStorage directory, final SimRandom random)
+    {
+        final double kept = random.pick(0, 1, 2, 3) / 3.0;
+        directory.losePower((name, block) -> random.chance(kept), changes -> random.between(0, changes));
+    }
+
+    boolean isPowerLost()
+    {
+        return isPowerLost;
+    }
+
+    /** Makes the node crash at one of its next operations on the write-ahead file. */
+    void crashInside(final int calls)
+    {
+        crashPoint.arm(calls);
+    }
+
+    /** Replaces the disk of a node that is down. */
+    void erase()
+    {
+        storage = new BlockStorage(crashPoint::onCall);
+    }
+
+    void mend()
+    {
+        isMended = true;
+        crashPoint.disarm();
+        if (!waiting.isEmpty())
+        {
+            syncAfter(options.diskNs());
+        }
+    }
+}

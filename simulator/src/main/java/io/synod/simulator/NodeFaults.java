@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.annotation.Internal;
+
+import java.util.List;
+
+/** The faults of {@link WholeNodes}. Each begins at once. A fault of a node that is not in use has no effect. */
+@Internal
+public final class NodeFaults
+{
+    private final WholeNodes whole;
+    private final SimRandom random;
+    private final List<SimNode> nodes;
+
+    NodeFaults(final WholeNodes whole)
+    {
+        this.whole = whole;
+        random = whole.random;
+        nodes = whole.nodes.all;
+    }
+
+    /** Crashes a node now, or in the middle of one of its next operations on a journal or on the write-ahead file. */
+    public void crash(final int nodeId, final long downNs)
+    {
+        final SimNode node = nodes.get(nodeId);
+        final List<SimMember> running = node.members().stream().filter(SimMember::isAlive).toList();
+        final int kind = running.isEmpty() ? 0 : random.between(0, 7);
+        if (kind < 5)
+        {
+            node.crash(downNs);
+        }
+        else if (kind == 5)
+        {
+            node.disk.crashInside(random.between(1, 8));
+        }
+        else if (kind == 6)
+        {
+            running.get(random.between(0, running.size() - 1)).crashInside(random.between(1, 37));
+        }
+        else
+        {
+            running.get(random.between(0, running.size() - 1)).disk.fail();
+        }
+    }
+
+    /** Crashes all nodes at the same moment. */
+    public void crashAll(final long downNs)
+    {
+        nodes.forEach(node -> node.crash(downNs));
+    }
+
+    /** Stops all replicas of one log, while their nodes continue. */
+    public void stopLog(final int logId, final long downNs)
+    {
+        whole.log(logId).members.forEach(member -> member.crash(downNs));
+    }
+
+    public void pause(final int nodeId, final long durationNs)
+    {
+        nodes.get(nodeId).pause(durationNs);
+    }
+
+    /** Gives no CPU to the catalog's agent or to its state machine on a node. */
+    public void stallCatalog(final int nodeId, final long durationNs)
+    {
+        whole.machines.get(nodeId).stall(random.chance(0.5), durationNs);
+    }
+
+    public void stepClock(final int nodeId, final long byNs)
+    {
+        nodes.get(nodeId).clock.step(byNs);
+    }
+
+    /** Cuts most links of a node, each in one direction or both. */
+    public void cut(final int nodeId, final long durationNs)
+    {
+        final SimNetwork network = whole.nodes.network;
+        for (final SimNode peer : nodes)
+        {
+            final int directions = random.pick(0, 0, 1, 2, 3, 3, 3, 3);
+            network.set(nodeId, peer.memberId, (directions & 1) == 0);
+            network.set(peer.memberId, nodeId, (directions & 2) == 0);
+        }
+        whole.events.after(durationNs, () -> nodes.forEach(peer ->
+        {
+            network.set(nodeId, peer.memberId, true);
+            network.set(peer.memberId, nodeId, true);
+        }));
+    }
+
+    /** Makes a log's leader hand over to the replica on a node. */
+    public void handOver(final int logId, final int nodeId)
+    {
+        whole.log(logId).leader().filter(leader -> leader.memberId != nodeId)
+            .ifPresent(leader -> leader.input(() -> leader.replica().transferLeadership(nodeId)));
+    }
+
+    /** Closes one of a log's sessions. */
+    public void expireSession(final int logId)
+    {
+        new FaultInjector(whole.log(logId))
+            .inject(new Fault(0, whole.events.nowNs(), Fault.Kind.EXPIRE, 0, random.between(0, 1 << 20), 0));
+    }
+
+    /** Adds, removes or replaces a node, or lets one lose directories. */
+    public void changeNodes()
+    {
+        whole.operator.act();
+    }
+}

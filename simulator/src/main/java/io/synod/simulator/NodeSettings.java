@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.annotation.Internal;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogEntry;
+import io.synod.journal.Durability;
+import io.synod.quorum.Membership;
+import io.synod.role.Limits;
+import io.synod.role.Timing;
+
+/**
+ * What the caller of {@link WholeNodes} decides. The seed decides the rest.
+ *
+ * @param nodes       the number of nodes at the start.
+ * @param clients     the most clients that one log has.
+ * @param longest     the length of the longest command, a power of two. A low value makes replicas truncate their logs.
+ * @param isLossy     whether the network drops, copies and delays messages until the nodes are healed.
+ * @param mayLoseLogs whether the operator may leave fewer than three nodes, and a lost disk may take a log's majority.
+ */
+@Internal
+public record NodeSettings(int nodes, int clients, int longest, boolean isLossy, boolean mayLoseLogs)
+{
+    private static final long MS = 1_000_000L;
+    private static final int MIN_MACHINES = 6;
+    private static final int SNAPSHOT_INTERVAL = 8 << 10;
+
+    /** The options of the nodes. Their membership has all machines, also those that are not in use. */
+    SimOptions draw(final SimRandom random)
+    {
+        final Timing timing = Timing.ofHeartbeat(random.between(60 * MS, 120 * MS));
+        final int batchLength = 2 * longest;
+        final int lossy = isLossy ? 1 : 0;
+        return new SimOptions(
+            // The last two bits of a seed choose priorities and endless reads, which these logs do not have.
+            random.nextLong() << 2 | 2,
+            Membership.ofVoters(Math.max(MIN_MACHINES, nodes + 1)),
+            timing,
+            new Limits(random.pick(4, 16, 64), 4L * batchLength, batchLength, longest, clients, 16,
+                random.pick(4, 16), 16),
+            Long.MAX_VALUE,
+            lossy * random.between(0.0, 0.05),
+            lossy * random.between(0.0, 0.1),
+            lossy * random.between(0.0, 0.05),
+            random.between(MS / 10, MS),
+            lossy * random.between(0.0, 0.01),
+            random.between(MS / 20, MS),
+            new ClientOptions(1, 200 * MS, 2, 1, 4 * timing.leaderTimeoutNs(), clients, 1024, 64, 0, 0),
+            0,
+            1,
+            0,
+            0,
+            1,
+            lossy * 0.5,
+            new DiskOptions(8 * batchLength, Durability.FLUSHED, 0, 0, 0, SNAPSHOT_INTERVAL, Long.MAX_VALUE),
+            true);
+    }
+
+    /**
+     * The options of one log. Only the main log, whose entry is null, has built-in clients. Without a retention, a log
+     * with a state machine keeps as little as it can, so that replicas install snapshots; other logs keep everything.
+     */
+    static SimOptions ofLog(final SimOptions nodes, final int logId, final CatalogEntry entry)
+    {
+        if (entry == null)
+        {
+            return nodes;
+        }
+        final boolean hasMachine = logId == Catalog.ID || entry.options().machine().isPresent();
+        final long kept = entry.options().retentionBytes().orElse(hasMachine ? 0 : Long.MAX_VALUE);
+        return nodes.forLog(logId, nodes.clients().none()).withDisks(new DiskOptions(
+            nodes.disks().segmentLength(), Durability.FLUSHED, 0, 0, kept, SNAPSHOT_INTERVAL, Long.MAX_VALUE));
+    }
+}

@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.LogInfo;
+import io.synod.ReplicatedStateMachine;
+import io.synod.annotation.Internal;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogEntry;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.Slot;
+import io.synod.quorum.Group;
+import io.synod.quorum.Membership;
+import io.synod.simulator.check.Violation;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The simulation of whole nodes. Each node runs a member of the main log, the catalog with its agent, and the named
+ * logs that the catalog places on it. All of them share the node's scheduler, pulses and disk, and crash together.
+ * Callers add the clients and the state machines, and choose when faults happen.
+ */
+@Internal
+public final class WholeNodes
+{
+    /** In place of a node's id, for a client that runs on no node and reaches all of them. */
+    public static final int OUTSIDE = -1;
+    static final int MAIN_LOG = 0;
+    static final long SECOND_NS = 1_000_000_000L;
+
+    private static final long HEALING_NS = 200 * SECOND_NS;
+
+    final EventQueue events;
+    final SimRandom random;
+    final SimNodes nodes;
+    final NodeSettings settings;
+    final CatalogChecker checker = new CatalogChecker();
+    final List<CatalogNode> machines = new ArrayList<>();
+    final CatalogOperator operator = new CatalogOperator(this);
+    boolean isHealed;
+
+    private final SimOptions options;
+    private final Function<LogInfo, MachineSource> sources;
+    private final Consumer<String> lines;
+    /** The latest formation of each log, by id. */
+    private final Map<Integer, SimCluster> logs = new TreeMap<>();
+    private int incarnations;
+
+    /**
+     * Starts the nodes. They form the main log at once, and the catalog soon after.
+     *
+     * @param sources gives the state machines of a named log.
+     * @param lines   receives the trace of all logs; may be null.
+     */
+    public WholeNodes(
+        final long seed,
+        final NodeSettings settings,
+        final EventQueue events,
+        final Function<LogInfo, MachineSource> sources,
+        final Consumer<String> lines)
+    {
+        this.settings = settings;
+        this.events = events;
+        this.sources = sources;
+        this.lines = lines;
+        random = new SimRandom(seed, "whole nodes");
+        options = settings.draw(random);
+        nodes = new SimNodes(options, events, true);
+        nodes.all.forEach(node -> machines.add(new CatalogNode(this, node)));
+        machines.forEach(machine -> machine.install(MemberSet.ofFirst(settings.nodes())));
+    }
+
+    int newIncarnation()
+    {
+        return ++incarnations;
+    }
+
+    /** Begins a log whose founders have met. It has no members yet. The entry is null for the main log. */
+    SimCluster form(final int logId, final CatalogEntry entry, final Group founders)
+    {
+        final MachineSource source =
+            logId == MAIN_LOG ? null : logId == Catalog.ID ? new CatalogMachines() : sources.apply(entry.info());
+        final SimCluster log = nodes.addLog(logId, NodeSettings.ofLog(options, logId, entry), source,
+            member -> machines.get(member.memberId).afterStep(logId), lines);
+        log.chosen.restore(Slot.NONE, founders);
+        logs.put(logId, log);
+        if (isHealed)
+        {
+            calm(log);
+        }
+        else if (logId != MAIN_LOG)
+        {
+            // Saved positions that change all the time would keep the log awake.
+            log.clients.finish();
+        }
+        checker.onFormed(logId, log, founders);
+        return log;
+    }
+
+    /** Returns null until the log has been formed. */
+    SimCluster log(final int logId)
+    {
+        return logs.get(logId);
+    }
+
+    /** The chosen membership of the main log, which is the list of nodes. */
+    Membership membership()
+    {
+        return logs.containsKey(MAIN_LOG) ? log(MAIN_LOG).chosen.membership() : Membership.ofVoters(settings.nodes());
+    }
+
+    /** Returns a node's directory of a log; null if it has none, is down, or cannot be reached. */
+    CatalogReplica reach(final int from, final int to, final int logId)
+    {
+        return nodes.all.get(to).isAlive() && isLinked(from, to) ? machines.get(to).directories.get(logId) : null;
+    }
+
+    boolean isLinked(final int from, final int to)
+    {
+        return from == OUTSIDE || nodes.network.isUp(from, to) && nodes.network.isUp(to, from);
+    }
+
+    /** Returns the named logs that can be used, in the newest state that any replica of the catalog has had. */
+    public List<LogInfo> logs()
+    {
+        return checker.entries.values().stream().filter(entry -> entry.id() != Catalog.ID).map(CatalogEntry::info)
+            .filter(info -> info.state() != LogInfo.State.CREATING).toList();
+    }
+
+    /** Returns whether any replica of the catalog has applied the drop of a log. */
+    public boolean isDropped(final int logId)
+    {
+        return checker.isDropped(logId);
+    }
+
+    /** Call this before a client asks to drop a log. Otherwise the loss of its commands fails the run. */
+    public void onDropping(final String name)
+    {
+        checker.onDropping(name);
+    }
+
+    /** Returns whether a node's replica of a log believes that it leads. */
+    public boolean leads(final int logId, final int nodeId)
+    {
+        return log(logId).member(nodeId).leads();
+    }
+
+    /** Returns whether any replica of a log leads, and is in touch with a quorum. */
+    public boolean hasLeader(final int logId)
+    {
+        return logs.containsKey(logId) && log(logId).leader().filter(SimMember::isLeaderAlive).isPresent();
+    }
+
+    /** Returns the sequence of the last command that any replica of a log knows to be decided. */
+    public long lastSequence(final int logId)
+    {
+        return log(logId).order.commandCount();
+    }
+
+    /** Returns the means to inject faults. */
+    public NodeFaults faults()
+    {
+        return new NodeFaults(this);
+    }
+
+    /** Ends all faults. Links still reorder messages. */
+    public void heal()
+    {
+        isHealed = true;
+        nodes.network.calm(options.membership().members());
+        nodes.logs.forEach(this::calm);
+        machines.forEach(CatalogNode::mend);
+    }
+
+    private void calm(final SimCluster log)
+    {
+        log.network.calm(options.membership().members());
+        log.clients.finish();
+    }
+
+    /**
+     * Heals the nodes, and runs until every log is in its place and the main log's clients are served.
+     *
+     * @param lackOfClients returns what the caller's clients still wait for, or null.
+     */
+    public void settle(final Supplier<String> lackOfClients)
+    {
+        heal();
+        final long limitNs = events.nowNs() + HEALING_NS;
+        final Supplier<String> anyLack = () -> Objects.requireNonNullElseGet(lackOfClients.get(), this::lack);
+        for (String lack = anyLack.get(); !lack.isEmpty(); lack = anyLack.get())
+        {
+            Violation.check(events.nowNs() < limitNs, "V2", lack + "; nodes " + membership());
+            pass(SECOND_NS / 4);
+        }
+        log(MAIN_LOG).clients.checkEnd();
+    }
+
+    void pass(final long durationNs)
+    {
+        final long limitNs = events.nowNs() + durationNs;
+        boolean continues = true;
+        while (continues)
+        {
+            continues = events.step(limitNs);
+        }
+    }
+
+    /** Returns what the healed nodes have yet to achieve; empty if nothing. */
+    private String lack()
+    {
+        if (operator.isBusy || checker.entries.isEmpty())
+        {
+            return "the list of nodes is still changing: " + checker.entries.values();
+        }
+        if (!log(MAIN_LOG).clients.isSatisfied())
+        {
+            return "the main log has " + log(MAIN_LOG).describe(membership().members());
+        }
+        final long voters = membership().voters();
+        final int[] replicas = new int[machines.size()];
+        for (final CatalogEntry entry : checker.entries.values())
+        {
+            final int size = entry.id() == Catalog.ID ? machines.size() : entry.options().replicas();
+            if (!entry.isSettled() || (entry.nodes() & ~voters) != MemberSet.EMPTY ||
+                MemberSet.size(entry.nodes()) != Math.min(size, MemberSet.size(voters)) ||
+                entry.id() != Catalog.ID && !leads(entry.id(), Math.max(0, entry.wanted().leader())))
+            {
+                return "a log is not in its place: " + entry +
+                    (logs.containsKey(entry.id()) ? "; " + log(entry.id()).describe(entry.nodes()) : "");
+            }
+            Arrays.setAll(replicas, node -> replicas[node] + (MemberSet.contains(entry.nodes(), node) ? 1 : 0));
+        }
+        final int most = Arrays.stream(replicas).max().orElseThrow();
+        for (final CatalogNode node : machines)
+        {
+            if (node.ids().size() != replicas[node.id] || node.ids().stream()
+                .anyMatch(id -> !node.directories.get(id).isRunning() || !checker.entries.containsKey(id)))
+            {
+                return "node " + node.id + " has the directories " + node.ids();
+            }
+            if (MemberSet.contains(voters, node.id) && replicas[node.id] < most - 1)
+            {
+                return "the replicas are uneven: " + Arrays.toString(replicas);
+            }
+        }
+        return "";
+    }
+
+    /** Each replica of the catalog gets its state machine from its node's agent. */
+    private final class CatalogMachines implements MachineSource
+    {
+        @Override
+        public ReplicatedStateMachine newMachine(final int memberId)
+        {
+            return machines.get(memberId).newCatalog();
+        }
+
+        @Override
+        public long applyLimit(final int memberId)
+        {
+            return machines.get(memberId).applyLimit();
+        }
+    }
+}
