@@ -1,20 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import io.synod.simulator.Fault;
 import io.synod.simulator.FaultPlan;
 import io.synod.simulator.Replays;
@@ -26,7 +12,24 @@ import io.synod.simulator.SimReport;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.SimTotals;
 import io.synod.tools.bank.TransactionSearch;
+import io.synod.tools.bank.TransactionSeeds;
 import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.nodes.NodeSeeds;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs simulated clusters in virtual time, each with the faults of its seed, and checks the protocol's invariants. */
 @Command(
@@ -77,8 +80,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--scenario",
         paramLabel = "NAME",
-        description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog or transactions. " +
-            "Default: faults for a single seed, else all except transactions.")
+        description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog, transactions or " +
+            "nodes. Default: faults for a single seed, else all except transactions and nodes.")
     private String scenarioName;
 
     @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
@@ -108,12 +111,16 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         }
         if ("transactions".equals(scenarioName))
         {
-            return runTransactions(isSingle);
+            return runWorkloads(TransactionSeeds::run, isSingle);
+        }
+        if ("nodes".equals(scenarioName))
+        {
+            return runWorkloads(NodeSeeds::run, isSingle);
         }
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
-                " must be faults, measured, wide-area, many-logs, catalog or transactions"));
+                " must be faults, measured, wide-area, many-logs, catalog, transactions or nodes"));
         if (!isSingle)
         {
             return runMany(List.of(scenario));
@@ -121,7 +128,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         return scenario == Scenario.FAULTS ? runOne() : runOne(scenario);
     }
 
-    private int runTransactions(final boolean isSingle)
+    private int runWorkloads(
+        final BiFunction<Long, Consumer<String>, TransactionSeeds.Result> runs, final boolean isSingle)
     {
         if (kept != null)
         {
@@ -130,7 +138,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         final long fromSeed = firstSeed();
         System.out.println("seeds from " + fromSeed);
         final TransactionSearch search = new TransactionSearch(
-            fromSeed, isSingle ? 1 : seedLimit(fromSeed), isTraceWanted ? System.out::println : null);
+            scenarioName, each -> runs.apply(each, isTraceWanted ? System.out::println : null), fromSeed,
+            isSingle ? 1 : seedLimit(fromSeed));
         final String failure = search.run(threads, TimeUnit.SECONDS.toNanos(maxSeconds()));
         System.out.println(search);
         if (failure != null)

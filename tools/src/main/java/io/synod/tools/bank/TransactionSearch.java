@@ -6,26 +6,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /** Runs consecutive seeds of {@link TransactionSeeds} on several threads, until one fails. */
 public final class TransactionSearch
 {
+    private final String scenario;
+    private final LongFunction<TransactionSeeds.Result> runs;
     private final long fromSeed;
     private final long seeds;
-    private final Consumer<String> lines;
     private final AtomicLong started = new AtomicLong();
     private final AtomicLong passed = new AtomicLong();
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Map<String, Long> faults = new ConcurrentSkipListMap<>();
 
-    /** The consumer gets the trace, and may be null. */
-    public TransactionSearch(final long fromSeed, final long seeds, final Consumer<String> lines)
+    /** The function runs one seed of the scenario that has this name on the command line. */
+    public TransactionSearch(
+        final String scenario, final LongFunction<TransactionSeeds.Result> runs, final long fromSeed, final long seeds)
     {
+        this.scenario = scenario;
+        this.runs = runs;
         this.fromSeed = fromSeed;
         this.seeds = seeds;
-        this.lines = lines;
     }
 
     /** Returns the first failure, with the command that replays it; null if there is none. */
@@ -43,7 +46,7 @@ public final class TransactionSearch
         for (long n = started.getAndIncrement(); n < seeds && failure.get() == null &&
             System.nanoTime() - startNs < mostNs; n = started.getAndIncrement())
         {
-            final TransactionSeeds.Result result = TransactionSeeds.run(fromSeed + n, lines);
+            final TransactionSeeds.Result result = runs.apply(fromSeed + n);
             result.faults().forEach((kind, count) -> faults.merge(kind, (long)count, Long::sum));
             if (result.failure() == null)
             {
@@ -52,7 +55,7 @@ public final class TransactionSearch
             else
             {
                 failure.compareAndSet(null, result.invariant() + ": " + result.failure() +
-                    "\n./synod simulate --scenario transactions --trace --seed " + (fromSeed + n));
+                    "\n./synod simulate --scenario " + scenario + " --trace --seed " + (fromSeed + n));
             }
         }
     }

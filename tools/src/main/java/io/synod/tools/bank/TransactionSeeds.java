@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.bank;
 
+import io.synod.simulation.LogsSimulation;
+
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-
-import io.synod.simulation.LogsSimulation;
 
 /** Runs the partitioned store in a {@link LogsSimulation}. The seed also chooses the workload. */
 public final class TransactionSeeds
@@ -31,6 +31,13 @@ public final class TransactionSeeds
     public static Result run(final long seed)
     {
         return run(seed, null);
+    }
+
+    /** Returns one of the workloads that can run with consensus. */
+    public static LogsSimulation withConsensus(final long seed)
+    {
+        return seed % 2 == 0 ?
+            new BankSimulation(seed, false, true).simulation() : new ListSimulation(seed, seed % 4 == 1).simulation();
     }
 
     /** Runs one seed, and sends its trace to a consumer unless that is null. */

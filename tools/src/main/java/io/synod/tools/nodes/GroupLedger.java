@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.nodes;
+
+import io.synod.topics.Assignment;
+import io.synod.topics.RecordId;
+import io.synod.topics.TopicRecord;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Everything that one consumer group has done with one topic in a run, and the rules of
+ * {@code docs/internals/topics.md}. The records of a partition are numbered from 1 without gaps.
+ */
+final class GroupLedger
+{
+    private final String name;
+    private final List<Partition> partitions;
+
+    /** One assignment, from its announcement to its end. */
+    private static final class Turn
+    {
+        private final long token;
+        /** The number of the record that must come next; 0 if it may start with a repetition. */
+        private long next;
+        private boolean hasEndedInOrder;
+
+        private Turn(final long token)
+        {
+            this.token = token;
+        }
+    }
+
+    private static final class Partition
+    {
+        /** The values of the records that a handler has finished, by sequence. */
+        private final NavigableMap<Long, String> processed = new TreeMap<>();
+        private final Map<Long, String> acknowledged = new TreeMap<>();
+        /** The highest offset that skips no record. */
+        private long safeOffset = 1;
+        private Turn newest = new Turn(0);
+    }
+
+    GroupLedger(final String name, final int partitionCount)
+    {
+        this.name = name;
+        partitions = Stream.generate(Partition::new).limit(partitionCount).toList();
+    }
+
+    void onAcknowledged(final RecordId id, final String value)
+    {
+        partitions.get(id.partition()).acknowledged.put(id.sequence(), value);
+    }
+
+    void onAssigned(final Assignment assignment)
+    {
+        final Partition partition = partitions.get(assignment.partition());
+        final Turn previous = partition.newest;
+        if (assignment.fencingToken() <= previous.token)
+        {
+            check(!assignment.isHeld(), "G3", "an outdated assignment is held", assignment);
+            return;
+        }
+        partition.newest = new Turn(assignment.fencingToken());
+        partition.newest.next = previous.hasEndedInOrder ? partition.processed.size() + 1 : 0;
+    }
+
+    /** The consumer gives up a partition while nothing fails. */
+    void onOrderlyEnd(final Assignment assignment)
+    {
+        final Turn turn = partitions.get(assignment.partition()).newest;
+        // A turn that has started with repetitions may also end before it has caught up.
+        turn.hasEndedInOrder |= turn.token == assignment.fencingToken() &&
+            turn.next == partitions.get(assignment.partition()).processed.size() + 1;
+    }
+
+    /** Whether the partition has had a later assignment. */
+    boolean isFenced(final Assignment assignment)
+    {
+        return assignment.fencingToken() < partitions.get(assignment.partition()).newest.token;
+    }
+
+    /** A handler has a record. Unless it finishes the record, the same one must come again. */
+    void onRecord(
+        final Assignment assignment, final TopicRecord<String> record, final long number, final boolean isFinished)
+    {
+        final Partition partition = partitions.get(record.partition());
+        final String what = "record " + number + " of " + assignment;
+        check(!isFenced(assignment), "G3", "a consumer receives records of a partition that another one owns", what);
+        check(number <= partition.processed.size() + 1, "G1", "records are skipped after " +
+            partition.processed.size(), what);
+        final Turn turn = partition.newest;
+        check(turn.next == 0 || number == turn.next, "G4",
+            "an assignment or an orderly handover repeats or reorders records: expected " + turn.next, what);
+        turn.next = isFinished ? number + 1 : number;
+        partition.safeOffset = Math.max(partition.safeOffset, record.sequence() + (isFinished ? 1 : 0));
+        if (isFinished)
+        {
+            final String before = partition.processed.put(record.sequence(), record.value());
+            check(before == null ? number == partition.processed.size() : before.equals(record.value()), "G1",
+                "two different records have one number", what);
+        }
+    }
+
+    void onStoredOffset(final int partition, final long offset)
+    {
+        check(offset <= partitions.get(partition).safeOffset, "G2", "a committed offset skips a record that no " +
+            "handler has finished", "offset " + offset + " of partition " + partition);
+    }
+
+    /** Whether the group has finished this many records of a partition. */
+    boolean hasProcessed(final int partition, final long count)
+    {
+        final int processed = partitions.get(partition).processed.size();
+        check(processed <= count, "G1", "the group has more records than were sent", processed + " of " + count);
+        return processed == count;
+    }
+
+    void checkAcknowledged()
+    {
+        partitions.forEach(partition -> partition.acknowledged.forEach((sequence, value) -> check(
+            value.equals(partition.processed.get(sequence)), "G1", "an acknowledged record is missing", value)));
+    }
+
+    void check(final boolean holds, final String rule, final String problem, final Object subject)
+    {
+        if (!holds)
+        {
+            throw new AssertionError(rule + ": " + problem + " (" + subject + ", " + name + ")");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.nodes;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.simulation.LogsHost;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Loops of simulated programs, which must not block. */
+final class Loops
+{
+    private Loops()
+    {
+    }
+
+    /** Repeats a step while a condition holds, with a random pause before each. */
+    static CompletableFuture<Void> repeat(
+        final LogsHost host,
+        final int meanPauseMs,
+        final BooleanSupplier continues,
+        final Supplier<CompletableFuture<?>> step)
+    {
+        final CompletableFuture<Void> end = new CompletableFuture<>();
+        new Runnable()
+        {
+            @Override
+            @SuppressWarnings("FutureReturnValueIgnored")
+            public void run()
+            {
+                host.after(Duration.ofNanos(1_000L * host.random().nextInt(2_000 * meanPauseMs)))
+                    .thenCompose(due -> continues.getAsBoolean() ? step.get().thenRun(this) : complete(end))
+                    .exceptionally(thrown ->
+                    {
+                        end.completeExceptionally(thrown);
+                        return null;
+                    });
+            }
+        }.run();
+        return end;
+    }
+
+    private static CompletableFuture<Void> complete(final CompletableFuture<Void> end)
+    {
+        end.complete(null);
+        return end;
+    }
+
+    /** Returns a condition that holds for a random time of up to so many milliseconds. */
+    static BooleanSupplier forUpTo(final LogsHost host, final int mostMs)
+    {
+        final long endNs = host.clock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(host.random().nextInt(mostMs));
+        return () -> host.clock().nanoTime() < endNs;
+    }
+
+    /** Ignores the failures that a fault explains, and after which a program just continues. */
+    static CompletableFuture<?> orUnknown(final CompletableFuture<?> request)
+    {
+        return request.handle((result, thrown) ->
+        {
+            final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+            final Reason reason = SynodException.failureOf(cause).map(SynodFailure::reason).orElse(null);
+            if (cause != null && !(cause instanceof RejectedExecutionException) && reason != Reason.UNKNOWN_OUTCOME &&
+                reason != Reason.RESULT_LOST && (reason == null || !reason.isTransient()))
+            {
+                throw new CompletionException(cause);
+            }
+            return null;
+        });
+    }
+
+    /** Repeats a request until it succeeds. It must be safe to repeat. */
+    static <T> CompletableFuture<T> untilDone(final Supplier<CompletableFuture<T>> request)
+    {
+        final CompletableFuture<T> attempt = request.get();
+        return orUnknown(attempt)
+            .thenCompose(ended -> attempt.isCompletedExceptionally() ? untilDone(request) : attempt);
+    }
+}

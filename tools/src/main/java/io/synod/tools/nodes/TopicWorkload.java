@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.nodes;
+
+import io.synod.Codec;
+import io.synod.Consistency;
+import io.synod.LogOptions;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.AtomicBatch;
+import io.synod.simulation.LogsHost;
+import io.synod.simulation.LogsSimulation;
+import io.synod.simulation.Simulation;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+import io.synod.topics.Producer;
+import io.synod.topics.Topic;
+import io.synod.topics.Topics;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.lag.GroupsKind;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Producers write to a topic while the consumers of a group join, leave and fail. When the faults are over, consumers
+ * hand the partitions over to each other a few more times, and then read the rest.
+ */
+final class TopicWorkload
+{
+    private static final String APPENDER = "appender";
+    private static final String OFFSET = "steps";
+    private static final int CALM_HANDOVERS = 2;
+    private static final GroupKeys KEYS = new GroupKeys(CheckedConsumer.GROUP);
+
+    private final String name;
+    private final int partitions;
+    private final boolean isAtomic;
+
+    /** The ledgers of one run, by topic. */
+    private static final class Ledgers
+    {
+        private final Map<String, GroupLedger> byTopic = new HashMap<>();
+    }
+
+    /**
+     * With {@code isAtomic}, the producers compete to move an offset from n - 1 to n in an atomic append, which adds
+     * the record n to each partition.
+     */
+    TopicWorkload(final String name, final int partitions, final boolean isAtomic)
+    {
+        this.name = name;
+        this.partitions = partitions;
+        this.isAtomic = isAtomic;
+    }
+
+    LogsSimulation simulation()
+    {
+        return Simulation.ofLogs(new GroupsKind(), new AtomicAppender.AppenderKind(), new AtomicAppender.TargetKind())
+            .atStart(this::create)
+            .programs(isAtomic ? 2 : 1,
+                host -> open(host).thenCompose(topic -> produce(host, topic, host::isFaultPeriod)))
+            .programs(isAtomic ? 2 : 3, host -> open(host).thenCompose(topic ->
+                Loops.repeat(host, 200, host::isFaultPeriod, () -> consume(host, topic, false, 8_000))))
+            .programs(1, host -> open(host).thenCompose(topic -> audit(host, topic, host::isFaultPeriod)))
+            .atEnd(host -> open(host).thenCompose(topic -> finish(host, topic)));
+    }
+
+    private GroupLedger ledger(final LogsHost host)
+    {
+        return host.shared(Ledgers.class, Ledgers::new).byTopic
+            .computeIfAbsent(name, topic -> new GroupLedger("topic " + topic, partitions));
+    }
+
+    private CompletableFuture<Topic> open(final LogsHost host)
+    {
+        return Loops.untilDone(() -> Topics.on(host.logs()).open(name));
+    }
+
+    private CompletableFuture<AtomicAppender> appender(final LogsHost host)
+    {
+        return Loops.untilDone(() -> AtomicAppender.open(host.logs(), APPENDER));
+    }
+
+    /** Stores the group's first offsets itself, because {@link Topic#consumer} blocks to do that. */
+    private CompletableFuture<?> create(final LogsHost host)
+    {
+        final CompletableFuture<LogOptions> options = isAtomic ?
+            appender(host).thenApply(appender -> appender.targetOptions(LogOptions.defaults())) :
+            CompletableFuture.completedFuture(LogOptions.defaults());
+        return options.thenCompose(ofTopic -> Topics.on(host.logs()).create(name, partitions, ofTopic))
+            .thenCompose(topic -> Loops.untilDone(() -> storeOf(host, topic).commit(Txn.of(IntStream
+                .range(0, partitions).mapToObj(each -> KEYS.putOffset(each,
+                    GroupOffset.of(topic.partitionLog(each).logId(), 1))).toArray(Op[]::new)))));
+    }
+
+    private static Store storeOf(final LogsHost host, final Topic topic)
+    {
+        return Store.on(topic.groupsLog(), host.executor(), host.clock());
+    }
+
+    private CompletableFuture<Void> produce(final LogsHost host, final Topic topic, final BooleanSupplier continues)
+    {
+        final Producer<String> producer = topic.producer(Codec.utf8());
+        if (!isAtomic)
+        {
+            return Loops.repeat(host, 40, continues, () -> Loops.orUnknown(send(host, producer)));
+        }
+        return appender(host).thenCompose(appender -> Loops.repeat(host, 100, continues, () -> Loops.orUnknown(
+            appender.offset(OFFSET).thenCompose(last -> appender.append(batchAfter(last, topic, producer))))));
+    }
+
+    private CompletableFuture<?> send(final LogsHost host, final Producer<String> producer)
+    {
+        final String value = Long.toHexString(host.random().nextLong());
+        try
+        {
+            return producer.send(value, value).thenAccept(id -> ledger(host).onAcknowledged(id, value));
+        }
+        catch (final InterruptedException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    private AtomicBatch batchAfter(final long last, final Topic topic, final Producer<String> producer)
+    {
+        final AtomicBatch batch = new AtomicBatch().moveOffset(OFFSET, last, last + 1);
+        final byte[] record = producer.encode("key", Long.toString(last + 1), Map.of()).command();
+        IntStream.range(0, partitions).forEach(each -> batch.add(new TopicLogs(topic.name()).partition(each), record));
+        return batch;
+    }
+
+    private CompletableFuture<Void> consume(
+        final LogsHost host, final Topic topic, final boolean isCalm, final int mostMs)
+    {
+        final BooleanSupplier hasTime = Loops.forUpTo(host, mostMs);
+        return consumer(host, topic, isCalm).runWhile(() -> hasTime.getAsBoolean() && (isCalm || host.isFaultPeriod()));
+    }
+
+    private CheckedConsumer consumer(final LogsHost host, final Topic topic, final boolean isCalm)
+    {
+        return new CheckedConsumer(host, topic, ledger(host),
+            record -> isAtomic ? Long.parseLong(record.value()) : record.sequence(), isCalm);
+    }
+
+    private CompletableFuture<Void> audit(final LogsHost host, final Topic topic, final BooleanSupplier continues)
+    {
+        final Store store = storeOf(host, topic);
+        return Loops.repeat(host, 100, continues, () -> Loops.orUnknown(
+            StoredGroups.read(store, "", Consistency.LINEARIZABLE).thenAccept(stored -> stored.offsets()
+                .forEach(entry -> ledger(host).onStoredOffset(entry.partition(), entry.offset().sequence())))));
+    }
+
+    /** One consumer stays until the group has every record, while others come and go under load. */
+    private CompletableFuture<?> finish(final LogsHost host, final Topic topic)
+    {
+        final GroupLedger ledger = ledger(host);
+        final AtomicInteger handovers = new AtomicInteger();
+        final CompletableFuture<Void> visits = Loops.repeat(host, 200,
+            () -> handovers.incrementAndGet() <= CALM_HANDOVERS, () -> consume(host, topic, true, 1_200));
+        final CompletableFuture<List<Long>> counts =
+            produce(host, topic, () -> !visits.isDone()).thenCompose(produced -> countRecords(host, topic));
+        final BooleanSupplier isBehind = () -> !counts.isDone() ||
+            IntStream.range(0, partitions).anyMatch(each -> !ledger.hasProcessed(each, counts.join().get(each)));
+        return consumer(host, topic, true).runWhile(isBehind).thenCompose(closed -> visits)
+            .thenRun(ledger::checkAcknowledged);
+    }
+
+    private CompletableFuture<List<Long>> countRecords(final LogsHost host, final Topic topic)
+    {
+        if (isAtomic)
+        {
+            return appender(host).thenCompose(appender -> appender.offset(OFFSET))
+                .thenApply(last -> Collections.nCopies(partitions, last));
+        }
+        final List<CompletableFuture<Long>> ends =
+            IntStream.range(0, partitions).mapToObj(each -> topic.partitionLog(each).endSequence()).toList();
+        return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
+            .thenApply(found -> ends.stream().map(end -> end.join() - 1).toList());
+    }
+}

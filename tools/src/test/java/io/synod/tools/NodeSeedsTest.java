@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import io.synod.tools.bank.TransactionSeeds;
+import io.synod.tools.nodes.NodeSeeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+
+/** A few seeds of {@code synod simulate --scenario nodes}, which the nightly build runs at length. */
+@Tag("once")
+@Tag("slow")
+class NodeSeedsTest
+{
+    @Test
+    void allWorkloadsKeepTheirRulesOnTheSameNodes()
+    {
+        assertNull(NodeSeeds.run(3).failure());
+    }
+
+    @Test
+    void aSeedDecidesTheWholeRunOfAGroup()
+    {
+        final TransactionSeeds.Result first = NodeSeeds.Groups.run(1);
+
+        assertNull(first.failure());
+        assertEquals(first, NodeSeeds.Groups.run(1));
+    }
+}
