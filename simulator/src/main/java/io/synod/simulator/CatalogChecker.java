@@ -99,6 +99,12 @@ final class CatalogChecker
                 dropped.add(id);
             }
         }
+        for (final CatalogEntry entry : catalog.entries())
+        {
+            final CatalogEntry before = entries.get(entry.id());
+            Violation.check(before == null || before.actual().epoch() <= entry.actual().epoch(), "C3",
+                "the catalog returns to an older membership", entry.id(), entry.actual().epoch());
+        }
         entries.clear();
         for (final CatalogEntry entry : catalog.entries())
         {
@@ -126,6 +132,14 @@ final class CatalogChecker
         Violation.check(id == WholeNodes.MAIN_LOG || gone == MemberSet.NOBODY || isReplaced ||
             MemberSet.size(group.voters()) >= truth.fewestWanted,
             "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
+    }
+
+    /** An agent orders a change of the membership that has this epoch. */
+    void onOrder(final int id, final int epoch)
+    {
+        final CatalogEntry entry = entries.get(id);
+        Violation.check(entry == null || epoch <= entry.actual().epoch(), "C3",
+            "an agent changes a membership that the catalog has not recorded", id, epoch);
     }
 
     void onDeleted(final int id, final int node, final long digest)

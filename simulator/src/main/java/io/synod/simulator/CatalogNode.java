@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.LogInfo;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.CatalogMachine;
 import io.synod.catalog.Replicas;
 import io.synod.protocol.MemberSet;
+import io.synod.simulator.check.Violation;
 import io.synod.transport.client.MemberOrder;
 
 import java.util.Collection;
@@ -33,6 +35,8 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private CatalogAgent agent;
     private LogClient client;
     private CatalogMachine machine;
+    /** The logs that were already in use when this process started. */
+    private List<Integer> formedAtStart = List.of();
     private boolean isInUse;
     private boolean isCatalogChanged;
     private long agentStallNs;
@@ -114,6 +118,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     @Override
     public void onStart()
     {
+        formedAtStart = whole.logs().stream().map(LogInfo::id).toList();
         client = new LogClient(whole, Catalog.ID, id, node);
         agent = new CatalogAgent(id, this, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
         dueNs = 0;
@@ -222,6 +227,13 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     @Override
     public void found(final CatalogEntry entry, final long founders)
     {
+        Violation.check(!formedAtStart.contains(entry.id()), "C1",
+            "a node founds a log that is in use", entry.id(), id);
+        open(entry, founders);
+    }
+
+    private void open(final CatalogEntry entry, final long founders)
+    {
         onDisk(entry.id(), () ->
         {
             directories.computeIfAbsent(entry.id(), logId -> new CatalogReplica(whole, id, logId))
@@ -233,7 +245,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     @Override
     public void join(final CatalogEntry entry)
     {
-        found(entry, MemberSet.EMPTY);
+        open(entry, MemberSet.EMPTY);
     }
 
     @Override
@@ -261,6 +273,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     @Override
     public void change(final int logId, final int epoch, final MemberOrder order)
     {
+        whole.checker.onOrder(logId, epoch);
         later(whole.random.exponential(DISK_NS), () ->
         {
             if (directories.containsKey(logId))

@@ -70,11 +70,17 @@ final class CatalogOperator
     /** Faults at random times would seldom hit the few milliseconds in which a replica starts. */
     void onOpened(final CatalogNode node)
     {
-        if (!whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(0.05))
+        if (isHarsh(0.05))
         {
             whole.events.after(whole.random.exponential(STEP_NS),
                 whole.random.chance(0.5) ? () -> damage(node) : () -> strike(node.id));
         }
+    }
+
+    /** Draws whether a fault is aimed at a rare moment. Runs with other workloads leave these faults out. */
+    private boolean isHarsh(final double probability)
+    {
+        return !whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(probability);
     }
 
     /** Crashes, stalls, pauses or cuts off a node for a few seconds. */
@@ -152,6 +158,10 @@ final class CatalogOperator
     private void admit(final CatalogNode node)
     {
         isBusy = true;
+        if (isHarsh(0.3))
+        {
+            leader().ifPresent(this::stall);
+        }
         node.install(MemberSet.EMPTY);
         promote(node);
     }
@@ -163,11 +173,29 @@ final class CatalogOperator
         if (isAdmitted && whole.membership().isVoter(node.id))
         {
             isBusy = false;
+            if (isHarsh(0.5))
+            {
+                removeSoon(whole.random.chance(0.6) ? node : leader().orElse(node));
+            }
             return;
         }
         final MemberChange change = isAdmitted ? MemberChange.PROMOTE : MemberChange.ADMIT_LEARNER;
         leader().ifPresent(leader -> order(leader, change, node.id));
         whole.events.after(STEP_NS, () -> promote(node));
+    }
+
+    /** The agent misses the next changes of the list of nodes. */
+    private void stall(final CatalogNode node)
+    {
+        node.stall(true, whole.random.between(WholeNodes.SECOND_NS / 2, 2 * WholeNodes.SECOND_NS));
+    }
+
+    /** Removes a node while the catalog is still admitting the last one. */
+    private void removeSoon(final CatalogNode node)
+    {
+        isBusy = true;
+        final long noticeNs = Math.max(0, failedNs + NOTICE_NS - whole.events.nowNs());
+        whole.events.after(noticeNs + whole.random.exponential(4 * STEP_NS), () -> remove(node));
     }
 
     /** The node is shut down once the remaining voters know of its removal. Often a new node takes its id at once. */
@@ -179,7 +207,7 @@ final class CatalogOperator
         {
             node.erase();
             isBusy = false;
-            if (!whole.isHealed && whole.random.chance(0.3))
+            if (isHarsh(0.5))
             {
                 admit(node);
             }
@@ -188,6 +216,13 @@ final class CatalogOperator
         leader().filter(leader -> whole.membership().isMember(node.id) && leader.mayRemove(node.id)).ifPresent(leader ->
         {
             whole.checker.onRemoved(node.id);
+            if (isHarsh(0.4))
+            {
+                // An earlier request may have reached a former leader.
+                final CatalogNode asked = whole.machines.get(whole.random.between(0, whole.machines.size() - 1));
+                final boolean isWaiting = asked.isRunning() && !asked.mayRemove(node.id);
+                stall(isWaiting ? asked : leader);
+            }
             final boolean isSelf = leader.id == node.id;
             order(leader, isSelf ? MemberChange.TRANSFER : MemberChange.REMOVE,
                 isSelf ? MemberSet.first(MemberSet.without(voters, node.id)) : node.id);

@@ -68,6 +68,7 @@ final class CatalogUser
             final LogOptions options = LogOptions.defaults().withReplicas(whole.random.pick(1, 1, 2, 3, 3, 3, 5));
             await(catalog.create(name, options, false), entry ->
             {
+                Violation.check(entry.actual().epoch() > 0, "C1", "a client gets a log that is not formed", entry.id());
                 id = entry.id();
                 log = connect(id);
                 isAppending = false;

@@ -85,16 +85,15 @@ final class CatalogMutants
             ""),
         Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
             "            asked.set(MemberSet.EMPTY);\n",
-            "").shownBy(1_798_311_661_271_207L),
+            ""),
         Mutant.of("A node is removable because it was the only voter a moment ago", "C2", REMOVALS,
             "nodes.epoch(), drained);",
             "nodes.epoch(), drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : 0));")
-            .and("known.epoch == epoch && ", "").shownBy(1_798_310_330_771_661L),
+            .and("known.epoch == epoch && ", ""),
         Mutant.of("A new node is removable because its predecessor was", "C2", REMOVALS,
             "known.epoch == epoch && ",
             "")
-            .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0")
-            .shownBy(1_798_318_148_494_830L),
+            .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0"),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));
