@@ -201,7 +201,9 @@ public final class FromPosition implements Subscription
         catch (final CompletionException ex)
         {
             final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
-            if (!reason.isTransient())
+            // An application's wrapper of a log may not report the end. The other checks still apply.
+            isEndChecked = reason == Reason.UNSUPPORTED;
+            if (!isEndChecked && !reason.isTransient())
             {
                 throw new SynodException(reason, ex.getCause().getMessage(), ex.getCause());
             }

@@ -144,7 +144,8 @@ public interface OrderedLog extends AutoCloseable
      */
     default CompletableFuture<Long> endSequence()
     {
-        throw new UnsupportedOperationException(getClass().getName() + " does not report its end");
+        return CompletableFuture.failedFuture(
+            new SynodException(Reason.UNSUPPORTED, getClass().getName() + " does not report its end"));
     }
 
     /**

@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.failure.Reason;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,6 +99,16 @@ final class LogPositionTest
         assertEquals(2, resume(LogPosition.after(ID, 2, 20)).poll(9));
         assertEquals(2, assertThrows(LogTruncatedException.class, () -> resume(LogPosition.after(ID, 1, 10)).poll(9))
             .wantedSequence());
+    }
+
+    @Test
+    void aLogThatDoesNotReportItsEndIsStillRead()
+    {
+        log.unanswered = CompletableFuture.failedFuture(new SynodException(Reason.UNSUPPORTED, "no end"));
+        final Subscription subscription = resume(LogPosition.ofSequence(2));
+        assertEquals(0, subscription.poll(1));
+        log.times.addAll(List.of(10L, 20L));
+        assertEquals(1, subscription.poll(1));
     }
 
     @Test

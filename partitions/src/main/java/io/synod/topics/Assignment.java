@@ -88,13 +88,13 @@ public final class Assignment
      * Continues at another record. Call it on the polling thread: between polls, from the handler or from the
      * {@link AssignmentListener}.
      *
-     * @param sequence the sequence of the next record to deliver, at most one more than the newest record's; or 0 for
-     *                 the oldest retained record. To resume at an offset that you have stored, prefer
-     *                 {@link #seek(LogPosition)}.
+     * @param sequence the sequence of the next record to deliver; or 0 for the oldest retained record. If it is beyond
+     *                 the end of the partition, the consumer logs a warning and waits for it. To resume at an offset
+     *                 that you have stored, use {@link #seek(LogPosition)}.
      */
     public void seek(final long sequence)
     {
-        moveTo(GroupOffset.of(logId, sequence));
+        moveTo(new GroupOffset(logId, sequence, LogPosition.UNKNOWN_TIME, true));
     }
 
     /**

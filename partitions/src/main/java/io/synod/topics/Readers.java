@@ -31,6 +31,9 @@ import io.synod.topics.format.RecordFormat;
 /** The partitions that a consumer reads, and the calls to its application. The polling thread drives it. */
 final class Readers<T>
 {
+    /** No log gets this long, so a seek to such a sequence is meant to pause the partition. */
+    private static final long PAUSE = 1L << 56;
+
     private final Topic topic;
     private final Codec<T> codec;
     private final Consumer<TopicRecord<T>> onRecord;
@@ -222,18 +225,40 @@ final class Readers<T>
             }
             catch (final PositionException ex)
             {
-                throw isInCallback ? ex : PartitionException.invalidOffset(topic, assignment, ex);
+                if (isInCallback)
+                {
+                    throw ex;
+                }
+                onInvalid(ex);
             }
         }
 
+        private void onInvalid(final PositionException invalid)
+        {
+            final GroupOffset offset = assignment.offset();
+            if (!offset.mayBeAhead() || offset.isForeignTo(topic.partitionLog(assignment.partition()).logId()))
+            {
+                throw PartitionException.invalidOffset(topic, assignment, invalid);
+            }
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " waits for " +
+                "record " + offset.sequence() + " of partition " + assignment.partition() + ", which is beyond its " +
+                "end, and will skip the records before it");
+            subscribe(offset, false);
+        }
+
         private void subscribe(final GroupOffset offset)
+        {
+            subscribe(offset, !offset.mayBeAhead() || offset.sequence() < PAUSE);
+        }
+
+        private void subscribe(final GroupOffset offset, final boolean isChecked)
         {
             unsubscribe();
             final OrderedLog log = topic.partitionLog(assignment.partition());
             final boolean isTarget = AtomicAppender.isTarget(topic.info().options());
             final CommandHandler handler = isTarget ? AtomicAppender.unwrap(log, this) : this;
-            subscription = offset.mayBeAhead() && !offset.isForeignTo(log.logId()) ?
-                log.subscribe(offset.sequence(), handler) : log.subscribe(offset.position(), handler);
+            subscription =
+                isChecked ? log.subscribe(offset.position(), handler) : log.subscribe(offset.sequence(), handler);
             assignment.onSubscribed();
         }
 

@@ -225,6 +225,20 @@ class TopicsTest
     }
 
     @Test
+    void aSeekToASequenceBeyondTheEndWaitsForIt() throws Exception
+    {
+        final Topic topic = topics.create("ahead", 1, ONE_REPLICA).get();
+        try (TopicConsumer consumer = consumer(topic, ConsumerOptions.noGroup()))
+        {
+            consumer.assignment(0).orElseThrow().seek(3);
+            assertEquals(0, consumer.poll(1, Duration.ofMillis(500)));
+            send(topic, 0, 3);
+            pollUntil(() -> !seen.isEmpty(), consumer);
+        }
+        assertEquals(List.of("2"), values());
+    }
+
+    @Test
     void anOrdinaryTopicDoesNotPassForTheTargetOfAnAppender() throws Exception
     {
         topics.create("ordinary", 1, ONE_REPLICA).get();

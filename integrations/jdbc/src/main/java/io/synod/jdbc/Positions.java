@@ -15,6 +15,8 @@ import io.synod.OrderedLog;
 import io.synod.PositionException;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
 /** Looks up and checks offsets in a log. Any thread may call these methods, and they block. */
 final class Positions
@@ -55,7 +57,8 @@ final class Positions
         }
         catch (final CompletionException unknown)
         {
-            return false;
+            // An application's wrapper of a log may not report the end.
+            return unknown.getCause() instanceof SynodException refusal && refusal.reason() == Reason.UNSUPPORTED;
         }
     }
 

@@ -26,18 +26,19 @@ import io.synod.topics.Topics;
 /** The partitions of a topic that its consumer group assigns to this instance. */
 final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentListener
 {
+    /** A partition is paused by reading from a sequence that it will never reach. */
+    private static final long NEVER = 1L << 60;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private volatile Topic topic;
     private final ConsumerOptions options;
     private final Codec<T> codec;
-    private final Map<Integer, PartitionCursor> cursors = new HashMap<>();
+    private final Map<Integer, Assignment> assignments = new HashMap<>();
     /** Offsets that the group has not been given yet. */
     private final Map<Integer, Long> unreported = new HashMap<>();
     private long reportedAtNs = System.nanoTime();
     private Receiver<TopicRecord<T>> receiver;
     private TopicConsumer consumer;
-    private int delivered;
 
     TopicSource(final Topic topic, final ConsumerOptions options, final Codec<T> codec)
     {
@@ -62,17 +63,11 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     void open(final Receiver<TopicRecord<T>> newReceiver) throws InterruptedException
     {
         receiver = newReceiver;
-        cursors.clear();
+        assignments.clear();
         unreported.clear();
         consumer = topic.consumer(options.withManualCommit().withListener(this), counting(codec), record ->
-        {
-            if (cursors.get(record.partition()).onRecord(record.sequence()))
-            {
-                delivered++;
-                receiver.onItem(
-                    record.partition(), new Item<>(record.sequence(), record.logPosition().timeNs(), record, null));
-            }
-        });
+            receiver.onItem(
+                record.partition(), new Item<>(record.sequence(), record.logPosition().timeNs(), record, null)));
     }
 
     @Override
@@ -92,7 +87,8 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     {
         for (final Assignment assignment : gained)
         {
-            cursors.put(assignment.partition(), new PartitionCursor(assignment, log(assignment.partition())));
+            assignments.put(assignment.partition(), assignment);
+            assignment.seek(NEVER);
             receiver.onAssigned(assignment.partition());
         }
     }
@@ -103,7 +99,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         report();
         for (final Assignment assignment : lost)
         {
-            cursors.remove(assignment.partition()).cancelLookup();
+            assignments.remove(assignment.partition());
             receiver.onRevoked(assignment.partition());
         }
     }
@@ -115,19 +111,15 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         {
             report();
         }
-        delivered = 0;
         try
         {
-            consumer.poll(limit, timeout);
+            return consumer.poll(limit, timeout);
         }
         catch (final PartitionException ex)
         {
-            if (cursors.get(ex.partition()).onFailure(ex))
-            {
-                onFailure(ex.partition(), ex);
-            }
+            onFailure(ex.partition(), ex);
+            return 0;
         }
-        return delivered;
     }
 
     private void onFailure(final int partition, final PartitionException failure)
@@ -156,7 +148,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     {
         try
         {
-            unreported.forEach((partition, nextSequence) -> cursors.get(partition).assignment().commit(nextSequence));
+            unreported.forEach((partition, nextSequence) -> assignments.get(partition).commit(nextSequence));
         }
         catch (final SynodException ex)
         {
@@ -169,19 +161,19 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     @Override
     void seek(final int partition, final long sequence)
     {
-        cursors.get(partition).seek(sequence);
+        assignments.get(partition).seek(sequence);
     }
 
     @Override
     void seek(final int partition, final LogPosition position)
     {
-        cursors.get(partition).seek(position);
+        assignments.get(partition).seek(position);
     }
 
     @Override
     void pause(final int partition)
     {
-        cursors.get(partition).pause();
+        seek(partition, NEVER);
     }
 
     @Override

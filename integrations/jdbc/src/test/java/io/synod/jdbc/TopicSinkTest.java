@@ -29,7 +29,6 @@ import io.synod.node.LogConnector;
 import io.synod.node.NamedLog;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
-import io.synod.topics.PartitionStatus;
 import io.synod.topics.RecordId;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -179,7 +178,7 @@ class TopicSinkTest extends SinkFixture
         try (JdbcSink sink = ofTopic().from(Start.sequence(5)).start(dataSource, Ledger::writeRecords))
         {
             Ledger.await("the assignment", () -> topic.group("ledger").status().orElseThrow().partitions().stream()
-                .allMatch(partition -> partition.offset() == PartitionStatus.UNKNOWN));
+                .allMatch(partition -> partition.offset() == 5));
             send(12);
             texts.subList(0, 12).clear();
             assertAllInOrder();

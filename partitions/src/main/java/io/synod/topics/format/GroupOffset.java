@@ -9,7 +9,7 @@ import io.synod.LogPosition;
  * @param logId      the partition's log, or {@link LogPosition#UNKNOWN_LOG} if release 0.1.0 has stored the offset.
  * @param sequence   the next record, or {@link GroupKeys#BEGINNING}.
  * @param timeNs     the time of the record before it, or {@link LogPosition#UNKNOWN_TIME}.
- * @param mayBeAhead whether this is a start that the application chose, for which the consumer waits.
+ * @param mayBeAhead whether the application has chosen this sequence as a start, so that the consumer waits for it.
  */
 public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead)
 {
