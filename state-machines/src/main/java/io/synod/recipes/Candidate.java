@@ -4,6 +4,9 @@ package io.synod.recipes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
 import io.synod.store.Store;
 
 /**
@@ -14,6 +17,7 @@ public final class Candidate implements AutoCloseable
 {
     private static final long MIN_PAUSE_MS = 200;
     private static final long MAX_PAUSE_MS = 10_000;
+    private static final int MAX_REPLACEMENTS = 3;
 
     private final Store store;
     private final Acquirable lock;
@@ -27,6 +31,8 @@ public final class Candidate implements AutoCloseable
     /** Done when this candidate has seen what came of {@link #next}. */
     private CompletableFuture<Void> nextSeen;
     private boolean isClosed;
+    /** How many attempts in a row have failed with {@link Reason#CLUSTER_REPLACED}. */
+    private int replacements;
     /** Pause before standing again. Doubles after each failure to lead, so that retries do not fill the disk. */
     private long pauseMs = MIN_PAUSE_MS;
 
@@ -53,9 +59,15 @@ public final class Candidate implements AutoCloseable
         }
         Outcomes.then(leadership, (held, thrown) ->
         {
+            final boolean isGone = isLogGone(thrown);
             if (thrown == null)
             {
                 lead(held);
+            }
+            else if (isGone)
+            {
+                System.getLogger("io.synod").log(System.Logger.Level.ERROR, "a candidate has left its election, " +
+                    "because the store's log is gone: open the store again, and join with a new candidate", thrown);
             }
             else
             {
@@ -63,6 +75,14 @@ public final class Candidate implements AutoCloseable
             }
             seen.complete(null);
         });
+    }
+
+    /** After a restore, the main log fails the requests in flight and then continues. A named log fails all. */
+    private synchronized boolean isLogGone(final Throwable thrown)
+    {
+        final Reason reason = SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(null);
+        replacements = reason == Reason.CLUSTER_REPLACED ? replacements + 1 : 0;
+        return reason == Reason.NO_SUCH_LOG || replacements > MAX_REPLACEMENTS;
     }
 
     /** Lets others lead first, and does not try too often. */

@@ -8,6 +8,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +21,9 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.recipes.ElectionListener;
+import io.synod.recipes.HeldLock;
+import io.synod.recipes.LeaderElection;
 import io.synod.recipes.LiveKeys;
 import io.synod.testkit.LoopbackPorts;
 
@@ -49,7 +55,54 @@ final class NamedStoreTest
         return node;
     }
 
-    /** A store with a watch, a lease and a copy of its keys. */
+    /** A candidate can only log why it has left its election. */
+    private static final class Candidacy extends Handler implements ElectionListener
+    {
+        private final CompletableFuture<Void> left = new CompletableFuture<>();
+        private final Logger logger = Logger.getLogger("io.synod");
+
+        Candidacy(final Store store)
+        {
+            logger.addHandler(this);
+            LeaderElection.of(store, "election").run("candidate", this);
+        }
+
+        @Override
+        public void onElected(final HeldLock leadership)
+        {
+            // Only the end matters.
+        }
+
+        @Override
+        public void onLost()
+        {
+            // Only the end matters.
+        }
+
+        @Override
+        public void publish(final LogRecord line)
+        {
+            if (line.getMessage().contains("has left its election"))
+            {
+                left.completeExceptionally(line.getThrown());
+                close();
+            }
+        }
+
+        @Override
+        public void flush()
+        {
+            // Nothing is buffered.
+        }
+
+        @Override
+        public void close()
+        {
+            logger.removeHandler(this);
+        }
+    }
+
+    /** A store with a watch, a lease, a candidate and a copy of its keys. */
     private static final class Handles implements WatchListener
     {
         private final CompletableFuture<Void> seen = new CompletableFuture<>();
@@ -57,6 +110,7 @@ final class NamedStoreTest
         private final Store store;
         private final Watch watch;
         private final HeldLease lease;
+        private final Candidacy candidacy;
 
         Handles(final Store store) throws Exception
         {
@@ -65,6 +119,7 @@ final class NamedStoreTest
             watch = store.watch(KeyRange.prefix(""), 1, changes -> seen.complete(null));
             get(store.put("key", new byte[1]));
             get(seen);
+            candidacy = new Candidacy(store);
         }
 
         @Override
@@ -85,6 +140,7 @@ final class NamedStoreTest
             assertFails(reason, copyEnded);
             assertFails(reason, store.put("key", new byte[1]));
             assertFails(reason, store.newLease(Duration.ofSeconds(6)));
+            assertFails(reason, candidacy.left);
             get(lease.lost());
             assertFalse(lease.isHeld());
         }
