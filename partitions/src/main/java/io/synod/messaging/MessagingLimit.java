@@ -49,6 +49,12 @@ final class MessagingLimit implements StateLimit
     }
 
     @Override
+    public boolean reclaim()
+    {
+        return inner != null && inner.reclaim();
+    }
+
+    @Override
     public void onOthersHeap(final long bytes)
     {
         if (inner != null)

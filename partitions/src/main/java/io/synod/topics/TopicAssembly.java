@@ -101,7 +101,16 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
         return Futures.all(IntStream.range(0, parts.partitions())
             .filter(each -> parts.partition(each).filter(log -> log.state() != LogInfo.State.CREATING).isEmpty())
             .mapToObj(each -> create(names.partition(each), options, template)).toList())
-            .thenCompose(all -> create(names.groups(), TopicLogs.groupsOptions(template), template));
+            .thenCompose(all -> create(names.groups(), TopicLogs.groupsOptions(template), template))
+            .exceptionallyCompose(this::explainLimit);
+    }
+
+    private CompletableFuture<LogInfo> explainLimit(final Throwable thrown)
+    {
+        final Throwable cause = Futures.causeOf(thrown);
+        return CompletableFuture.failedFuture(Futures.reasonOf(cause) != Reason.LIMIT_REACHED ? cause :
+            new SynodException(Reason.LIMIT_REACHED, cause.getMessage() + ". The topic '" + names.topic() + "' is " +
+            "incomplete: try again then, or run 'synod topic drop " + names.topic() + "'", cause));
     }
 
     private CompletableFuture<LogInfo> create(final String name, final LogOptions options, final LogInfo template)

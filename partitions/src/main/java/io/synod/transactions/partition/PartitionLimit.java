@@ -8,6 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
 import io.synod.store.engine.HeapShare;
+import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.ShareLimit;
 import io.synod.transactions.protocol.Wire;
 
@@ -19,9 +20,33 @@ final class PartitionLimit extends ShareLimit
 {
     static final long REPORT_INTERVAL_NS = 1_000_000_000L;
 
+    private final Keyspace keyspace;
     private volatile String waiting;
     private boolean hasReported;
     private long reportedNs;
+
+    PartitionLimit(final Keyspace keyspace)
+    {
+        this.keyspace = keyspace;
+    }
+
+    /** Publishes the memory of the keys, and of the history that is compacted but not yet freed. */
+    void onChanged()
+    {
+        share().onUsed(keyspace.heapBytes());
+        share().onHeld(keyspace.heldBytes());
+    }
+
+    @Override
+    public boolean reclaim()
+    {
+        final boolean hasFreed = keyspace.reclaim();
+        if (hasFreed)
+        {
+            onChanged();
+        }
+        return hasFreed;
+    }
 
     /** Sets the alarm about transactions that wait; null if there is none. */
     void onWaiting(final String text)

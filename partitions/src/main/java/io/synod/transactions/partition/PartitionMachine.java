@@ -40,7 +40,7 @@ final class PartitionMachine implements MessagingMachine
     private final LockTable locks = new LockTable();
     private final ClaimTable claims = new ClaimTable();
     private final OutcomeTable outcomes = new OutcomeTable();
-    private final PartitionLimit limit = new PartitionLimit();
+    private final PartitionLimit limit;
     private final FieldWriter out = new FieldWriter();
     private final Siblings siblings;
     private final PartitionKeys keys;
@@ -54,6 +54,7 @@ final class PartitionMachine implements MessagingMachine
     {
         this.siblings = siblings;
         keys = new PartitionKeys(store.keyspace(), siblings.self == 0);
+        limit = new PartitionLimit(keys.keyspace);
         splitter = new Splitter(keys, locks, siblings);
         participant = new Participant(keys, locks, claims, splitter, siblings);
         coordinator = new Coordinator(locks, outcomes, participant, siblings);
@@ -189,7 +190,7 @@ final class PartitionMachine implements MessagingMachine
         {
             timers.schedule(SWEEP_TIMER, timeNs + 1);
         }
-        limit.share().onUsed(keys.keyspace.heapBytes());
+        limit.onChanged();
     }
 
     @Override
@@ -348,7 +349,7 @@ final class PartitionMachine implements MessagingMachine
         splitter.read(own);
         participant.read(own);
         store.restore(in);
-        limit.share().onUsed(keys.keyspace.heapBytes());
+        limit.onChanged();
         limit.onWaiting(null);
     }
 }
