@@ -32,8 +32,9 @@ final class CourierLink
     /** The commands of atomic appends travel one by one, so that each has its own sequence. */
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
-    /** Leaves time to create a dropped target again. */
-    private static final long DISCARD_TICKS = 10_000 / Courier.TICK_MS;
+    private static final long LOOKUP_TICKS = 10_000 / Courier.TICK_MS;
+    /** Leaves an operator time to create a dropped target again, as 'synod topic repair' does. */
+    private static final long DISCARD_TICKS = 300_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
     private final MachineContext context;
@@ -56,6 +57,8 @@ final class CourierLink
     private int failures;
     private int pauseTicks;
     private long stalledTicks;
+    /** The value of {@link #stalledTicks} when the catalog first lacked the target; 0 if it does not. */
+    private long missingSinceTicks;
     private String lastFailure;
     private boolean wasConnected;
     private boolean isLookingUp;
@@ -78,10 +81,11 @@ final class CourierLink
     void tick()
     {
         stalledTicks = delivered() < queue.releasedThrough() ? stalledTicks + 1 : 0;
+        missingSinceTicks = stalledTicks < LOOKUP_TICKS ? 0 : missingSinceTicks;
         pauseTicks = Math.max(0, pauseTicks - 1);
         // Other senders may address a log before it is created.
         final boolean hasExisted = isAppender || wasConnected || delivered() > 0;
-        if (hasExisted && !isLookingUp && stalledTicks >= DISCARD_TICKS && stalledTicks % MAX_PAUSE_TICKS == 0)
+        if (hasExisted && !isLookingUp && stalledTicks >= LOOKUP_TICKS && stalledTicks % MAX_PAUSE_TICKS == 0)
         {
             discardIfDropped();
         }
@@ -96,7 +100,14 @@ final class CourierLink
         executor.whenComplete(lookUp(), (found, failure) ->
         {
             isLookingUp = false;
-            if (failure == null && !isReceiver(found) && through > delivered())
+            if (failure != null)
+            {
+                return;
+            }
+            missingSinceTicks = found.isPresent() ? 0 : missingSinceTicks == 0 ? stalledTicks : missingSinceTicks;
+            final boolean isHopeless =
+                found.isPresent() ? !isReceiver(found) : stalledTicks - missingSinceTicks >= DISCARD_TICKS;
+            if (isHopeless && through > delivered())
             {
                 onDiscarded.accept(through - delivered() + " messages to log " + queue.target + " were discarded, " +
                     "because " + (found.isEmpty() ? "it was dropped" : "the log of that name does not accept them"));
@@ -273,6 +284,8 @@ final class CourierLink
     String alarm()
     {
         return stalledTicks < ALARM_TICKS ? null : queue.releasedThrough() - delivered() + " messages wait for log " +
-            queue.target + ": " + (lastFailure == null ? "it does not respond, and may have no quorum" : lastFailure);
+            queue.target + ": " + (missingSinceTicks > 0 ? "it was dropped. They are discarded unless it is created " +
+            "again within five minutes of that" :
+            lastFailure == null ? "it does not respond, and may have no quorum" : lastFailure);
     }
 }

@@ -11,7 +11,7 @@ package io.synod.messaging;
  * <p>
  * A target must be a named log whose state machine is hosted by {@link Messaging}. Messages to a log that does not
  * exist, has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm. If a
- * target has received messages and is then dropped, its messages are discarded once they have waited ten seconds, with
+ * target has received messages and is then dropped, its messages are discarded after five minutes, with
  * an alarm and a warning in the leader's log.
  * <p>
  * Undelivered messages count in the node's heap budget. They reduce the heap that the state machine's

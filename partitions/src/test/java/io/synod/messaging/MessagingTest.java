@@ -58,6 +58,19 @@ class MessagingTest
 
     private void script(final Function<LogsHost, CompletableFuture<?>> program)
     {
+        simulation().atStart(program).run(Seeds.of(1));
+    }
+
+    /** A program may take three minutes, so a longer wait is divided among the phases of a run. */
+    private void scriptWithPause(
+        final Function<LogsHost, CompletableFuture<?>> before, final Function<LogsHost, CompletableFuture<?>> after)
+    {
+        simulation().atStart(host -> before.apply(host).thenCompose(done -> host.after(SECOND.multipliedBy(120))))
+            .programs(1, host -> host.after(SECOND.multipliedBy(170))).atEnd(after).run(Seeds.of(1));
+    }
+
+    private LogsSimulation simulation()
+    {
         final MachineKind watched = new MachineKind()
         {
             @Override
@@ -73,8 +86,7 @@ class MessagingTest
                 return machines.get(machines.size() - 1);
             }
         };
-        Simulation.ofLogs(watched).withoutConsensus()
-            .log("a", Relay.OPTIONS).withoutFaults().atStart(program).run(Seeds.of(1));
+        return Simulation.ofLogs(watched).withoutConsensus().log("a", Relay.OPTIONS).withoutFaults();
     }
 
     private List<String> alarms()
@@ -106,18 +118,30 @@ class MessagingTest
     @Test
     void messagesCountAsHeapUntilTheyAreDiscardedBecauseTheirTargetWasDropped()
     {
-        script(host -> host.logs().create("b", Relay.OPTIONS).thenCompose(created -> offer(host, 1))
+        scriptWithPause(host -> host.logs().create("b", Relay.OPTIONS).thenCompose(created -> offer(host, 1))
             .thenCompose(sent -> host.after(SECOND)).thenCompose(delivered -> host.logs().drop("b"))
-            .thenCompose(dropped -> offer(host, 400_000)).thenCompose(sent -> host.after(SECOND.multipliedBy(6)))
-            .thenRun(() -> assertTrue(machines.get(0).limit().heapBytes() > 400_000))
-            .thenCompose(waiting -> host.after(SECOND.multipliedBy(6)))
-            .thenRun(() ->
+            .thenCompose(dropped -> offer(host, 400_000)), host ->
             {
-                assertEquals(0, machines.get(0).limit().heapBytes());
-                assertEquals(List.of("1 messages to log b were discarded, because it was dropped"), alarms());
-            })
-            .thenCompose(shown -> host.after(SECOND.multipliedBy(60)))
-            .thenRun(() -> assertEquals(List.of(), alarms())));
+                assertTrue(machines.get(0).limit().heapBytes() > 400_000);
+                assertTrue(alarms().get(0).contains("created again within"), alarms()::toString);
+                return host.after(SECOND.multipliedBy(30)).thenRun(() ->
+                {
+                    assertEquals(0, machines.get(0).limit().heapBytes());
+                    assertEquals(List.of("1 messages to log b were discarded, because it was dropped"), alarms());
+                }).thenCompose(shown -> host.after(SECOND.multipliedBy(60)))
+                    .thenRun(() -> assertEquals(List.of(), alarms()));
+            });
+    }
+
+    @Test
+    void theTimeToCreateADroppedTargetAgainBeginsWithTheDrop()
+    {
+        scriptWithPause(host -> host.logs().create("b", Relay.OPTIONS).thenCompose(created -> offer(host, 1))
+            .thenCompose(sent -> host.after(SECOND)).thenRun(() -> host.stopLeader("b", SECOND.multipliedBy(1000)))
+            .thenCompose(down -> offer(host, 400_000)),
+            host -> host.after(SECOND.multipliedBy(30)).thenCompose(waiting -> host.logs().drop("b"))
+            .thenCompose(dropped -> host.after(SECOND.multipliedBy(60)))
+            .thenRun(() -> assertTrue(machines.get(0).limit().heapBytes() > 400_000)));
     }
 
     @Test

@@ -96,7 +96,7 @@ class TopicToTopicTest
         }
     }
 
-    /** Skips the client's check. No queue is full, and one that cannot be delivered stays for ten seconds. */
+    /** Skips the client's check. No queue is full, and one that cannot be delivered stays for five minutes. */
     private static void theOutboxIsBounded(final OrderedLog appender) throws Exception
     {
         final byte[] command = new byte[AtomicBatch.MAX_LENGTH - 100];
