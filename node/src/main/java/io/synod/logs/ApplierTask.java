@@ -15,14 +15,13 @@ import io.synod.member.RevocableReader;
  */
 final class ApplierTask extends AgentTask
 {
-    private final ApplierThreads threads;
     private final Consumer<Throwable> reports;
     private final AtomicBoolean isAbandoned;
     private volatile RevocableReader reader;
     /** Null unless the task is detached. */
     private volatile CallWatch detached;
     private volatile long stepsAlone;
-    /** When the watchdog first found the detached task stopping. Guarded by {@link #threads}, as is the next field. */
+    /** When the watchdog first found the detached task stopping. Guarded by its threads, as is the next field. */
     private long stoppingNs;
     private boolean isSeenStopping;
 
@@ -45,7 +44,6 @@ final class ApplierTask extends AgentTask
                 faults.accept(fault);
             }
         });
-        this.threads = threads;
         this.reports = reports;
         this.isAbandoned = isAbandoned;
     }

@@ -103,6 +103,11 @@ public final class LogSurvey implements Runnable
                 " threads for state machines are stuck, so no other state machine of a named log runs: drop the " +
                 "stuck logs, and restart the member", 0));
         }
+        else if (host.threads().snapshots.isExhausted())
+        {
+            troubles.put(ALL_LOGS, new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all threads for snapshots are stuck, " +
+                "so no other named log takes a snapshot: drop the stuck logs, and restart the member", 0));
+        }
         countCommands(open);
         final List<HostedLog> led = open.stream().filter(HostedLog::isLeader).toList();
         final Stream<LogNote> lags = led.stream().flatMap(log -> log.lags().entrySet().stream()

@@ -16,7 +16,7 @@ public final class CallWatch
     private final Consumer<Throwable> reports;
     private long progress;
     private long progressNs;
-    private long stalledNs;
+    private volatile long stalledNs;
     private boolean isReported;
 
     /** {@code what} names the code, as in "the state machine". */
@@ -47,7 +47,8 @@ public final class CallWatch
         }
     }
 
-    public synchronized boolean isStuck()
+    /** Never waits for a report, so the replica thread may call it. */
+    public boolean isStuck()
     {
         return stalledNs >= STUCK_NS;
     }

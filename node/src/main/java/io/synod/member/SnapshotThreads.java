@@ -42,13 +42,28 @@ public final class SnapshotThreads
     }
 
     /** Notices stuck jobs, and starts others in their place. Call this regularly. */
-    public synchronized void look(final long nowNs)
+    public void look(final long nowNs)
     {
-        for (final Job job : running)
+        // Stack traces and reports are slow, and the replica thread takes the lock to add a job.
+        for (final Job job : runningJobs())
         {
             job.watch.look(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);
         }
-        startWaiting(nowNs);
+        synchronized (this)
+        {
+            startWaiting(nowNs);
+        }
+    }
+
+    private synchronized List<Job> runningJobs()
+    {
+        return running.isEmpty() ? List.of() : List.copyOf(running);
+    }
+
+    /** Returns whether stuck jobs have taken all threads, so that no other can start. */
+    public synchronized boolean isExhausted()
+    {
+        return running.size() >= MAX_THREADS && running.stream().allMatch(job -> job.watch.isStuck());
     }
 
     private void startWaiting(final long nowNs)
@@ -130,11 +145,8 @@ public final class SnapshotThreads
         /** Null unless a job is stuck. */
         String stall()
         {
-            synchronized (SnapshotThreads.this)
-            {
-                return running.stream().filter(job -> job.lane == this && job.watch.isStuck()).findFirst()
-                    .map(job -> job.watch.stall()).orElse(null);
-            }
+            return runningJobs().stream().filter(job -> job.lane == this && job.watch.isStuck()).findFirst()
+                .map(job -> job.watch.stall()).orElse(null);
         }
 
         /** Discards the jobs that wait, and interrupts those that run. */

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 
 import io.synod.transport.aeron.Sleeper;
@@ -37,7 +38,7 @@ final class ApplierThreadsTest implements Agent
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "timed out");
             threads.look(System.nanoTime());
-            Thread.yield();
+            YieldingIdleStrategy.INSTANCE.idle();
         }
     }
 

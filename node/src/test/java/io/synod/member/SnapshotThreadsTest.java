@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.retention.SnapshotWork;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,6 +50,7 @@ final class SnapshotThreadsTest implements SnapshotWork
             threads.newLane(reports::add).execute(this);
         }
         assertEquals(SnapshotThreads.MAX_WORKING, threadCount());
+        assertFalse(threads.isExhausted());
 
         for (int i = 1; i < JOBS; i++)
         {
@@ -57,6 +59,7 @@ final class SnapshotThreadsTest implements SnapshotWork
         assertEquals(SnapshotThreads.MAX_THREADS, threadCount());
         assertEquals(SnapshotThreads.MAX_THREADS, reports.size());
         assertNotNull(first.stall());
+        assertTrue(threads.isExhausted());
 
         try (SnapshotThreads.Lane closed = threads.newLane(reports::add))
         {
