@@ -73,6 +73,9 @@ public final class PositionException extends SynodException
     /**
      * Returns the first command that the reader has not seen. After a restore, that is the first command that is later
      * than the reader's last one. In another log, and for a position without a time, it is the oldest retained command.
+     * <p>
+     * This assumes that the backup is from the history that the reader has followed. If an older backup was restored
+     * first, and the reader continued there, start at the beginning instead.
      */
     public Start resumeAt()
     {

@@ -129,7 +129,8 @@ final class LogPositionTest
         for (int i = 0; i < 10_000; i++)
         {
             final LogPosition position = new LogPosition((random.nextInt() >>> 1 + random.nextInt(31)) - 1,
-                Math.max(1, random.nextLong() >>> 1 + random.nextInt(63)), random.nextLong() >>> 1 + random.nextInt(63));
+                Math.max(1, random.nextLong() >>> 1 + random.nextInt(63)),
+                random.nextLong() >>> 1 + random.nextInt(63));
             assertEquals(position, LogPosition.parse(position.toString()));
             assertTrue(position.toString().length() <= 50);
         }

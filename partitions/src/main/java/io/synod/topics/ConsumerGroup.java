@@ -140,10 +140,6 @@ public final class ConsumerGroup
     private Optional<Start> unreadFrom(final StoredGroups.Entry entry) throws InterruptedException
     {
         final OrderedLog log = topic.partitionLog(entry.partition());
-        if (entry.offset().mayBeAhead() && !entry.offset().isForeignTo(log.logId()))
-        {
-            return Optional.empty();
-        }
         final long startNs = System.nanoTime();
         try (FromPosition check = new FromPosition(log, entry.offset().position(), Topic::ignore))
         {

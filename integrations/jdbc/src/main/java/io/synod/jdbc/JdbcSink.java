@@ -179,7 +179,8 @@ public final class JdbcSink implements AutoCloseable
         {
             final Offset offset = progress.await(partition, sequence, leftNs);
             leftNs = timeoutNs - (System.nanoTime() - startNs);
-            if (offset != null && confirmations.confirm(partition, sequence, offset, leftNs))
+            if (offset != null &&
+                (settings.isChosenStart(offset) || confirmations.confirm(partition, sequence, offset, leftNs)))
             {
                 return true;
             }

@@ -29,6 +29,7 @@ import io.synod.node.LogConnector;
 import io.synod.node.NamedLog;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
+import io.synod.topics.PartitionStatus;
 import io.synod.topics.RecordId;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -178,7 +179,8 @@ class TopicSinkTest extends SinkFixture
         try (JdbcSink sink = ofTopic().from(Start.sequence(5)).start(dataSource, Ledger::writeRecords))
         {
             Ledger.await("the assignment", () -> topic.group("ledger").status().orElseThrow().partitions().stream()
-                .allMatch(partition -> partition.offset() == 5));
+                .allMatch(partition -> partition.offset() == PartitionStatus.UNKNOWN));
+            assertTrue(sink.awaitWritten(0, 1, Ledger.LONG), "a record before the start counts as skipped");
             send(12);
             texts.subList(0, 12).clear();
             assertAllInOrder();

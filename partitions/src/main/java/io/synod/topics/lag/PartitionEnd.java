@@ -38,7 +38,6 @@ public record PartitionEnd(int logId, long nextSequence)
     public OptionalLong lagOf(final GroupOffset offset)
     {
         final long lag = nextSequence - Math.max(1, offset.sequence());
-        return offset.isForeignTo(logId) || lag < 0 && !offset.mayBeAhead() ?
-            OptionalLong.empty() : OptionalLong.of(Math.max(0, lag));
+        return offset.isForeignTo(logId) || lag < 0 ? OptionalLong.empty() : OptionalLong.of(lag);
     }
 }
