@@ -30,23 +30,24 @@ public final class CatalogRun
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final SimRandom random = new SimRandom(seed, "catalog");
-        final NodeSettings settings =
-            new NodeSettings(random.pick(1, 2, 3, 3, 3, 4, 5), 64, 4 << 10, random.chance(0.3), true);
+        final int nodes = seed % 6 == 0 ? 1 : random.pick(1, 2, 3, 3, 3, 4, 5);
+        final NodeSettings settings = new NodeSettings(nodes, 64, 4 << 10, random.chance(0.3), true);
         final WholeNodes whole =
             new WholeNodes(seed, settings, new EventQueue(), log -> memberId -> (command, reply) -> {}, lines);
-        return whole.nodes.report(seed, SimRun.failureOf(() -> play(whole, random)));
+        return whole.nodes.report(seed, SimRun.failureOf(() -> play(whole, random, seed % 3 == 0)));
     }
 
-    private static void play(final WholeNodes whole, final SimRandom random)
+    /** A quiet run has one log and hardly any faults, so that many nodes come and go in it. */
+    private static void play(final WholeNodes whole, final SimRandom random, final boolean isQuiet)
     {
-        final List<CatalogUser> users =
-            IntStream.rangeClosed(1, random.between(2, 8)).mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();
-        for (int i = random.between(0, 40); i > 0; i--)
+        final List<CatalogUser> users = IntStream.rangeClosed(1, isQuiet ? 1 : random.between(2, 8))
+            .mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();
+        for (int i = random.between(0, isQuiet ? 3 : 40); i > 0; i--)
         {
             final int nodeId = random.between(0, whole.machines.size() - 1);
             whole.events.after(random.between(0, FAULTS_NS), () -> whole.operator.strike(nodeId));
         }
-        for (int i = random.between(2, 12); i > 0; i--)
+        for (int i = isQuiet ? 100 : random.between(2, 12); i > 0; i--)
         {
             whole.events.after(random.between(0, FAULTS_NS - 1), whole.operator::act);
         }

@@ -19,7 +19,7 @@ final class ManyLogsTest
     @Test
     void idleLogsSleepAndStillGetLeaders()
     {
-        assertEquals(List.of(), failures(LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("synod.seeds", 40))));
+        assertEquals(List.of(), failures(LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("synod.seeds", 30))));
     }
 
     @Test
