@@ -3,10 +3,8 @@ package io.synod.role;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * Decided entries that have overtaken an earlier one of a fetch. They wait here for their turn, as in TCP's
@@ -21,7 +19,9 @@ public final class EarlyEntries
     private static final int OVERHEAD = 192;
 
     /** By slot; null while there are none. */
-    private NavigableMap<Long, Entry> entries;
+    private Long2ObjectHashMap<Entry> entries;
+    /** No entry has a lower slot. */
+    private long lowestSlot;
     private int bytes;
 
     /** Keeps a copy of an entry, unless there is no room for it. */
@@ -33,7 +33,8 @@ public final class EarlyEntries
         }
         final byte[] body = new byte[entry.length()];
         entry.buffer().getBytes(entry.offset(), body);
-        entries = entries == null ? new TreeMap<>() : entries;
+        lowestSlot = entries == null ? entry.slot() : Math.min(lowestSlot, entry.slot());
+        entries = entries == null ? new Long2ObjectHashMap<>() : entries;
         entries.put(entry.slot(), new Entry().slot(entry.slot()).ballot(entry.ballot())
             .originBallot(entry.originBallot()).firstSequence(entry.firstSequence()).timeNs(entry.timeNs())
             .epoch(entry.epoch()).commandCount(entry.commandCount()).checksum(entry.checksum()).kind(entry.kind())
@@ -44,14 +45,14 @@ public final class EarlyEntries
     /** Removes the entries up to a slot, and returns the one of that slot; null if it is not here. */
     public Entry take(final long slot)
     {
-        Entry last = null;
-        while (entries != null && entries.firstKey() <= slot)
+        Entry taken = null;
+        while (entries != null && lowestSlot <= slot)
         {
-            last = entries.pollFirstEntry().getValue();
-            bytes -= OVERHEAD + last.length();
+            taken = entries.remove(lowestSlot++);
+            bytes -= taken == null ? 0 : OVERHEAD + taken.length();
             entries = entries.isEmpty() ? null : entries;
         }
-        return last != null && last.slot() == slot ? last : null;
+        return taken != null && taken.slot() == slot ? taken : null;
     }
 
     public void clear()
