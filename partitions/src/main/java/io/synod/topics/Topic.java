@@ -1,6 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import io.synod.Codec;
+import io.synod.LogPosition;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.annotation.Internal;
+import io.synod.store.Store;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.lag.PartitionEnd;
+import org.agrona.DirectBuffer;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,19 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-
-import org.agrona.DirectBuffer;
-
-import io.synod.Codec;
-import io.synod.LogPosition;
-import io.synod.OrderedLog;
-import io.synod.Start;
-import io.synod.Subscription;
-import io.synod.SynodException;
-import io.synod.store.Store;
-import io.synod.topics.format.GroupKeys;
-import io.synod.topics.format.GroupOffset;
-import io.synod.topics.lag.PartitionEnd;
 
 /**
  * An open topic, from {@link Topics}. It is thread-safe and need not be closed. It is usable until its client or node
@@ -139,6 +139,19 @@ public final class Topic
         }
         group(options.group().get()).createIfAbsent(options.start());
         return new TopicConsumer(this, readers, new GroupMember(this, Store.on(groups), options, readers));
+    }
+
+    /**
+     * Like {@link #consumer}, for a group that exists, without threads and without blocking. Simulations use this.
+     *
+     * @param store opened on {@link #groupsLog} with the simulation's executor and clock. The consumer closes it.
+     */
+    @Internal
+    public <T> TopicConsumer simulatedConsumer(
+        final Store store, final ConsumerOptions options, final Codec<T> codec, final Consumer<TopicRecord<T>> onRecord)
+    {
+        final Readers<T> readers = new Readers<>(this, codec, onRecord, options.listener());
+        return new TopicConsumer(this, readers, new GroupMember(this, store, options, readers));
     }
 
     /**

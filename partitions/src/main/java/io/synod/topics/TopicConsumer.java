@@ -3,6 +3,7 @@ package io.synod.topics;
 
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 
 import java.time.Duration;
@@ -193,8 +194,11 @@ public final class TopicConsumer implements AutoCloseable
         readers.stop();
     }
 
-    /** See {@link SimulatedConsumers#close}. */
-    CompletableFuture<Void> closeAsync()
+    /**
+     * Like {@link #close}, for a consumer in a simulation, between two polls. The future fails if the last commit does.
+     */
+    @Internal
+    public CompletableFuture<Void> closeAsync()
     {
         readers.stop();
         isReleased = true;

@@ -7,7 +7,6 @@ import io.synod.store.Store;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
 import io.synod.topics.ConsumerOptions;
-import io.synod.topics.SimulatedConsumers;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
@@ -62,15 +61,15 @@ final class CheckedConsumer implements AssignmentListener
         final ConsumerOptions options = ConsumerOptions.group(GROUP).withName("program-" + host.number())
             .withLease(Duration.ofSeconds(isCalm ? 10 : 2))
             .withCommitInterval(Duration.ofMillis(50L << host.random().nextInt(6))).withListener(this);
-        consumer = SimulatedConsumers.open(topic, Store.on(topic.groupsLog(), host.executor(), host.clock()), options,
-            Codec.utf8(), this::onRecord);
+        consumer = topic.simulatedConsumer(
+            Store.on(topic.groupsLog(), host.executor(), host.clock()), options, Codec.utf8(), this::onRecord);
     }
 
     /** Polls while a condition holds, and then closes the consumer. */
     CompletableFuture<Void> runWhile(final BooleanSupplier continues)
     {
         return Loops.repeat(host, POLL_MS, continues, this::poll)
-            .thenCompose(polled -> SimulatedConsumers.close(consumer).exceptionally(thrown ->
+            .thenCompose(polled -> consumer.closeAsync().exceptionally(thrown ->
             {
                 ledger.check(!isCalm, "G4", "the last commit fails although nothing else does", thrown);
                 return null;
