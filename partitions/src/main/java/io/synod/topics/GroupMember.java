@@ -1,6 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+import org.agrona.CloseHelper;
+
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.recipes.LiveKeys;
@@ -16,20 +31,6 @@ import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
-import org.agrona.CloseHelper;
-
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * A consumer's part in its group: it holds a lease, and claims and releases partitions. The polling thread calls

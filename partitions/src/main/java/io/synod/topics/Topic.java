@@ -1,6 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+import org.agrona.DirectBuffer;
+
 import io.synod.Codec;
 import io.synod.LogPosition;
 import io.synod.OrderedLog;
@@ -12,17 +24,6 @@ import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.lag.PartitionEnd;
-import org.agrona.DirectBuffer;
-
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * An open topic, from {@link Topics}. It is thread-safe and need not be closed. It is usable until its client or node

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
-import io.synod.Subscription;
-import io.synod.SynodException;
-import io.synod.annotation.Internal;
-import io.synod.failure.Reason;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
 
 /**
  * Delivers the records of a topic to a handler when it is polled. Open one with {@link Topic#consumer}. For a thread

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
-import io.synod.annotation.Internal;
-import io.synod.protocol.Entry;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.Entry;
 
 /**
  * Decided entries that have overtaken an earlier one of a fetch. They wait here for their turn, as in TCP's

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
 import io.synod.Consistency;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -11,14 +19,6 @@ import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.CatalogLink;
 import io.synod.simulator.NodeSettings;
 import io.synod.simulator.WholeNodes;
-
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** The production catalog, on {@link WholeNodes}. */
 final class ConsensusCatalog extends SimulatedCatalog

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
 import io.synod.CommandHandler;
 import io.synod.LogInfo;
 import io.synod.MachineKind;
@@ -10,12 +16,6 @@ import io.synod.simulator.LogClient;
 import io.synod.simulator.LogSubscription;
 import io.synod.simulator.MachineSource;
 import io.synod.simulator.NodeFaults;
-
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** A named log on {@link WholeNodes}, with the production code of consensus, journals, snapshots and sessions. */
 final class ConsensusLog extends SimulatedLog implements MachineSource

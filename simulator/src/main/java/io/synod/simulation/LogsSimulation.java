@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.LogOptions;
-import io.synod.MachineKind;
-import io.synod.protocol.InvariantViolation;
-import org.agrona.BitUtil;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+
+import org.agrona.BitUtil;
+
+import io.synod.LogOptions;
+import io.synod.MachineKind;
+import io.synod.protocol.InvariantViolation;
 
 /**
  * Tests state machines and clients that use several named logs, on one thread and in virtual time. Use it for

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.concurrent.ScheduledExecutorService;
+
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.NamedLogs;
-
-import java.util.concurrent.ScheduledExecutorService;
 
 /** The surroundings of one life of a replica in a {@link LogsSimulation}. */
 abstract class ReplicaContext implements MachineContext

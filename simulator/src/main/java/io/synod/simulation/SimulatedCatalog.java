@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** The logs of a run, by name, with consensus or without. */
 abstract class SimulatedCatalog

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.synod.CommandHandler;
 import io.synod.LogInfo;
 import io.synod.MachineKind;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-
-import java.util.concurrent.CompletableFuture;
 
 /** A log of a {@link LogsSimulation}, with consensus or without. */
 abstract class SimulatedLog

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.LogInfo;
-import io.synod.LogOptions;
-import io.synod.MachineKind;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +8,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.MachineKind;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
 /** The catalog of a run without consensus: a map. */
 final class VirtualCatalog extends SimulatedCatalog

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
@@ -8,12 +14,6 @@ import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
-
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 /** A process's client of one log. Commands and responses keep their order, unless an outcome is unknown. */
 final class VirtualConnection implements OrderedLog

@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.Appender;
-import io.synod.CommandHandler;
-import io.synod.LogInfo;
-import io.synod.MachineKind;
-import io.synod.Subscription;
-import io.synod.SynodException;
-import io.synod.UnknownOutcomeException;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+
+import io.synod.Appender;
+import io.synod.CommandHandler;
+import io.synod.LogInfo;
+import io.synod.MachineKind;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
 
 /** A log without consensus: it decides commands in the order of their arrival, whenever it has a leader. */
 final class VirtualLog extends SimulatedLog

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.LogInfo;
-import io.synod.LogOptions;
-import io.synod.NamedLogs;
-import io.synod.OrderedLog;
-import io.synod.simulator.SimExecutor;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.simulator.SimExecutor;
 
 /** One life of a program or a replica: its tasks and its connections to the logs, which pause and die together. */
 final class VirtualProcess implements SimExecutor.Owner, NamedLogs

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.function.BiConsumer;
+
 import io.synod.Consistency;
 import io.synod.simulator.LogClient;
-
-import java.util.function.BiConsumer;
 
 /** A command or query on its way. It gets one response, however many replicas apply it. */
 final class VirtualRequest implements LogClient.Request

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.NamedLogs;
-import io.synod.simulator.WholeNodes;
-import org.agrona.concurrent.NanoClock;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
+import org.agrona.concurrent.NanoClock;
+
+import io.synod.NamedLogs;
+import io.synod.simulator.WholeNodes;
 
 /** Starts the programs of one run, and injects the faults. */
 final class VirtualRun

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.Subscription;
-
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+
+import io.synod.Subscription;
 
 /**
  * Lets a subscription's handler wait for a query of its own log, as the reader of an appender's target does. A wait

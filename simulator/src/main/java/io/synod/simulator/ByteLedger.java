@@ -1,16 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.codecs.peer.AcceptDecoder;
-import io.synod.codecs.peer.FetchDecoder;
-import io.synod.codecs.peer.FillDecoder;
-import io.synod.codecs.peer.FrameHeaderDecoder;
-import io.synod.codecs.peer.HeartbeatDecoder;
-import io.synod.protocol.Ballot;
-import io.synod.simulator.check.ChosenLog;
-import io.synod.transport.PeerAdapter;
-import org.agrona.DirectBuffer;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.LongStream;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.codecs.peer.AcceptDecoder;
+import io.synod.codecs.peer.FetchDecoder;
+import io.synod.codecs.peer.FillDecoder;
+import io.synod.codecs.peer.FrameHeaderDecoder;
+import io.synod.codecs.peer.HeartbeatDecoder;
+import io.synod.protocol.Ballot;
+import io.synod.simulator.check.ChosenLog;
+import io.synod.transport.PeerAdapter;
 
 /**
  * Accounts for the bytes that {@link SimPipes} carry to one member, for the bound B4. The member needs one copy of each

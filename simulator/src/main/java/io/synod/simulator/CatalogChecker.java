@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.catalog.Catalog;
-import io.synod.catalog.CatalogEntry;
-import io.synod.protocol.MemberSet;
-import io.synod.quorum.Group;
-import io.synod.simulator.check.Violation;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogEntry;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.simulator.check.Violation;
 
 /** Knows the truth about every log of a {@link WholeNodes} run, and checks the rules of {@code catalog.md}. */
 final class CatalogChecker

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 import io.synod.LogInfo;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
@@ -10,13 +17,6 @@ import io.synod.catalog.Replicas;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.MemberOrder;
-
-import java.util.Collection;
-import java.util.List;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The directories of one of the {@link WholeNodes}, and the production agent that opens and deletes them. */
 final class CatalogNode implements Replicas, SimNode.Tenant

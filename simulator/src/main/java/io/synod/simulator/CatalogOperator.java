@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
-
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 
 /** Adds, removes and replaces {@link WholeNodes} through the main log, one at a time, and lets their disks fail. */
 final class CatalogOperator

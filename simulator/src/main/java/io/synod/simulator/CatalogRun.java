@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.annotation.Internal;
-
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+
+import io.synod.annotation.Internal;
 
 /**
  * The catalog's view of {@link WholeNodes}: clients create and drop logs all the time, on one to six nodes, and lost

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.catalog.Catalog;
@@ -8,9 +11,6 @@ import io.synod.catalog.CatalogClient;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.simulator.check.Violation;
-
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** An application in a {@link CatalogRun} that creates one name, appends to it, drops it, and starts again. */
 final class CatalogUser

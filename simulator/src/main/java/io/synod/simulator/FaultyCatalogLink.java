@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.synod.Consistency;
 import io.synod.UnknownOutcomeException;
 import io.synod.catalog.CatalogLink;
-
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A connection to the catalog of {@link WholeNodes}. Until the nodes are healed, some requests are late, and some

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.Consistency;
-import io.synod.SynodException;
-import io.synod.UnknownOutcomeException;
-import io.synod.annotation.Internal;
-import io.synod.failure.Reason;
-
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +8,12 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongToIntFunction;
+
+import io.synod.Consistency;
+import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
+import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
 
 /**
  * One process's client of one log of {@link WholeNodes}: the production client core on simulated links. Like a real

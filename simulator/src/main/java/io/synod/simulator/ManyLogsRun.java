@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.annotation.Internal;
-import io.synod.protocol.MemberSet;
-
 import java.util.List;
 import java.util.function.Consumer;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
 
 /**
  * The view of {@link SimNodes} that tests pulses and sleeping replicas. It places three logs itself, with any quorums

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
 import io.synod.journal.Durability;
 import io.synod.journal.StorageFault;
 import io.synod.journal.WriteAhead;
 import io.synod.journal.memory.BlockStorage;
 import io.synod.simulator.check.Violation;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 
 /**
  * The disk of a node: the production write-ahead file, which makes the journals of all named logs durable with one

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.annotation.Internal;
-
 import java.util.List;
+
+import io.synod.annotation.Internal;
 
 /** The faults of {@link WholeNodes}. Each begins at once. A fault of a node that is not in use has no effect. */
 @Internal

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import org.agrona.DirectBuffer;
+
 import io.synod.memory.Memberships;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
-import org.agrona.DirectBuffer;
 
 /**
  * Who the member of a machine is. One that has lost its disk is another one with the same id.

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
 import io.synod.desk.DeskConfig;
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
@@ -22,11 +28,6 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * A member's side of its clients: the ends of their links, and in each of its lives a service and a table of feeds,

@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.protocol.MemberSet;
-import io.synod.quorum.Group;
-import io.synod.replica.ReplicaView;
-import io.synod.simulator.check.ChosenLog;
-import io.synod.simulator.check.MemberChecker;
-import io.synod.simulator.check.OrderChecker;
-import org.agrona.collections.Long2LongHashMap;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +8,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
+import org.agrona.collections.Long2LongHashMap;
+
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.replica.ReplicaView;
+import io.synod.simulator.check.ChosenLog;
+import io.synod.simulator.check.MemberChecker;
+import io.synod.simulator.check.OrderChecker;
 
 /** Members, clients, a network between them and a truth above them, put together from the options of a seed. */
 final class SimCluster

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+
 import io.synod.backup.Restore;
 import io.synod.journal.Durability;
 import io.synod.journal.Incarnation;
@@ -14,13 +22,6 @@ import io.synod.port.Journal;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.LongArrayList;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.function.Consumer;
 
 /**
  * One machine's disk with the production journal on it, forced after every step with a delay. Forces can be slow, or

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import org.agrona.DirectBuffer;
+
 import io.synod.ReplicatedStateMachine;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
@@ -17,7 +19,6 @@ import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
-import org.agrona.DirectBuffer;
 
 /**
  * The state machine that a member hosts, in one of its lives: what a node does for it on two threads, here in one. Each

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import org.agrona.DirectBuffer;
+
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
@@ -11,7 +13,6 @@ import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestAdapter;
-import org.agrona.DirectBuffer;
 
 /**
  * What lies between one client and one member: a stream of requests, one of answers, one of commands. While it lives

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
 import io.synod.simulator.check.ClientChecker;
@@ -10,9 +13,6 @@ import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.ReplyInbox;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /** The links from one client to all members, for its whole life. */
 final class SimLinks implements MemberLinks

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+
 import io.synod.journal.StorageFault;
 import io.synod.logs.SleepingTask;
 import io.synod.memory.MemoryRecord;
@@ -20,11 +26,6 @@ import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
-import org.agrona.DirectBuffer;
-
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.function.Consumer;
 
 /**
  * A machine with one member on it: its clock, its disk, and its lives. Every step of the replica happens here, and is

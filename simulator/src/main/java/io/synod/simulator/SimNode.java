@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.logs.SleepingReplicas;
-import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.Sleeper;
-import org.agrona.DirectBuffer;
-
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.logs.SleepingReplicas;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.Sleeper;
 
 /**
  * A process that hosts members of several logs, with the production scheduler and pulses. Its members share its clock,

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
 import io.synod.codecs.peer.AcceptDecoder;
 import io.synod.codecs.peer.FetchDecoder;
 import io.synod.codecs.peer.FrameHeaderDecoder;
@@ -9,11 +15,6 @@ import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.BulkPacer;
 import io.synod.transport.PeerAdapter;
-import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.List;
-import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /**
  * Links between members as the transport provides them on a wide-area network. Each direction is a reliable, ordered

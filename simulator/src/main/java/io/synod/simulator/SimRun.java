@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
 import io.synod.annotation.Internal;
 import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
-
-import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 
 /**
  * One run: a phase in which everything may fail and nothing may be wrong, and then a phase in which a quorum-connected

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
@@ -12,13 +20,6 @@ import io.synod.client.Members;
 import io.synod.failure.Reason;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
-import org.agrona.BitUtil;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2LongHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * What a client sends its commands and queries with: the production core, session after session until the client ends.

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
 import io.synod.annotation.Internal;
 import io.synod.journal.Durability;
 import io.synod.protocol.Ballot;
@@ -9,9 +12,6 @@ import io.synod.quorum.Membership;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
 import io.synod.simulator.check.Violation;
-
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * A run with the default timing on slow, distant links ({@link SimPipes}), and with more load than they can carry. The

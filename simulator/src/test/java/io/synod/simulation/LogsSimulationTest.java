@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import io.synod.LogOptions;
-import io.synod.Subscription;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.LogOptions;
+import io.synod.Subscription;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.synod.journal.Durability;
 import io.synod.quorum.Membership;
 import io.synod.role.Limits;
 import io.synod.role.Timing;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,6 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import io.synod.simulator.Fault;
 import io.synod.simulator.FaultPlan;
 import io.synod.simulator.Replays;
@@ -15,21 +31,6 @@ import io.synod.tools.bank.TransactionSearch;
 import io.synod.tools.bank.TransactionSeeds;
 import io.synod.tools.cluster.ToolCommand;
 import io.synod.tools.nodes.NodeSeeds;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs simulated clusters in virtual time, each with the faults of its seed, and checks the protocol's invariants. */
 @Command(

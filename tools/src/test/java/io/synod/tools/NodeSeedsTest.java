@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
-import io.synod.tools.bank.TransactionSeeds;
-import io.synod.tools.nodes.NodeSeeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import io.synod.tools.bank.TransactionSeeds;
+import io.synod.tools.nodes.NodeSeeds;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

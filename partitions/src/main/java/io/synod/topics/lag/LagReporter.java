@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics.lag;
 
-import io.synod.Consistency;
-import io.synod.MachineContext;
-import io.synod.OrderedLog;
-import io.synod.store.Store;
-import io.synod.topics.format.StoredGroups;
-import io.synod.topics.format.TopicLogs;
-import org.agrona.concurrent.SystemNanoClock;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.Consistency;
+import io.synod.MachineContext;
+import io.synod.OrderedLog;
+import io.synod.store.Store;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
 
 /** While its replica leads, compares the offsets of a topic's groups with the ends of the partitions. */
 final class LagReporter

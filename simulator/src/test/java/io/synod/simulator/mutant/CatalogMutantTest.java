@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import io.synod.simulator.CatalogRun;
-import io.synod.simulator.SimReport;
+import java.util.List;
+import java.util.stream.LongStream;
+
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.util.List;
-import java.util.stream.LongStream;
+import io.synod.simulator.CatalogRun;
+import io.synod.simulator.SimReport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.bank;
 
-import io.synod.simulation.LogsSimulation;
-
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+
+import io.synod.simulation.LogsSimulation;
 
 /** Runs the partitioned store in a {@link LogsSimulation}. The seed also chooses the workload. */
 public final class TransactionSeeds

@@ -1,6 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.nodes;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+
 import io.synod.Codec;
 import io.synod.simulation.LogsHost;
 import io.synod.store.Store;
@@ -10,15 +19,6 @@ import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
-
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.ToLongFunction;
 
 /**
  * One production consumer of a group, which reports to a {@link GroupLedger}. Its handler sometimes throws, and it

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.nodes;
 
-import io.synod.topics.Assignment;
-import io.synod.topics.RecordId;
-import io.synod.topics.TopicRecord;
-
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
+import io.synod.topics.Assignment;
+import io.synod.topics.RecordId;
+import io.synod.topics.TopicRecord;
 
 /**
  * Everything that one consumer group has done with one topic in a run, and the rules of

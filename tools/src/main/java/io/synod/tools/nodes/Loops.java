@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.nodes;
 
-import io.synod.SynodException;
-import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
-import io.synod.simulation.LogsHost;
-
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,6 +8,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.simulation.LogsHost;
 
 /** Loops of simulated programs, which must not block. */
 final class Loops

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.nodes;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.tools.bank.TransactionSeeds;
-
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * The scenario {@code nodes}: transactions, a topic with a consumer group, atomic appends to a second topic, and logs

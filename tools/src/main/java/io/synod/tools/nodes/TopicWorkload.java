@@ -1,6 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.nodes;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
 import io.synod.Codec;
 import io.synod.Consistency;
 import io.synod.LogOptions;
@@ -20,15 +29,6 @@ import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.lag.GroupsKind;
-
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 
 /**
  * Producers write to a topic while the consumers of a group join, leave and fail. When the faults are over, consumers

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import io.synod.store.Store;
-import io.synod.tools.nodes.NodeSeeds;
-import io.synod.topics.Topics;
+import java.util.List;
+
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.util.List;
+import io.synod.store.Store;
+import io.synod.tools.nodes.NodeSeeds;
+import io.synod.topics.Topics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
