@@ -62,7 +62,7 @@ final class Findings
     {
         final String lower = property.toLowerCase(Locale.ROOT);
         final StringBuilder text = new StringBuilder(
-            !isDecided ? "Could not decide whether " + lower : anomalies.isEmpty() ? property : "Not " + lower);
+            !isDecided ? Report.UNDECIDED + lower : anomalies.isEmpty() ? property : "Not " + lower);
         text.append(": ").append(count(Outcome.COMMITTED)).append(" transactions committed, ")
             .append(count(Outcome.ABORTED)).append(" aborted, ").append(count(Outcome.UNKNOWN)).append(" unknown");
         anomalies.values().forEach(anomaly -> text.append('\n').append(anomaly));
@@ -71,7 +71,7 @@ final class Findings
             text.append("\nNo anomaly was found, but the writes to registers have too many possible orders: use ")
                 .append("lists, fewer concurrent clients, or a shorter history");
         }
-        return new Report(List.copyOf(anomalies.values()), text.toString(), isDecided);
+        return new Report(List.copyOf(anomalies.values()), text.toString());
     }
 
     private long count(final Outcome outcome)

@@ -10,21 +10,25 @@ import java.util.Set;
  *
  * @param anomalies   one example of each kind of anomaly that was found.
  * @param description a readable explanation, with the number of transactions of each outcome.
- * @param isDecided   false if the checker found neither an anomaly nor a serial order before it gave up. That happens
- *                    only with registers.
  */
-public record Report(List<Anomaly> anomalies, String description, boolean isDecided)
+public record Report(List<Anomaly> anomalies, String description)
 {
+    /** Starts the description of a report that is not decided. The record's components are released API. */
+    static final String UNDECIDED = "Could not decide whether ";
+
     /** Keeps a copy of the list. */
     public Report
     {
         anomalies = List.copyOf(anomalies);
     }
 
-    /** Creates a report that is decided. */
-    public Report(final List<Anomaly> anomalies, final String description)
+    /**
+     * Returns false if the checker found neither an anomaly nor a serial order before it gave up. That happens only
+     * with registers.
+     */
+    public boolean isDecided()
     {
-        this(anomalies, description, true);
+        return !description.startsWith(UNDECIDED);
     }
 
     /** Returns whether no anomaly was found. That proves the history serializable only if it {@link #isDecided}. */
