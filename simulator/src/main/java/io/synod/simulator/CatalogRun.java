@@ -34,12 +34,15 @@ public final class CatalogRun
         final NodeSettings settings = new NodeSettings(nodes, 64, 4 << 10, random.chance(0.3), true);
         final WholeNodes whole =
             new WholeNodes(seed, settings, new EventQueue(), log -> memberId -> (command, reply) -> {}, lines);
-        return whole.nodes.report(seed, SimRun.failureOf(() -> play(whole, random, seed % 3 == 0)));
+        return whole.nodes.report(seed, SimRun.failureOf(() -> play(whole, random, seed)));
     }
 
-    /** A quiet run has one log and hardly any faults, so that many nodes come and go in it. */
-    private static void play(final WholeNodes whole, final SimRandom random, final boolean isQuiet)
+    /** A quiet run has one log and hardly any faults, so that changes of nodes follow each other closely. */
+    private static void play(final WholeNodes whole, final SimRandom random, final long seed)
     {
+        final boolean isQuiet = seed % 3 == 0;
+        // The next change of nodes repairs some mistakes, so some quiet runs have only a few.
+        final boolean isRestless = isQuiet && seed % 9 != 3;
         final List<CatalogUser> users = IntStream.rangeClosed(1, isQuiet ? 1 : random.between(2, 8))
             .mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();
         for (int i = random.between(0, isQuiet ? 3 : 40); i > 0; i--)
@@ -47,7 +50,7 @@ public final class CatalogRun
             final int nodeId = random.between(0, whole.machines.size() - 1);
             whole.events.after(random.between(0, FAULTS_NS), () -> whole.operator.strike(nodeId));
         }
-        for (int i = isQuiet ? 100 : random.between(2, 12); i > 0; i--)
+        for (int i = isRestless ? 100 : random.between(2, 12); i > 0; i--)
         {
             whole.events.after(random.between(0, FAULTS_NS - 1), whole.operator::act);
         }
