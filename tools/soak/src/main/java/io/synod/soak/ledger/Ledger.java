@@ -60,12 +60,12 @@ public final class Ledger
         }
     }
 
-    /** A consumer has received a record. */
-    public synchronized void onDelivered(final String consumer, final String id, final long timeNs)
+    /** A consumer has received a batch of records. */
+    public synchronized void onDelivered(final String consumer, final List<String> ids, final long timeNs)
     {
         final Receipts receipts = consumers.get(consumer);
-        receipts.onDelivered(id, timeNs);
-        onSeen(receipts.stream, id, timeNs);
+        receipts.onDelivered(ids, timeNs);
+        ids.forEach(id -> onSeen(receipts.stream, id, timeNs));
     }
 
     /** Excuses what a drop has deleted. */

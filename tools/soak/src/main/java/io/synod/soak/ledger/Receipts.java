@@ -2,6 +2,7 @@
 package io.synod.soak.ledger;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ final class Receipts
     private final Map<String, Long> deliveredNs = new HashMap<>();
     private final Map<String, Integer> announcedRepeats = new HashMap<>();
     private Set<String> copies = Set.of();
-    private String latest;
+    private List<String> latest = List.of();
 
     Receipts(final String stream, final Guarantee guarantee)
     {
@@ -21,10 +22,10 @@ final class Receipts
         this.guarantee = guarantee;
     }
 
-    void onDelivered(final String id, final long timeNs)
+    void onDelivered(final List<String> ids, final long timeNs)
     {
-        deliveredNs.put(id, timeNs);
-        latest = id;
+        ids.forEach(id -> deliveredNs.put(id, timeNs));
+        latest = ids;
     }
 
     void onCopies(final Set<String> ids)
@@ -36,9 +37,9 @@ final class Receipts
     {
         if (guarantee == Guarantee.EXACTLY_ONCE_UNTIL_RESTORED)
         {
-            // The latest record may still have been in its transaction when the backup began.
+            // The latest batch may still have been in its transaction when the backup began.
             deliveredNs.forEach((id, timeNs) ->
-                announcedRepeats.merge(id, timeNs >= backupNs || id.equals(latest) ? 1 : 0, Integer::sum));
+                announcedRepeats.merge(id, timeNs >= backupNs || latest.contains(id) ? 1 : 0, Integer::sum));
         }
     }
 

@@ -13,5 +13,7 @@ final class DropPart implements Procedure
         final String partition = Orders.logOf(rig.random().nextInt(Orders.PARTITIONS));
         rig.drop("log", partition);
         rig.expectUnhealthySoon(partition + " is missing");
+        // Deployment scripts repeat this command. Whether it succeeds or not, no consumer may skip a record.
+        rig.cluster().synod(Orders.CREATE);
     }
 }

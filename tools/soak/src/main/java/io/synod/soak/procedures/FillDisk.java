@@ -19,7 +19,7 @@ final class FillDisk implements Procedure
             rig.shell().say("  SKIPPED: mounting a tmpfs needs root");
             return;
         }
-        Files.writeString(rig.shell().directory().resolve("filler"), ("x".repeat(20_000) + "\n").repeat(250));
+        Files.writeString(rig.shell().directory().resolve("filler"), ("x".repeat(20_000) + "\n").repeat(150));
         for (final Member member : members)
         {
             member.disk().fill();

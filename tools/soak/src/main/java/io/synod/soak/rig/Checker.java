@@ -45,8 +45,8 @@ public final class Checker
         printed.clear();
         rig.await(() -> withStops(ledger.silentSince(startNs)));
         final long dueNs = System.nanoTime();
-        rig.await(() -> withStops(audit(dueNs)));
         rig.await(this::resolveBranches);
+        rig.await(() -> withStops(audit(dueNs)));
         rig.awaitHealthy();
         rig.requireNoDeaths();
         if (!ledger.violations().isEmpty())
@@ -69,7 +69,6 @@ public final class Checker
         if (!arrears.isEmpty())
         {
             rig.shell().note(String.join("\n", arrears));
-            resolveBranches();
         }
         return arrears;
     }

@@ -108,7 +108,7 @@ public final class ClientProcess
             case SENT -> ledger.onSent(name, fields.get(1), fields.get(2), timeNs);
             case ACKNOWLEDGED -> ledger.onAcknowledged(name, fields.get(1), timeNs);
             case REFUSED -> ledger.onRefused(name, fields.get(1));
-            case DELIVERED -> ledger.onDelivered(name, fields.get(1), timeNs);
+            case DELIVERED -> ledger.onDelivered(name, List.of(fields.get(1).split(",")), timeNs);
             case FOUND -> ledger.onAudit(name, fields.get(2).isEmpty() ? List.of() : List.of(fields.get(2).split(",")),
                 Long.parseLong(fields.get(1)), timeNs);
             case VIOLATION -> ledger.violate(name, fields.get(1));

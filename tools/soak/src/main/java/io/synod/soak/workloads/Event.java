@@ -20,7 +20,7 @@ public enum Event
     ACKNOWLEDGED,
     /** Stream, id. */
     REFUSED,
-    /** Consumer, id. */
+    /** Consumer, ids separated by commas. */
     DELIVERED,
     /** Stream or consumer, the time at which the audit began, ids separated by commas. */
     FOUND,

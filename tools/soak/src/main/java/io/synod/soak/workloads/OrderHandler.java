@@ -2,9 +2,9 @@
 package io.synod.soak.workloads;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import io.synod.Codec;
 import io.synod.topics.Assignment;
@@ -20,8 +20,13 @@ interface OrderHandler
     /** Reads the stored position of a partition, and seeks there. */
     void seek(Assignment assignment) throws Exception;
 
-    /** Returns false if the stored position has changed, so that nothing was written. */
-    boolean handle(TopicRecord<String> order) throws Exception;
+    /**
+     * Handles consecutive orders of one partition.
+     *
+     * @param last the last of the orders.
+     * @return false if the stored position has changed, so that nothing was written.
+     */
+    boolean handle(List<String> ids, TopicRecord<String> last) throws Exception;
 
     /**
      * Consumes the orders until a record cannot be handled. The caller, a task with the group's name, then starts again
@@ -47,25 +52,38 @@ interface OrderHandler
                 }
             }
         };
-        final Deque<TopicRecord<String>> orders = new ArrayDeque<>();
+        final List<TopicRecord<String>> orders = new ArrayList<>();
         try (TopicConsumer consumer = Orders.open(application.client(Orders.CONSUMER), Orders.TOPIC).consumer(
             ConsumerOptions.group(group).withManualCommit().withListener(seeker), Codec.utf8(), orders::add))
         {
-            while (orders.isEmpty() || handle(orders.remove()))
+            while (handleAll(orders))
             {
-                if (orders.isEmpty())
-                {
-                    poll(consumer, application.task(group));
-                }
+                orders.clear();
+                poll(consumer, application.task(group));
             }
         }
+    }
+
+    private boolean handleAll(final List<TopicRecord<String>> orders) throws Exception
+    {
+        for (final List<TopicRecord<String>> batch :
+            orders.stream().collect(Collectors.groupingBy(TopicRecord::partition)).values())
+        {
+            if (!handle(batch.stream().map(TopicRecord::value).toList(), batch.get(batch.size() - 1)))
+            {
+                return false;
+            }
+        }
+        // Larger batches take less of a slow machine.
+        Thread.sleep(700);
+        return true;
     }
 
     private static void poll(final TopicConsumer consumer, final Task task) throws InterruptedException
     {
         try
         {
-            consumer.poll(10, Duration.ofSeconds(1));
+            consumer.poll(200, Duration.ofSeconds(1));
         }
         catch (final PartitionException ex)
         {

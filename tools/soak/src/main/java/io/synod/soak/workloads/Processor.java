@@ -60,10 +60,15 @@ final class Processor implements Workload
         return Map.of(INVOICES, Orders.readAll(auditor, INVOICES));
     }
 
-    private static AtomicBatch batchOf(final TopicRecord<String> order, final Producer<String> invoices)
+    private static AtomicBatch batchOf(final List<String> ids, final Producer<String> invoices)
     {
-        final EncodedRecord invoice = invoices.encode(order.key(), order.value(), Map.of());
-        return new AtomicBatch().add(invoice.log(), invoice.command());
+        final AtomicBatch batch = new AtomicBatch();
+        for (final String id : ids)
+        {
+            final EncodedRecord invoice = invoices.encode(id, id, Map.of());
+            batch.add(invoice.log(), invoice.command());
+        }
+        return batch;
     }
 
     /** As the manual describes it. */
@@ -88,11 +93,11 @@ final class Processor implements Workload
         }
 
         @Override
-        public boolean handle(final TopicRecord<String> order) throws Exception
+        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
         {
-            final LogPosition expected = stored.put(order.partition(), order.logPosition());
+            final LogPosition expected = stored.put(last.partition(), last.logPosition());
             return Application.await(appender.append(
-                batchOf(order, invoices).moveOffset(Orders.logOf(order.partition()), expected, order.logPosition())));
+                batchOf(ids, invoices).moveOffset(Orders.logOf(last.partition()), expected, last.logPosition())));
         }
     }
 
@@ -118,12 +123,12 @@ final class Processor implements Workload
         }
 
         @Override
-        public boolean handle(final TopicRecord<String> order) throws Exception
+        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
         {
-            final long expected = stored[order.partition()];
-            stored[order.partition()] = order.sequence() + 1;
+            final long expected = stored[last.partition()];
+            stored[last.partition()] = last.sequence() + 1;
             return Application.await(appender.append(
-                batchOf(order, invoices).moveOffset(Orders.logOf(order.partition()), expected, order.sequence() + 1)));
+                batchOf(ids, invoices).moveOffset(Orders.logOf(last.partition()), expected, last.sequence() + 1)));
         }
     }
 }

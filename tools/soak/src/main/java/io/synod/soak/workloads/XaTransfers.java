@@ -99,15 +99,15 @@ public final class XaTransfers implements Workload
             while (true)
             {
                 final String id = application.newId();
-                Application.write(STREAM, id, "databases", () -> insert(STREAM, id, () -> {}));
+                Application.write(STREAM, id, "databases", () -> insert(STREAM, List.of(id), () -> {}));
             }
         });
         application.run(SHIPMENTS,
             () -> (Application.isReleased() ? new BySequence() : new ByPosition()).consume(application, SHIPMENTS));
     }
 
-    /** Inserts an id into both databases, and runs more work in the same transaction. */
-    private synchronized void insert(final String name, final String id, final Task.Body more) throws Exception
+    /** Inserts ids into both databases, and runs more work in the same transaction. */
+    private synchronized void insert(final String name, final List<String> ids, final Task.Body more) throws Exception
     {
         final TransactionManager manager = xa.transactionManager();
         manager.begin();
@@ -117,7 +117,10 @@ public final class XaTransfers implements Workload
             {
                 try (Connection connection = xa.dataSource(table.database()).getConnection())
                 {
-                    table.insert(connection, id);
+                    for (final String id : ids)
+                    {
+                        table.insert(connection, id);
+                    }
                 }
             }
             more.run();
@@ -130,13 +133,13 @@ public final class XaTransfers implements Workload
         manager.commit();
     }
 
-    private boolean ship(final TopicRecord<String> order, final Task.Body advance) throws Exception
+    private boolean ship(final List<String> ids, final Task.Body advance) throws Exception
     {
         // Before and after the commit: the ledger needs to know whether a backup can have preceded it.
         final Runnable report =
-            () -> tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), order.value()));
+            () -> tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), String.join(",", ids)));
         report.run();
-        insert(SHIPMENTS, order.value(), advance);
+        insert(SHIPMENTS, ids, advance);
         report.run();
         return true;
     }
@@ -166,11 +169,11 @@ public final class XaTransfers implements Workload
         }
 
         @Override
-        public boolean handle(final TopicRecord<String> order) throws Exception
+        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
         {
-            final LogPosition expected = stored.put(order.partition(), order.logPosition());
-            return ship(order,
-                () -> xa.storeBranch().advance(Orders.logOf(order.partition()), expected, order.logPosition()));
+            final LogPosition expected = stored.put(last.partition(), last.logPosition());
+            return ship(ids,
+                () -> xa.storeBranch().advance(Orders.logOf(last.partition()), expected, last.logPosition()));
         }
     }
 
@@ -188,12 +191,12 @@ public final class XaTransfers implements Workload
         }
 
         @Override
-        public boolean handle(final TopicRecord<String> order) throws Exception
+        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
         {
-            final long expected = stored[order.partition()];
-            stored[order.partition()] = order.sequence() + 1;
-            return ship(order,
-                () -> xa.storeBranch().advance(Orders.logOf(order.partition()), expected, order.sequence() + 1));
+            final long expected = stored[last.partition()];
+            stored[last.partition()] = last.sequence() + 1;
+            return ship(ids,
+                () -> xa.storeBranch().advance(Orders.logOf(last.partition()), expected, last.sequence() + 1));
         }
     }
 }

@@ -46,7 +46,7 @@ class LedgerTest
         ledger.onSent("orders", "found", "orders/0", 1);
         ledger.onSent("orders", "delivered", "orders/0", 2);
         audit("orders", 10, "found");
-        ledger.onDelivered("billing", "delivered", 15);
+        ledger.onDelivered("billing", List.of("delivered"), 15);
         audit("orders", 20);
         assertLost("found (orders/0), delivered (orders/0)");
     }
@@ -115,8 +115,8 @@ class LedgerTest
         ledger.expect("shipping", "orders", Guarantee.AT_LEAST_ONCE);
         write("a", "orders/0", 1, 2);
         write("b", "orders/0", 3, 4);
-        List.of("a", "b", "a").forEach(id -> ledger.onDelivered("billing", id, 5));
-        ledger.onDelivered("shipping", "b", 5);
+        List.of("a", "b", "a").forEach(id -> ledger.onDelivered("billing", List.of(id), 5));
+        ledger.onDelivered("shipping", List.of("b"), 5);
         assertEquals(List.of("shipping has received 1 later records of orders/0, but skipped: a (orders/0)"),
             ledger.arrears(10));
         assertEquals(List.of(), ledger.violations());
@@ -127,7 +127,7 @@ class LedgerTest
     {
         ledger.expect("sink", "orders", Guarantee.EXACTLY_ONCE);
         write("a", "orders/0", 1, 2);
-        ledger.onDelivered("sink", "a", 3);
+        ledger.onDelivered("sink", List.of("a"), 3);
         assertEquals(1, ledger.arrears(10).size());
         audit("sink", 10, "a");
         assertEquals(List.of(), ledger.arrears(10));
@@ -141,10 +141,10 @@ class LedgerTest
         ledger.expect("xa", "orders", Guarantee.EXACTLY_ONCE_UNTIL_RESTORED);
         ledger.expect("sink", "orders", Guarantee.EXACTLY_ONCE);
         List.of("a", "b", "c").forEach(id -> write(id, "orders/0", 1, 2));
-        ledger.onDelivered("xa", "a", 3);
-        ledger.onDelivered("xa", "b", 5);
-        ledger.onDelivered("xa", "c", 6);
-        ledger.onDelivered("sink", "b", 5);
+        ledger.onDelivered("xa", List.of("a"), 3);
+        ledger.onDelivered("xa", List.of("b"), 5);
+        ledger.onDelivered("xa", List.of("c"), 6);
+        ledger.onDelivered("sink", List.of("b"), 5);
         ledger.announceRestore(4, 7);
         audit("xa", 10, "a", "a", "b", "b", "c", "c", "c");
         audit("sink", 10, "b", "b");
