@@ -19,6 +19,8 @@ public final class CatalogAgent
 {
     private static final int MAX_UPDATES = 128;
     private static final long SWEEP_NS = 1_000_000_000L;
+    /** A founder that has lost its directory is refused by the existing catalog well within this time. */
+    private static final long REFUSAL_NS = 1_000_000_000L;
     private static final long RETRY_NS = 100_000_000L;
     private static final long SHORTEST_WAIT_NS = 1_000_000L;
     private static final long LONGEST_WAIT_NS = 100_000_000L;
@@ -43,6 +45,10 @@ public final class CatalogAgent
     /** The agent acts only on a catalog of at least this revision, which it asks for when it starts. */
     private long leastRevision;
     private boolean wasLeader;
+    /** Whether this node has waited for the other founders so long that there is no catalog. */
+    private volatile boolean isUnformed;
+    private boolean wasFounding;
+    private long foundingSinceNs;
     /** Shrinks after a failure, because {@code limits.maxCommandLength} may be small. */
     private int batchLimit = MAX_UPDATES;
     /** The revision that includes this node's last updates. */
@@ -91,7 +97,12 @@ public final class CatalogAgent
     {
         // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
         final Replicas.Local own = replicas.replica(Catalog.ID);
-        return (isWaiting(own) && !own.isJoining()) || removals.mayRemove(node, replicas.nodes().roll().epoch());
+        return (isUnformed && isFounding(own)) || removals.mayRemove(node, replicas.nodes().roll().epoch());
+    }
+
+    private static boolean isFounding(final Replicas.Local replica)
+    {
+        return isWaiting(replica) && !replica.isJoining();
     }
 
     private static boolean isWaiting(final Replicas.Local replica)
@@ -104,6 +115,9 @@ public final class CatalogAgent
     {
         final Replicas.Local nodes = replicas.nodes();
         final Replicas.Local own = replicas.replica(Catalog.ID);
+        foundingSinceNs = wasFounding ? foundingSinceNs : nowNs;
+        wasFounding = isFounding(own);
+        isUnformed = wasFounding && nowNs - foundingSinceNs >= REFUSAL_NS;
         takeResponse(nowNs);
         start.work(nodes.roll(), own, nowNs);
         if (own == null || own.isBusy() || !own.isAdmitted())

@@ -33,6 +33,13 @@ final class CatalogMutantTest
         assertEquals(reports.get(0), CatalogRun.run(1));
     }
 
+    /** The main log's leader had lost its replica of the catalog, and allowed a removal while it was founding one. */
+    @Test
+    void aSeedThatOnceFailedDoesNotFailAgain()
+    {
+        assertNull(CatalogRun.run(1_798_370_699_000_037L).failure());
+    }
+
     @Test
     void eachMistakeCanStillBeMade()
     {

@@ -85,7 +85,7 @@ final class CatalogMutants
             ""),
         Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
             "            asked.set(MemberSet.EMPTY);\n",
-            ""),
+            "").shownBy(489),
         Mutant.of("A node is removable because it was the only voter a moment ago", "C2", REMOVALS,
             "nodes.epoch(), drained);",
             "nodes.epoch(), drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : 0));")
@@ -94,6 +94,9 @@ final class CatalogMutants
             "known.epoch == epoch && ",
             "")
             .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0"),
+        Mutant.of("A node that has lost the catalog takes it for unformed", "C2", AGENT,
+            "isUnformed && isFounding(own)",
+            "isFounding(own)").shownBy(1_798_370_699_000_037L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));
