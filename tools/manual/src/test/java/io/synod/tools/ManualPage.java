@@ -34,9 +34,9 @@ record ManualPage(String name, String text)
     static List<ManualPage> all() throws IOException
     {
         final List<ManualPage> pages = new ArrayList<>();
-        try (Stream<Path> files = Stream.concat(Stream.of(ROOT.resolve("README.md")), Files.walk(ROOT.resolve("docs"))))
+        try (Stream<Path> files = Files.walk(ROOT.resolve("docs")))
         {
-            for (final Path file : files.sorted().toList())
+            for (final Path file : Stream.concat(Stream.of(ROOT.resolve("README.md")), files).sorted().toList())
             {
                 if (file.toString().endsWith(".md") && !file.startsWith(ROOT.resolve("docs/internals")))
                 {

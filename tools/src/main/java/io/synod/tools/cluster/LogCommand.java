@@ -134,7 +134,8 @@ public final class LogCommand extends CommandGroup
 
         private LogOptions options()
         {
-            LogOptions options = replicas == null ? LogOptions.defaults() : LogOptions.defaults().withReplicas(replicas);
+            LogOptions options =
+                LogOptions.defaults().withReplicas(replicas == null ? LogOptions.DEFAULT_REPLICAS : replicas);
             if (machine != null)
             {
                 options = options.withMachine(machine);

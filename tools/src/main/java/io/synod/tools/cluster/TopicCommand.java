@@ -59,7 +59,8 @@ public final class TopicCommand extends CommandGroup
         @Override
         int run(final Topics topics) throws InterruptedException
         {
-            LogOptions options = replicas == null ? LogOptions.defaults() : LogOptions.defaults().withReplicas(replicas);
+            LogOptions options =
+                LogOptions.defaults().withReplicas(replicas == null ? LogOptions.DEFAULT_REPLICAS : replicas);
             if (retentionBytes != null)
             {
                 options = options.withRetentionBytes(Options.size("--retention-bytes", retentionBytes));
