@@ -54,7 +54,11 @@ public final class Soak
         Files.createDirectories(runs);
         final Shell shell = new Shell(Files.createTempDirectory(runs.toAbsolutePath(), "run-"));
         shell.say("seed " + seed + ", " + duration.toMinutes() + " minutes, logs in " + shell.directory());
+        // An interrupted run must not leave the build of the release behind.
+        final Thread endBuild = new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy));
+        Runtime.getRuntime().addShutdownHook(endBuild);
         final Rig rig = newRig(shell);
+        Runtime.getRuntime().removeShutdownHook(endBuild);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(rig)));
         try
         {
