@@ -158,8 +158,8 @@ final class VirtualConnection implements OrderedLog
     {
         final CompletableFuture<Long> end = new CompletableFuture<>();
         world.after(world.delayNs(), () -> log.findEnd(end));
-        return process.executor.<CompletableFuture<Long>>newFuture().completeAsync(() -> end, Runnable::run)
-            .thenCompose(found -> found.whenCompleteAsync((sequence, thrown) -> {}, process.executor));
+        return process.executor.<Boolean>newFuture().completeAsync(() -> true, Runnable::run)
+            .thenCompose(begun -> end.whenCompleteAsync((sequence, thrown) -> {}, process.executor));
     }
 
     @Override
