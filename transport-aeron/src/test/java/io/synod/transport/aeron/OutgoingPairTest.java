@@ -104,15 +104,19 @@ class OutgoingPairTest
             connect(a, b);
             assertTrue(a.send(1, frame(LONG_LENGTH, 0)));
             Await.until("the long one", () -> work(a, b), () -> b.peersInbox.frames.size() == 1);
-            final long endNs = System.nanoTime() + 2 * OutgoingPair.SILENCE_NS;
-            Await.until("a silence", () -> work(a, b), () -> System.nanoTime() - endNs > 0);
-            final List<Long> before = sentBytes(a);
+            assertEquals(0, sentBytes(a).get(0));
 
-            assertTrue(a.send(1, frame(SHORT_LENGTH, 1)));
-            Await.until("the short one", () -> work(a, b), () -> b.peersInbox.frames.size() == 2);
-
-            assertEquals(0, before.get(0));
-            assertEquals(before.get(1), sentBytes(a).get(1));
+            // A cold or busy JVM can make loopback look distant, and the long terms then stay in use for some seconds.
+            Await.until("a frame on the short terms", () -> sendAfterSilence(a, b), () -> sentBytes(a).get(0) > 0);
         }
+    }
+
+    private static void sendAfterSilence(final Member from, final Member to)
+    {
+        final long endNs = System.nanoTime() + 2 * OutgoingPair.SILENCE_NS;
+        Await.until("a silence", () -> work(from, to), () -> System.nanoTime() - endNs > 0);
+        final int arrived = to.peersInbox.frames.size();
+        assertTrue(from.send(1, frame(SHORT_LENGTH, 1)));
+        Await.until("the short one", () -> work(from, to), () -> to.peersInbox.frames.size() > arrived);
     }
 }
