@@ -3,9 +3,8 @@ package io.synod.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,7 +26,13 @@ public final class BackupReader
      */
     public static BackupSummary verify(final Path file) throws IOException
     {
-        return read(file, BackupCheck.DISCARD);
+        return verify(BackupInput.of(file));
+    }
+
+    /** As {@link #verify(Path)}, for any input. */
+    public static BackupSummary verify(final BackupInput input) throws IOException
+    {
+        return read(input, BackupCheck.DISCARD);
     }
 
     /**
@@ -49,10 +54,15 @@ public final class BackupReader
 
     static BackupSummary read(final Path file, final BackupCheck.Contents contents) throws IOException
     {
-        final BackupCheck check = new BackupCheck(file.toString(), contents);
+        return read(BackupInput.of(file), contents);
+    }
+
+    static BackupSummary read(final BackupInput input, final BackupCheck.Contents contents) throws IOException
+    {
+        final BackupCheck check = new BackupCheck(input.name(), contents);
         final ByteBuffer piece = ByteBuffer.allocate(PIECE_LENGTH);
         final UnsafeBuffer bytes = new UnsafeBuffer(piece);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ))
+        try (ReadableByteChannel channel = input.opener().open())
         {
             int length = channel.read(piece);
             while (length >= 0)

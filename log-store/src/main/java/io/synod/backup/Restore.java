@@ -78,7 +78,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final Path file, final Path directory, final JournalConfig config, final long throughSequence)
         throws IOException
     {
-        return restore(file, directory, config, throughSequence, () -> {});
+        return restore(BackupInput.of(file), directory, config, throughSequence, () -> {});
     }
 
     /** Writes further files into a directory that is being restored. */
@@ -91,6 +91,18 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     /** As above. The directory counts as complete only when the rest is written too. */
     public static BackupSummary restore(
         final Path file, final Path directory, final JournalConfig config, final long throughSequence, final Rest rest)
+        throws IOException
+    {
+        return restore(BackupInput.of(file), directory, config, throughSequence, rest);
+    }
+
+    /** As above, from any input. */
+    public static BackupSummary restore(
+        final BackupInput file,
+        final Path directory,
+        final JournalConfig config,
+        final long throughSequence,
+        final Rest rest)
         throws IOException
     {
         refuseUsed(directory);

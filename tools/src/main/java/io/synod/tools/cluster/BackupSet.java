@@ -7,29 +7,49 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.synod.LogOptions;
-import io.synod.backup.BackupReader;
-import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusWords;
 import io.synod.member.SealedText;
 
 /**
- * A backup of several logs: a directory with the file {@code <id>.synod} for each, and this list of them as the file
- * {@code manifest}.
+ * The manifest of a backup of several logs. A directory holds it as the file {@code manifest}, next to the file
+ * {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link StoredBackup} reads any backup.
+ * <p>
+ * A manifest has format 1, which release 0.1.0 reads, unless it needs more than a list of logs.
  *
- * @param logs in the order of their ids. Log 0 is the first, if it is there.
+ * @param logs     in the order of their ids. Log 0 is the first, if it is there.
+ * @param missing  the logs that belong in this backup, but could not be copied.
+ * @param warnings what else the operator must know before a restore, one sentence each.
  */
-record BackupSet(long writtenMs, List<Log> logs)
+record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing, List<String> warnings)
 {
+    /** Stands for the name of log 0. */
+    static final String MAIN = "(main)";
+
     private static final String MANIFEST = "manifest";
-    private static final String HEAD = "synod-backup-set 1 ";
+    private static final Pattern HEAD = Pattern.compile("synod-backup-set ([12]) (-?[0-9]{1,19})");
     private static final Pattern LOG = Pattern.compile("([0-9]{1,10}) ([0-9]{1,19}) ([0-9a-f]{1,16}) (\\S+) (.+)");
+    private static final Pattern MISSING = Pattern.compile("missing ([0-9]{1,10}) (\\S+) (.*)");
+    private static final String CUT = "cut ";
+    private static final String WARNING = "warning ";
     private static final Pattern FILE = Pattern.compile("([0-9]+\\.synod(\\.new)?|manifest(\\.tmp)?)");
+
+    /** Whether the ends of the logs fit together. */
+    enum Cut
+    {
+        /** The logs end at one consistent point, or exchange no messages. */
+        CONSISTENT,
+        /** There is no such point, so a transaction may be partly applied, and a message lost or repeated. */
+        NONE,
+        /** There is no such point, and {@code synod recover} has reported the consequences. */
+        RECOVERED
+    }
 
     /**
      * One log.
@@ -39,6 +59,47 @@ record BackupSet(long writtenMs, List<Log> logs)
      */
     record Log(int id, long through, long digest, String name, LogOptions options)
     {
+    }
+
+    /** A log that is not in the backup. The reason is a clause, such as "no replica responds". */
+    record Missing(int id, String name, String reason)
+    {
+    }
+
+    /** A complete backup with a consistent cut. */
+    BackupSet(final long writtenMs, final List<Log> logs)
+    {
+        this(writtenMs, logs, Cut.CONSISTENT, List.of(), List.of());
+    }
+
+    /** Names a log in a message. */
+    static String titleOf(final String name)
+    {
+        return MAIN.equals(name) ? "the main log" : "log '" + name + "'";
+    }
+
+    /** If not, a restore needs the operator's consent. */
+    boolean isComplete()
+    {
+        return missing.isEmpty() && cut != Cut.NONE;
+    }
+
+    /** What is missing or doubtful, as lines for the operator. Empty if the manifest has format 1. */
+    List<String> problems()
+    {
+        final List<String> lines = new ArrayList<>();
+        missing.forEach(log -> lines.add(titleOf(log.name) + " is missing: " + log.reason));
+        if (cut == Cut.NONE)
+        {
+            lines.add("there is no consistent cut: transactions may be partly applied, and messages between logs " +
+                "lost or repeated");
+        }
+        else if (cut == Cut.RECOVERED)
+        {
+            lines.add("there is no consistent cut, because 'synod recover' wrote this backup");
+        }
+        lines.addAll(warnings);
+        return lines;
     }
 
     static Path fileOf(final Path directory, final int id)
@@ -79,25 +140,51 @@ record BackupSet(long writtenMs, List<Log> logs)
 
     void write(final Path directory) throws IOException
     {
-        final StringBuilder text = new StringBuilder(HEAD).append(writtenMs).append('\n');
-        logs.forEach(log -> text.append(log.id + " " + log.through + " " + Long.toHexString(log.digest) + " " +
-            log.name + " " + log.options + '\n'));
-        SealedText.store(directory, MANIFEST, text);
+        SealedText.store(directory, MANIFEST, new StringBuilder(text()));
+    }
+
+    /** The manifest without its checksum. */
+    String text()
+    {
+        final boolean isPlain = problems().isEmpty();
+        final List<String> lines = new ArrayList<>();
+        lines.add("synod-backup-set " + (isPlain ? 1 : 2) + " " + writtenMs);
+        logs.forEach(log -> lines.add(
+            log.id + " " + log.through + " " + Long.toHexString(log.digest) + " " + log.name + " " + log.options));
+        if (!isPlain)
+        {
+            lines.add(CUT + cut);
+            missing.forEach(log -> lines.add("missing " + log.id + " " + log.name + " " + printable(log.reason)));
+            warnings.forEach(warning -> lines.add(WARNING + printable(warning)));
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    private static String printable(final String text)
+    {
+        return text.replaceAll("[^ -~]", "?");
     }
 
     static BackupSet read(final Path directory) throws IOException
     {
         final Path file = directory.resolve(MANIFEST);
         final List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-        final String damaged = file + " is damaged, or is from a newer release. Use another backup.";
-        if (lines.size() < 2 || !lines.get(0).startsWith(HEAD) || !SealedText.isSealed(lines))
+        final boolean isSealed = lines.size() >= 2 && SealedText.isSealed(lines);
+        return parse(file.toString(), isSealed ? lines.subList(0, lines.size() - 1) : List.of());
+    }
+
+    /** Reads the lines of {@link #text}. The name is for messages. */
+    static BackupSet parse(final String name, final List<String> lines) throws IOException
+    {
+        final String damaged = name + " is damaged, or is from a newer release. Use another backup.";
+        final Matcher head = HEAD.matcher(lines.isEmpty() ? "" : lines.get(0));
+        if (!head.matches())
         {
             throw new IOException(damaged);
         }
         try
         {
-            return new BackupSet(Long.parseLong(lines.get(0).substring(HEAD.length())),
-                lines.subList(1, lines.size() - 1).stream().map(BackupSet::parse).toList());
+            return parse(Long.parseLong(head.group(2)), lines.subList(1, lines.size()));
         }
         catch (final IllegalArgumentException ex)
         {
@@ -105,7 +192,36 @@ record BackupSet(long writtenMs, List<Log> logs)
         }
     }
 
-    private static Log parse(final String line)
+    private static BackupSet parse(final long writtenMs, final List<String> lines)
+    {
+        final List<Log> logs = new ArrayList<>();
+        final List<Missing> missing = new ArrayList<>();
+        final List<String> warnings = new ArrayList<>();
+        Cut cut = Cut.CONSISTENT;
+        for (final String line : lines)
+        {
+            final Matcher absent = MISSING.matcher(line);
+            if (absent.matches())
+            {
+                missing.add(new Missing(Integer.parseInt(absent.group(1)), absent.group(2), absent.group(3)));
+            }
+            else if (line.startsWith(CUT))
+            {
+                cut = Cut.valueOf(line.substring(CUT.length()));
+            }
+            else if (line.startsWith(WARNING))
+            {
+                warnings.add(line.substring(WARNING.length()));
+            }
+            else
+            {
+                logs.add(parseLog(line));
+            }
+        }
+        return new BackupSet(writtenMs, logs, cut, missing, warnings);
+    }
+
+    private static Log parseLog(final String line)
     {
         final Matcher log = LOG.matcher(line);
         if (!log.matches())
@@ -114,23 +230,6 @@ record BackupSet(long writtenMs, List<Log> logs)
         }
         return new Log(Integer.parseInt(log.group(1)), Long.parseLong(log.group(2)),
             Long.parseUnsignedLong(log.group(3), 16), log.group(4), LogOptions.parse(log.group(5)));
-    }
-
-    /** Checks every byte of every file, and describes the set. */
-    String verify(final Path directory) throws IOException
-    {
-        long length = 0;
-        for (final Log log : logs)
-        {
-            final Path file = fileOf(directory, log.id);
-            final BackupSummary summary = BackupReader.verify(file);
-            if (summary.digest() != log.digest)
-            {
-                throw new IOException(file + " belongs to another backup. Use a complete copy of the directory.");
-            }
-            length += summary.length();
-        }
-        return describe(length);
     }
 
     boolean hasMainLog()

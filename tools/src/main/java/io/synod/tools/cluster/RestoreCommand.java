@@ -119,7 +119,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     {
         if (isOnlyChecked)
         {
-            out.println(file + " is sound: " + BackupSet.read(file).verify(file));
+            out.println(file + " is sound: " + BackupSet.read(file).describe(StoredBackup.open(file).verify()));
             return;
         }
         if (through != Restore.ALL)

@@ -40,7 +40,7 @@ final class SetRestore
     static int restore(final Path from, final NodeConfig config) throws IOException
     {
         final BackupSet set = BackupSet.read(from);
-        set.verify(from);
+        StoredBackup.open(from).verify();
         final Path synthetic = Files.createTempFile("synod-", ".synod");
         try
         {

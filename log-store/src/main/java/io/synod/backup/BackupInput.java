@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.backup;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The bytes of one log's backup, which can be read repeatedly: a file, or a part of one.
+ *
+ * @param name identifies the backup in messages.
+ */
+public record BackupInput(String name, Opener opener)
+{
+    /** Opens the bytes at their start. */
+    @FunctionalInterface
+    public interface Opener
+    {
+        ReadableByteChannel open() throws IOException;
+    }
+
+    /** A whole file. */
+    public static BackupInput of(final Path file)
+    {
+        return new BackupInput(file.toString(), () -> FileChannel.open(file, StandardOpenOption.READ));
+    }
+}
