@@ -16,11 +16,12 @@
       7. The bytes of each message are pinned by golden files. A change of them is an incompatible release.
 
     Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
+    Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
                    id="101"
-                   version="3"
+                   version="4"
                    semanticVersion="0.1"
                    description="What members say to each other"
                    byteOrder="littleEndian"

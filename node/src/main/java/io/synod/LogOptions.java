@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -35,6 +36,9 @@ public final class LogOptions
     private static final String REPLICAS = "replicas";
     private static final String MACHINE = "machine";
     private static final String BYTES = "retention.bytes";
+    private static final String MAX_BYTES = "retention.maxBytes";
+    private static final String LEADER = "leader";
+    private static final int MAX_MEMBER_ID = 63;
     private static final String AGE = "retention.ageNs";
     private static final String INTERVAL = "retention.snapshotInterval";
     private static final String PROPERTY = "property.";
@@ -97,6 +101,8 @@ public final class LogOptions
             case REPLICAS -> withReplicas(Integer.parseInt(value));
             case MACHINE -> withMachine(value);
             case BYTES -> withRetentionBytes(Long.parseLong(value));
+            case MAX_BYTES -> withRetentionMaxBytes(Long.parseLong(value));
+            case LEADER -> withLeader(Integer.parseInt(value));
             case AGE -> withRetentionAge(Duration.ofNanos(Long.parseLong(value)));
             case INTERVAL -> withSnapshotInterval(Long.parseLong(value));
             default -> key.startsWith(PROPERTY) ? withProperty(key.substring(PROPERTY.length()), value) : this;
@@ -154,6 +160,55 @@ public final class LogOptions
     }
 
     /**
+     * Deletes the oldest commands when the log exceeds this size, even if another option would retain them.
+     *
+     * @param bytes 1 or more.
+     */
+    public LogOptions withRetentionMaxBytes(final long bytes)
+    {
+        return with(MAX_BYTES, atLeast(MAX_BYTES, bytes, 1));
+    }
+
+    /** Removes the size that {@link #withRetentionBytes} has set. */
+    public LogOptions withoutRetentionBytes()
+    {
+        return without(BYTES);
+    }
+
+    /** Removes the age that {@link #withRetentionAge} has set. */
+    public LogOptions withoutRetentionAge()
+    {
+        return without(AGE);
+    }
+
+    /** Removes the cap that {@link #withRetentionMaxBytes} has set. */
+    public LogOptions withoutRetentionMaxBytes()
+    {
+        return without(MAX_BYTES);
+    }
+
+    /**
+     * Has a member lead the log whenever it is running, whatever its priority. It gets a replica if it has none. The
+     * option has no effect while the cluster has no such voter.
+     *
+     * @param memberId from 0 to 63.
+     */
+    public LogOptions withLeader(final int memberId)
+    {
+        if (memberId < 0 || memberId > MAX_MEMBER_ID)
+        {
+            throw new IllegalArgumentException("leader=" + memberId + " must be from 0 to " + MAX_MEMBER_ID);
+        }
+        return with(LEADER, Integer.toString(memberId));
+    }
+
+    /** Lets the cluster choose the leader, by priority and load. */
+    public LogOptions withoutLeader()
+    {
+        return without(LEADER);
+    }
+
+    /**
      * Sets how much the log grows between two snapshots.
      *
      * @param bytes 1 or more.
@@ -164,7 +219,8 @@ public final class LogOptions
     }
 
     /**
-     * Attaches a short text to the log, for its clients and its state machine. Synod does not interpret it.
+     * Attaches a short text to the log, for its clients and its state machine. Keys that start with {@code synod.} or
+     * {@code topic.} are for Synod's own use; it does not interpret any other.
      *
      * @param key   up to 64 ASCII letters, digits, {@code .}, {@code _} and {@code -}; the first is a letter or digit.
      * @param value any text that fits in {@link #MAX_TEXT_LENGTH}.
@@ -195,6 +251,19 @@ public final class LogOptions
     public OptionalLong retentionBytes()
     {
         return number(BYTES);
+    }
+
+    /** Returns the size above which the oldest commands are deleted; empty if none is set. */
+    public OptionalLong retentionMaxBytes()
+    {
+        return number(MAX_BYTES);
+    }
+
+    /** Returns the member that should lead the log; empty if the cluster chooses. */
+    public OptionalInt leader()
+    {
+        final String value = values.get(LEADER);
+        return value == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
     }
 
     /** Returns the time for which commands are retained; empty if none is set. */
@@ -230,8 +299,8 @@ public final class LogOptions
     }
 
     /**
-     * Compares these options with those of a log that exists, which cannot change. Options that are not set here, or
-     * have their default, are left out.
+     * Compares these options with those of a log that exists. Options that are not set here, or have their default,
+     * are left out.
      *
      * @return a description of each difference, such as {@code replicas is 1, not 5}.
      */
@@ -267,6 +336,13 @@ public final class LogOptions
     {
         final SortedMap<String, String> copy = new TreeMap<>(values);
         copy.put(key, value);
+        return new LogOptions(copy);
+    }
+
+    private LogOptions without(final String key)
+    {
+        final SortedMap<String, String> copy = new TreeMap<>(values);
+        copy.remove(key);
         return new LogOptions(copy);
     }
 

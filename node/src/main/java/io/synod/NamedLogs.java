@@ -4,9 +4,10 @@ package io.synod;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /**
- * Creates, finds and drops the named logs of a cluster whose members run with {@code namedLogs=true}. Each named log
+ * Creates, finds, alters and drops the named logs of a cluster whose members run with {@code namedLogs=true}. Each
  * has its own order, leader, replicas, retention and state machine.
  * <pre>{@code
  * client.logs().createIfAbsent("orders", LogOptions.defaults()).join();
@@ -52,7 +53,7 @@ public interface NamedLogs
      * Creates a log.
      *
      * @param name    the log's name.
-     * @param options fixed for the life of the log.
+     * @param options can be changed later with {@link #alter}, except for the state machine.
      * @return a future that completes when the log has a leader. It fails with
      *         {@link io.synod.failure.Reason#LOG_EXISTS} if the name is in use, with
      *         {@link io.synod.failure.Reason#LIMIT_REACHED} if the cluster has {@link #MAX_LOGS} logs, and with
@@ -69,6 +70,25 @@ public interface NamedLogs
      * @return a future with the new or the existing log, whose options may differ from those given.
      */
     CompletableFuture<LogInfo> createIfAbsent(String name, LogOptions options);
+
+    /**
+     * Changes the options of a log. Its replicas apply a new retention within a second, and move in the background if
+     * their number or the leader has changed.
+     * <pre>{@code
+     * logs.alter("orders", options -> options.withRetentionAge(Duration.ofDays(7))).join();
+     * }</pre>
+     *
+     * @param name   the log's name.
+     * @param change derives the new options from the current ones, and must not block. It is called again if another
+     *               client changes them first. It must keep the state machine, and the properties if there is one.
+     * @return a future with the changed log. It fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no
+     *         such log, with {@link IllegalArgumentException} for a change that is not allowed, and with
+     *         {@link io.synod.failure.Reason#UNSUPPORTED} until all members run release 0.2.0 or later.
+     */
+    default CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
+    {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("these logs cannot be altered"));
+    }
 
     /**
      * Drops a log and deletes its data on every node. A node that is down deletes its replica when it returns. The name

@@ -32,7 +32,11 @@ public final class Catalog
     /** Restored state machines may remember the ids of logs that are not in the backup, so new ids skip ahead. */
     private static final int IDS_SKIPPED = 1_000_000;
 
-    private static final int FORMAT = 1;
+    /** Release 0.1.0 reads only the first format, so it is written until the catalog applies a newer command. */
+    private static final int FIRST_FORMAT = 1;
+    private static final int FORMAT = 2;
+    /** The version of the protocol between members since release 0.2.0. */
+    private static final int UPGRADED_VERSION = 4;
     private static final int MAX_FAILURES = 256;
 
     private final int maxLogs;
@@ -47,11 +51,18 @@ public final class Catalog
     private final int[] drainEpochs = new int[Long.SIZE];
     /** The last epoch of the catalog's membership in which a learner's promotion was called off. */
     private int unsafeEpoch;
+    /** For each log that has been altered, the revision of the last alteration. */
+    private final TreeMap<Integer, Long> alterations = new TreeMap<>();
+    private Zones zones = Zones.NONE;
+    /** Whether a command has been applied that release 0.1.0 does not know. */
+    private boolean isExtended;
     private int nextId = ID + 1;
     private long revision;
     private long digest;
     /** Not replicated: the ids whose entries have changed since {@link #takeChanged}. */
     private final Set<Integer> changed = new TreeSet<>();
+    /** Not replicated. */
+    private volatile int clusterVersion;
 
     /** Creates a catalog without logs. */
     public Catalog()
@@ -87,6 +98,26 @@ public final class Catalog
     public synchronized boolean isDropped(final int id)
     {
         return dropped.contains(id);
+    }
+
+    /** Returns the zones and priorities of the nodes. */
+    public synchronized Zones zones()
+    {
+        return zones;
+    }
+
+    /**
+     * Returns whether all members are known to run release 0.2.0 or later. Members learn this at different times, so it
+     * decides only which commands are sent, and never how they are applied.
+     */
+    public synchronized boolean isUpgraded()
+    {
+        return isExtended || clusterVersion >= UPGRADED_VERSION;
+    }
+
+    void onClusterVersion(final int version)
+    {
+        clusterVersion = version;
     }
 
     synchronized CatalogEntry find(final String name)
@@ -158,6 +189,11 @@ public final class Catalog
     synchronized Status apply(final long sequence, final Request command)
     {
         revision = sequence;
+        isExtended |= command != null && command.needsUpgrade();
+        if (command instanceof Request.Alter alter)
+        {
+            return alter(alter);
+        }
         if (command instanceof Request.Create create)
         {
             return create(create);
@@ -196,9 +232,35 @@ public final class Catalog
         return Status.OK;
     }
 
+    private Status alter(final Request.Alter alter)
+    {
+        final CatalogEntry entry = find(alter.name());
+        if (entry == null || entry.token() != alter.token())
+        {
+            return Status.MISSING;
+        }
+        if (entry.isCreating() || alterations.getOrDefault(entry.id(), 0L) > alter.revision())
+        {
+            return Status.CONFLICT;
+        }
+        if (Alterations.refusalOf(entry.options(), alter.options()) != null)
+        {
+            return Status.MALFORMED;
+        }
+        alterations.put(entry.id(), revision);
+        digest -= digestOf(entry);
+        put(new CatalogEntry(entry.id(), entry.name(), alter.options(), entry.token(), revision, entry.wanted(),
+            entry.actual(), entry.absent(), entry.applicants()));
+        return Status.OK;
+    }
+
     private void update(final Update update)
     {
-        if (update instanceof Update.Drain drain)
+        if (update instanceof Update.Locate locate)
+        {
+            zones = zones.with(locate.node(), locate.site());
+        }
+        else if (update instanceof Update.Drain drain)
         {
             mark(drain);
         }
@@ -322,6 +384,7 @@ public final class Catalog
     {
         entries.remove(entry.id());
         ids.remove(entry.name());
+        alterations.remove(entry.id());
         dropped.add(entry.id());
         digest -= digestOf(entry);
         changed.add(entry.id());
@@ -340,7 +403,7 @@ public final class Catalog
 
     synchronized void writeTo(final DataOutput out) throws IOException
     {
-        out.writeInt(FORMAT);
+        out.writeInt(isExtended ? FORMAT : FIRST_FORMAT);
         out.writeLong(revision);
         out.writeInt(nextId);
         out.writeInt(unsafeEpoch);
@@ -357,12 +420,36 @@ public final class Catalog
             out.writeLong(drainRevisions[node]);
             out.writeInt(drainEpochs[node]);
         }
+        if (isExtended)
+        {
+            writeExtension(out);
+        }
+    }
+
+    private void writeExtension(final DataOutput out) throws IOException
+    {
+        CatalogCodec.writeList(out, zones.reports(), CatalogCodec::writeLocate);
+        out.writeInt(alterations.size());
+        for (final Map.Entry<Integer, Long> alteration : alterations.entrySet())
+        {
+            out.writeInt(alteration.getKey());
+            out.writeLong(alteration.getValue());
+        }
+    }
+
+    private void readExtension(final DataInput in) throws IOException
+    {
+        CatalogCodec.readList(in, CatalogCodec::readLocate).forEach(this::update);
+        for (int remaining = in.readInt(); remaining > 0; remaining--)
+        {
+            alterations.put(in.readInt(), in.readLong());
+        }
     }
 
     synchronized void readFrom(final DataInput in) throws IOException
     {
         final int format = in.readInt();
-        if (format != FORMAT)
+        if (format != FORMAT && format != FIRST_FORMAT)
         {
             throw new IOException("the catalog's snapshot has format " + format + ": upgrade this member");
         }
@@ -386,6 +473,13 @@ public final class Catalog
         {
             drainRevisions[node] = in.readLong();
             drainEpochs[node] = in.readInt();
+        }
+        zones = Zones.NONE;
+        alterations.clear();
+        isExtended = format == FORMAT;
+        if (isExtended)
+        {
+            readExtension(in);
         }
         revision = snapshotRevision;
     }

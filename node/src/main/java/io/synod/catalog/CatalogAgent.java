@@ -195,19 +195,28 @@ public final class CatalogAgent
         if (maySend)
         {
             removals.work(catalog, nodes.roll(), updates, nowNs);
+            reportSite(catalog, updates);
         }
         if (maySend && own.isLeader() && isPlanDue)
         {
             isPlanDue = false;
             removals.expire(catalog, nodes.roll(), updates, nowNs);
-            new Planner(catalog.entries(), nodes.roll(), catalog.draining(), nodes.heard(), presence.recent())
-                .plan(updates, MAX_UPDATES / 2);
+            new Planner(catalog, nodes.roll(), nodes.heard(), presence.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
         pending.removeIf(id -> !look(catalog, id, updates, nowNs));
         if (maySend && !updates.isEmpty())
         {
             submit(updates.subList(0, Math.min(updates.size(), batchLimit)));
+        }
+    }
+
+    private void reportSite(final Catalog catalog, final List<Update> updates)
+    {
+        final Site site = replicas.site();
+        if (site != null && catalog.isUpgraded() && !site.equals(catalog.zones().siteOf(nodeId)))
+        {
+            updates.add(new Update.Locate(nodeId, site));
         }
     }
 
@@ -234,8 +243,12 @@ public final class CatalogAgent
             replicas.change(id, entry.actual().epoch(), null);
         }
         final boolean isKeeping = keeper.keep(entry, replica, updates, nowNs);
-        final boolean isMoving = replica != null &&
-            (replica.isLeader() ? mover.move(entry, replica, presence.steady(), updates, nowNs) : !entry.isSettled());
+        if (replica != null && id != Catalog.ID)
+        {
+            replicas.alter(entry);
+        }
+        final boolean isMoving = replica != null && (replica.isLeader() ?
+            mover.move(entry, replica, catalog.zones(), presence.steady(), updates, nowNs) : !entry.isSettled());
         return isUnsafe || isKeeping || isMoving;
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 import io.synod.Consistency;
 import io.synod.LogOptions;
@@ -129,6 +130,37 @@ public final class CatalogClient
         });
     }
 
+    /** Changes a log's options. It starts over if another client has changed them meanwhile. */
+    public CompletableFuture<CatalogEntry> alter(final String name, final UnaryOperator<LogOptions> change)
+    {
+        Objects.requireNonNull(change, "change must not be null");
+        return awaitCreation(name).thenCompose(entry ->
+        {
+            final LogOptions options =
+                Objects.requireNonNull(change.apply(entry.options()), "the changed options must not be null");
+            final String refusal = Alterations.refusalOf(entry.options(), options);
+            if (refusal != null)
+            {
+                throw new IllegalArgumentException("the log '" + name + "' cannot be altered in this way: " + refusal);
+            }
+            return options.equals(entry.options()) ? CompletableFuture.completedFuture(entry) :
+                submit(new Request.Alter(name, entry.token(), entry.revision(), options))
+                    .thenCompose(answer -> afterAlter(answer, name, options, change));
+        });
+    }
+
+    /** A repeat of the command conflicts with the command itself, and the change must not be applied twice then. */
+    private CompletableFuture<CatalogEntry> afterAlter(
+        final Answer answer, final String name, final LogOptions options, final UnaryOperator<LogOptions> change)
+    {
+        if (answer.status() != Status.OK && answer.status() != Status.CONFLICT)
+        {
+            throw failure(answer, name);
+        }
+        return answer.status() == Status.OK ? awaitCreation(name) :
+            alter(name, current -> current.equals(options) ? current : change.apply(current));
+    }
+
     /** Drops a log, and completes with its last entry. */
     public CompletableFuture<CatalogEntry> drop(final String name)
     {
@@ -173,10 +205,24 @@ public final class CatalogClient
         return link.query(CatalogCodec.encode(query), Consistency.LINEARIZABLE).thenApply(CatalogCodec::decodeAnswer);
     }
 
+    /** The client must check for the upgrade: a leader of 0.1.0 would append a command that only others apply. */
     private CompletableFuture<Answer> submit(final Request command)
     {
+        return !command.needsUpgrade() ? send(command) : ask(new Request.Upgraded()).thenCompose(answer ->
+        {
+            if (answer.status() != Status.OK)
+            {
+                throw new SynodException(Reason.UNSUPPORTED, "this request needs release 0.2.0 or later on all " +
+                    "members: upgrade them, and start or remove any member that has been down since");
+            }
+            return send(command);
+        });
+    }
+
+    private CompletableFuture<Answer> send(final Request command)
+    {
         return link.submit(CatalogCodec.encode(command)).thenApply(CatalogCodec::decodeAnswer)
-            .exceptionallyCompose(ex -> isLost(ex) ? submit(command) : CompletableFuture.failedFuture(ex));
+            .exceptionallyCompose(ex -> isLost(ex) ? send(command) : CompletableFuture.failedFuture(ex));
     }
 
     private static boolean isLost(final Throwable thrown)

@@ -27,12 +27,15 @@ final class CatalogCodec
     private static final int PAGE = 5;
     private static final int DROPPED = 6;
     private static final int REFUSED = 7;
+    private static final int UPGRADED = 8;
+    private static final int ALTER = 9;
 
     private static final int PLACE = 1;
     private static final int REPORT = 2;
     private static final int APPLY = 3;
     private static final int FAIL = 4;
     private static final int DRAIN = 5;
+    private static final int LOCATE = 6;
     private static final int RESTORED = 16;
 
     @FunctionalInterface
@@ -81,8 +84,9 @@ final class CatalogCodec
         try
         {
             final DataInput in = new DataInputStream(new ByteArrayInputStream(bytes));
-            final int status = Math.min(in.readUnsignedByte(), Status.MALFORMED.ordinal());
-            return new Answer(Status.values()[status], in.readLong(), in.readUTF(),
+            final int code = in.readUnsignedByte();
+            final Status status = code < Status.values().length ? Status.values()[code] : Status.MALFORMED;
+            return new Answer(status, in.readLong(), in.readUTF(),
                 readList(in, CatalogCodec::readEntry), readList(in, DataInput::readInt));
         }
         catch (final IOException ex)
@@ -129,10 +133,30 @@ final class CatalogCodec
             out.writeUTF(drop.name());
             out.writeLong(drop.token());
         }
+        else if (request instanceof Request.Alter alter)
+        {
+            out.writeByte(ALTER);
+            out.writeUTF(alter.name());
+            out.writeLong(alter.token());
+            out.writeLong(alter.revision());
+            out.writeUTF(alter.options().toString());
+        }
         else if (request instanceof Request.Updates updates)
         {
             out.writeByte(UPDATES);
             writeList(out, updates.updates(), CatalogCodec::writeUpdate);
+        }
+        else
+        {
+            writeQuery(out, request);
+        }
+    }
+
+    private static void writeQuery(final DataOutput out, final Request request) throws IOException
+    {
+        if (request instanceof Request.Upgraded)
+        {
+            out.writeByte(UPGRADED);
         }
         else if (request instanceof Request.Find find)
         {
@@ -165,6 +189,9 @@ final class CatalogCodec
             case CREATE -> new Request.Create(
                 LogNames.check(in.readUTF()), LogOptions.parse(in.readUTF()), in.readLong());
             case DROP -> new Request.Drop(LogNames.check(in.readUTF()), in.readLong());
+            case ALTER -> new Request.Alter(
+                LogNames.check(in.readUTF()), in.readLong(), in.readLong(), LogOptions.parse(in.readUTF()));
+            case UPGRADED -> new Request.Upgraded();
             case UPDATES -> new Request.Updates(readList(in, CatalogCodec::readUpdate));
             case FIND -> new Request.Find(LogNames.check(in.readUTF()), in.readBoolean());
             case PAGE -> new Request.Page(in.readUTF(), in.readUTF());
@@ -205,6 +232,11 @@ final class CatalogCodec
             out.writeUTF(restored.options().toString());
             writePlacement(out, restored.placement());
         }
+        else if (update instanceof Update.Locate locate)
+        {
+            out.writeByte(LOCATE);
+            writeLocate(out, locate);
+        }
         else if (update instanceof Update.Fail fail)
         {
             out.writeByte(FAIL);
@@ -230,10 +262,23 @@ final class CatalogCodec
             case APPLY -> new Update.Apply(in.readInt(), readNode(in), in.readBoolean(), in.readBoolean());
             case RESTORED ->
                 new Update.Restored(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), readPlacement(in));
+            case LOCATE -> readLocate(in);
             case FAIL -> new Update.Fail(in.readInt(), in.readUTF());
             case DRAIN -> new Update.Drain(readNode(in), in.readBoolean(), in.readLong(), in.readInt());
             default -> throw new IOException("unknown update");
         };
+    }
+
+    static void writeLocate(final DataOutput out, final Update.Locate locate) throws IOException
+    {
+        out.writeByte(locate.node());
+        out.writeUTF(locate.site().zone());
+        out.writeByte(locate.site().priority());
+    }
+
+    static Update.Locate readLocate(final DataInput in) throws IOException
+    {
+        return new Update.Locate(readNode(in), new Site(in.readUTF(), in.readUnsignedByte()));
     }
 
     static void writeEntry(final DataOutput out, final CatalogEntry entry) throws IOException

@@ -23,13 +23,14 @@ public final class CatalogMachine implements ReplicatedStateMachine
 
     private final Catalog catalog;
     private final Runnable onChange;
-    private final StateLimit rights = new CatalogRights();
+    private final StateLimit rights;
 
     /** {@code onChange} is called on the applier's thread after each change of the catalog, and must not block. */
     public CatalogMachine(final Catalog catalog, final Runnable onChange)
     {
         this.catalog = catalog;
         this.onChange = onChange;
+        rights = new CatalogRights(catalog::onClusterVersion);
     }
 
     @Override
@@ -72,6 +73,10 @@ public final class CatalogMachine implements ReplicatedStateMachine
         {
             final List<CatalogEntry> entries = catalog.page(page.prefix(), page.after(), PAGE_LENGTH);
             return answer(Status.OK, entries.size() < PAGE_LENGTH ? "" : entries.get(PAGE_LENGTH - 1).name(), entries);
+        }
+        if (request instanceof Request.Upgraded)
+        {
+            return answer(catalog.isUpgraded() ? Status.OK : Status.MALFORMED, "", List.of());
         }
         if (request instanceof Request.Dropped dropped)
         {

@@ -3,6 +3,7 @@ package io.synod.catalog;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,10 +13,23 @@ import io.synod.StateLimit;
 
 /**
  * What a client with credentials may ask of the catalog. It sees only the names that start with its prefix, and needs
- * the right {@code administer} to create or drop a log. Members are not checked, and only they send updates.
+ * the right {@code administer} to create, alter or drop a log. Only members, which are not checked, send updates.
  */
 final class CatalogRights implements StateLimit
 {
+    private final IntConsumer clusterVersions;
+
+    CatalogRights(final IntConsumer clusterVersions)
+    {
+        this.clusterVersions = clusterVersions;
+    }
+
+    @Override
+    public void onClusterVersion(final int version)
+    {
+        clusterVersions.accept(version);
+    }
+
     @Override
     public DirectBuffer authorize(
         final Caller caller,
@@ -44,6 +58,10 @@ final class CatalogRights implements StateLimit
         {
             return checked(caller, request, drop.name(), caller.mayAdminister());
         }
+        if (request instanceof Request.Alter alter)
+        {
+            return checked(caller, request, alter.name(), caller.mayAdminister());
+        }
         if (request instanceof Request.Find find)
         {
             return checked(caller, request, find.name(), true);
@@ -53,7 +71,8 @@ final class CatalogRights implements StateLimit
             return caller.prefix().startsWith(page.prefix()) ? new Request.Page(caller.prefix(), page.after()) :
                 new Request.Dropped(List.of());
         }
-        return request instanceof Request.Page || request instanceof Request.Dropped ? request :
+        return request instanceof Request.Page || request instanceof Request.Dropped ||
+            request instanceof Request.Upgraded ? request :
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 
@@ -66,7 +85,7 @@ final class CatalogRights implements StateLimit
                 caller.prefix() + "': create credentials with another --logs");
         }
         return hasRight ? request : new Request.Refused("'" + caller.name() + "' has no right to administer, which " +
-            "creating and dropping logs needs: create credentials with --may administer");
+            "creating, altering and dropping logs needs: create credentials with --may administer");
     }
 
     @Override

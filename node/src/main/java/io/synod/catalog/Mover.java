@@ -53,6 +53,7 @@ final class Mover
     boolean move(
         final CatalogEntry entry,
         final Replicas.Local local,
+        final Zones zones,
         final long steadyNodes,
         final List<Update> updates,
         final long nowNs)
@@ -70,8 +71,8 @@ final class Mover
             change(entry, local, nowNs);
             return true;
         }
-        final int leader = entry.wanted().leader();
-        if (leader == nodeId || !MemberSet.contains(steadyNodes & local.heard(), leader))
+        final int leader = successor(entry, zones, entry.actual().voters() & steadyNodes & local.heard());
+        if (leader == nodeId)
         {
             return false;
         }
@@ -80,6 +81,19 @@ final class Mover
             order(entry, MemberChange.TRANSFER, MemberSet.of(leader));
         }
         return true;
+    }
+
+    /** Returns the wanted leader, or while that is down a voter with a better priority, or else this node. */
+    private int successor(final CatalogEntry entry, final Zones zones, final long candidates)
+    {
+        final int wanted = entry.wanted().leader();
+        final long all = MemberSet.with(candidates, nodeId);
+        if (MemberSet.contains(all, wanted))
+        {
+            return wanted;
+        }
+        final long preferred = zones.preferred(all);
+        return MemberSet.contains(preferred, nodeId) ? nodeId : MemberSet.first(preferred);
     }
 
     /** Tries every change that leads towards the placement. The first one that the log accepts ends the epoch. */

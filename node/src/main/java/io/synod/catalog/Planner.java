@@ -2,6 +2,7 @@
 package io.synod.catalog;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 import io.synod.protocol.MemberSet;
 
@@ -17,26 +18,29 @@ final class Planner
     private final long eligible;
     /** Those of them that are running and follow the catalog. */
     private final long available;
-    /** Those of them that are running, but may still be copying the catalog. */
+    /** The available nodes whose zone is known. Only they get replicas that could stay where they are. */
+    private final long located;
+    /** The eligible nodes that are running, but may still be copying the catalog. */
     private final long running;
+    private final Zones zones;
     private final List<CatalogEntry> entries;
     private final int[] replicas = new int[Long.SIZE];
     private final int[] leaders = new int[Long.SIZE];
 
     /**
-     * @param entries   all entries, starting with the catalog's own.
      * @param nodes     log 0's membership.
      * @param heard     the nodes that are running.
      * @param following the nodes whose replicas of the catalog are running.
      */
-    Planner(
-        final List<CatalogEntry> entries, final Roll nodes, final long draining, final long heard, final long following)
+    Planner(final Catalog catalog, final Roll nodes, final long heard, final long following)
     {
-        this.entries = entries;
         this.nodes = nodes;
-        this.draining = draining;
+        entries = catalog.entries();
+        draining = catalog.draining();
+        zones = catalog.zones();
         eligible = nodes.voters() & ~draining;
         available = eligible & following & entries.get(0).actual().voters();
+        located = available & zones.known();
         running = eligible & heard;
         entries.subList(1, entries.size()).forEach(entry -> count(entry.wanted(), 1));
     }
@@ -95,7 +99,20 @@ final class Planner
         final long kept = entry.wanted().voters() & nodes.members() & ~draining;
         final long holders = entry.actual().voters() & nodes.members() & ~draining;
         final long filled = fill(entry, fill(entry, kept, holders), available);
-        return kept == entry.wanted().voters() ? filled : fill(entry, filled, running);
+        return trimmed(entry, kept == entry.wanted().voters() ? filled : fill(entry, filled, running));
+    }
+
+    /** Gives up the replicas that a log no longer needs: first those that cannot vote now. */
+    private long trimmed(final CatalogEntry entry, final long chosen)
+    {
+        final long usable = available & entry.actual().voters() & ~entry.absent();
+        long voters = chosen;
+        while (MemberSet.size(voters) > entry.options().replicas())
+        {
+            final long leaving = (voters & ~usable) != MemberSet.EMPTY ? voters & ~usable : voters & ~pinned(entry);
+            voters = MemberSet.without(voters, least(replicas, -1, zones.mostCrowded(leaving, voters), entry));
+        }
+        return voters;
     }
 
     private long fill(final CatalogEntry entry, final long chosen, final long candidates)
@@ -103,7 +120,8 @@ final class Planner
         long voters = chosen;
         while ((candidates & ~voters) != MemberSet.EMPTY && MemberSet.size(voters) < entry.options().replicas())
         {
-            voters = MemberSet.with(voters, least(replicas, 1, candidates & ~voters, entry));
+            final long spread = zones.leastCrowded(candidates & ~voters, voters);
+            voters = MemberSet.with(voters, least(replicas, 1, pinnedOr(spread, entry), entry));
         }
         return voters;
     }
@@ -111,19 +129,54 @@ final class Planner
     private void balance(final CatalogEntry entry, final List<Update> updates)
     {
         final Placement wanted = entry.wanted();
-        final int to = least(replicas, 1, available & ~wanted.voters(), entry);
-        final int from = least(replicas, -1, wanted.voters(), entry);
-        if (entry.isSettled() && (wanted.voters() & ~available) == MemberSet.EMPTY && to != MemberSet.NOBODY &&
-            replicas[from] - replicas[to] > 1)
+        final boolean mayMove = entry.isSettled() && (wanted.voters() & ~available) == MemberSet.EMPTY;
+        final long voters = mayMove ? moved(entry) : wanted.voters();
+        if (voters != wanted.voters())
         {
-            place(entry, MemberSet.with(MemberSet.without(wanted.voters(), from), to), updates);
+            place(entry, voters, updates);
             return;
         }
-        final int leader = least(leaders, 1, wanted.voters() & available, entry);
-        if (leader != MemberSet.NOBODY && leaders[wanted.leader()] - leaders[leader] > 1)
+        final long preferred = preferred(entry, voters);
+        final int leader = least(leaders, 1, preferred & available, entry);
+        if (leader != MemberSet.NOBODY &&
+            (!MemberSet.contains(preferred, wanted.leader()) || leaders[wanted.leader()] - leaders[leader] > 1))
         {
-            change(entry, new Placement(wanted.voters(), MemberSet.EMPTY, leader), updates);
+            change(entry, new Placement(voters, MemberSet.EMPTY, leader), updates);
         }
+    }
+
+    /**
+     * Returns the voters after the best move of one replica, if there is one. A move spreads the log over the zones,
+     * or else brings it to its leader, or else evens out the load. No move makes the spread worse.
+     */
+    private long moved(final CatalogEntry entry)
+    {
+        final long voters = entry.wanted().voters();
+        final long movable = voters & ~pinned(entry);
+        final long others = located & ~voters;
+        if (movable == MemberSet.EMPTY)
+        {
+            return voters;
+        }
+        final int crowded = least(replicas, -1, zones.mostCrowded(movable, voters), entry);
+        final long emptier = zones.below(zones.crowd(crowded, voters) - 1, others, voters);
+        if (emptier != MemberSet.EMPTY)
+        {
+            return fill(entry, MemberSet.without(voters, crowded), emptier);
+        }
+        for (long left = movable; left != MemberSet.EMPTY;)
+        {
+            final int from = least(replicas, -1, left, entry);
+            final long staying = MemberSet.without(voters, from);
+            final long targets = zones.below(zones.crowd(from, voters), others, staying);
+            final int to = least(replicas, 1, pinnedOr(targets, entry), entry);
+            if (to != MemberSet.NOBODY && (MemberSet.contains(pinned(entry), to) || replicas[from] - replicas[to] > 1))
+            {
+                return MemberSet.with(staying, to);
+            }
+            left = MemberSet.without(left, from);
+        }
+        return voters;
     }
 
     private void place(final CatalogEntry entry, final long voters, final List<Update> updates)
@@ -131,10 +184,29 @@ final class Planner
         final Placement wanted = entry.wanted();
         if (voters != MemberSet.EMPTY && voters != wanted.voters())
         {
+            final long preferred = preferred(entry, voters);
             final int leader =
-                MemberSet.contains(voters, wanted.leader()) ? wanted.leader() : least(leaders, 1, voters, entry);
+                MemberSet.contains(preferred, wanted.leader()) ? wanted.leader() : least(leaders, 1, preferred, entry);
             change(entry, new Placement(voters, MemberSet.EMPTY, leader), updates);
         }
+    }
+
+    /** Returns the voters that may be a log's wanted leader. */
+    private long preferred(final CatalogEntry entry, final long voters)
+    {
+        return zones.preferred(pinnedOr(voters, entry));
+    }
+
+    /** Returns the node that the log's options name as its leader, as a set. */
+    private static long pinned(final CatalogEntry entry)
+    {
+        final OptionalInt leader = entry.options().leader();
+        return leader.isPresent() ? MemberSet.of(leader.getAsInt()) : MemberSet.EMPTY;
+    }
+
+    private static long pinnedOr(final long candidates, final CatalogEntry entry)
+    {
+        return (candidates & pinned(entry)) != MemberSet.EMPTY ? pinned(entry) : candidates;
     }
 
     private void change(final CatalogEntry entry, final Placement placement, final List<Update> updates)

@@ -42,6 +42,18 @@ public interface Replicas
     /** Returns log 0's replica, whose membership is the list of nodes. */
     Local nodes();
 
+    /** Returns this node's zone and priority; null to report none. */
+    default Site site()
+    {
+        return null;
+    }
+
+    /** Gives a replica the entry's options, durably. Cheap if it has them. The caller repeats this every second. */
+    default void alter(final CatalogEntry entry)
+    {
+        // A replica that is only a model has no options.
+    }
+
     /** Returns the ids of the logs that have a directory here. */
     Collection<Integer> ids();
 

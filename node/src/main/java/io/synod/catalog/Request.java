@@ -8,9 +8,35 @@ import io.synod.LogOptions;
 /** A command or a query of the catalog. */
 sealed interface Request
 {
+    /** Whether members of 0.1.0 would apply this command differently, so that it must wait for their upgrade. */
+    default boolean needsUpgrade()
+    {
+        return false;
+    }
+
     /** A command. A repeat with the same token succeeds again. */
     record Create(String name, LogOptions options, long token) implements Request
     {
+        @Override
+        public boolean needsUpgrade()
+        {
+            return options.retentionMaxBytes().isPresent() || options.leader().isPresent() ||
+                options.properties().keySet().stream().anyMatch(key -> key.startsWith("synod."));
+        }
+    }
+
+    /**
+     * A command that replaces a log's options.
+     *
+     * @param revision of the entry that the client has read. The command has no effect if the log was altered since.
+     */
+    record Alter(String name, long token, long revision, LogOptions options) implements Request
+    {
+        @Override
+        public boolean needsUpgrade()
+        {
+            return true;
+        }
     }
 
     /** A command. The token keeps a repeat from dropping a later log of the same name. */
@@ -20,6 +46,16 @@ sealed interface Request
 
     /** A command that only members may submit. */
     record Updates(List<Update> updates) implements Request
+    {
+        @Override
+        public boolean needsUpgrade()
+        {
+            return updates.stream().anyMatch(Update::needsUpgrade);
+        }
+    }
+
+    /** A query that succeeds once all members run release 0.2.0 or later. */
+    record Upgraded() implements Request
     {
     }
 

@@ -12,5 +12,7 @@ enum Status
     FAILED,
     NOT_PERMITTED,
     /** The request is invalid, or from a later release. */
-    MALFORMED
+    MALFORMED,
+    /** The entry has changed since the client read it. */
+    CONFLICT
 }

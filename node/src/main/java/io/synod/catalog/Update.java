@@ -6,6 +6,22 @@ import io.synod.LogOptions;
 /** What a node tells the catalog. An update that is repeated or out of date does no harm. */
 sealed interface Update
 {
+    /** As {@link Request#needsUpgrade}. An agent sends such an update only if {@link Catalog#isUpgraded}. */
+    default boolean needsUpgrade()
+    {
+        return false;
+    }
+
+    /** A node reports its zone and its priority. */
+    record Locate(int node, Site site) implements Update
+    {
+        @Override
+        public boolean needsUpgrade()
+        {
+            return true;
+        }
+    }
+
     /** The planner places a log, provided that its entry still has the revision that the planner saw. */
     record Place(int id, long revision, Placement placement) implements Update
     {

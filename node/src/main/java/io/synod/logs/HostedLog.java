@@ -16,6 +16,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
+import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
@@ -25,6 +26,7 @@ import io.synod.handle.Closing;
 import io.synod.hosting.ApplierMailbox;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
+import io.synod.member.LiveOptions;
 import io.synod.member.Member;
 import io.synod.member.MemberConfig;
 import io.synod.member.MemberDuty;
@@ -52,7 +54,6 @@ public final class HostedLog
     private static final int MAX_LOGGED_ERRORS = 20;
     private static final long ERRORS_PERIOD_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final LogPlan plan;
     private final HostContext context;
     private final LogThreads threads;
     private final MemberMetrics metrics = MemberMetrics.unshared();
@@ -69,6 +70,7 @@ public final class HostedLog
     private final Map<String, Long> lags = new ConcurrentHashMap<>();
     private long recentErrors;
     private long recentErrorsNs;
+    private volatile LogPlan plan;
     private volatile boolean isRestored;
     private volatile boolean isMachineTrusted;
     private volatile MappedJournal journal;
@@ -166,7 +168,7 @@ public final class HostedLog
         return opened;
     }
 
-    private void report(final Throwable error)
+    void report(final Throwable error)
     {
         threads.errors.incrementAndGet();
         errors.incrementAndGet();
@@ -311,6 +313,17 @@ public final class HostedLog
     public LogPlan plan()
     {
         return plan;
+    }
+
+    /** Takes other options, and applies their retention. May wait for the disk. */
+    void alter(final LogOptions options, final LiveOptions nodeOptions)
+    {
+        plan = new LogPlan(plan.id(), plan.name(), plan.founders(), plan.isJoining(), options);
+        if (member != null && !ended.isDone())
+        {
+            member.use(NamedConfig.live(nodeOptions, options));
+            wake();
+        }
     }
 
     /** The replica's metrics; zeros until it takes part. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 
 import org.agrona.CloseHelper;
 
+import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -179,6 +181,27 @@ public final class LogHost
             log.onOpened(failure);
         });
         return log;
+    }
+
+    /**
+     * Gives a hosted replica other options, and then stores them in its plan: with a full disk, a shorter retention must
+     * come first. The caller must not open or delete the log until the future completes.
+     */
+    public synchronized CompletableFuture<Void> alter(final HostedLog log, final LogOptions newOptions)
+    {
+        return isClosing ? CompletableFuture.failedFuture(closedException()) : CompletableFuture.runAsync(() ->
+        {
+            try
+            {
+                log.alter(newOptions, options);
+                directories.write(log.plan());
+            }
+            catch (final IOException | StorageFault ex)
+            {
+                log.report(new IOException("its new options cannot be stored now, and will be retried: " + ex, ex));
+                throw new CompletionException(ex);
+            }
+        }, threads.disk);
     }
 
     /** Closes a replica, if there is one, and deletes its directory, if there is one. */

@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntPredicate;
 
+import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Membership;
 import io.synod.transport.client.MemberOrder;
 
@@ -20,11 +21,19 @@ public final class MemberControl
     volatile Membership durable;
     volatile IntPredicate removable = memberId -> true;
     volatile boolean leadsFirst;
+    volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
 
     /** Returns the membership that the replica would restart with; null until it takes part. */
     public Membership membership()
     {
         return durable;
+    }
+
+    /** Returns the priority that an operator has given this member in that membership, or else its own option. */
+    public int priority(final int ownPriority)
+    {
+        final int given = givenPriority;
+        return given == MembershipDescriptor.OWN_PRIORITY ? ownPriority : given;
     }
 
     /**

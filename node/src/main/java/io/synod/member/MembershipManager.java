@@ -121,6 +121,7 @@ final class MembershipManager implements Admissions, Greetings
     void obey(final MemberControl newControl)
     {
         control = newControl;
+        control.givenPriority = group.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
         control.durable = begun;
         isLeadingFirst = control.leadsFirst;
     }
@@ -247,6 +248,7 @@ final class MembershipManager implements Admissions, Greetings
         if (refused == null)
         {
             writtenEpoch = group.epoch();
+            control.givenPriority = group.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
             control.durable = group.membership();
             return;
         }

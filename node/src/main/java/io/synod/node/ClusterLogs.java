@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -109,6 +110,12 @@ final class ClusterLogs implements NamedLogs
     public CompletableFuture<LogInfo> createIfAbsent(final String name, final LogOptions options)
     {
         return catalog.create(name, options, true).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
+    {
+        return catalog.alter(name, change).thenApply(this::seen);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Replicas;
 import io.synod.catalog.Roll;
+import io.synod.catalog.Site;
 import io.synod.logs.HostedLog;
 import io.synod.logs.LogHost;
 import io.synod.logs.LogPlan;
@@ -21,15 +22,22 @@ import io.synod.transport.client.MemberOrder;
 /** Shows the logs of a {@link LogHost} to the catalog's agent. */
 final class HostedReplicas implements Replicas
 {
+    private static final long RETRY_NS = 1_000_000_000L;
+
     private final int memberId;
+    private final Site site;
     private final LogHost host;
     private final Runnable wake;
     /** The logs that are being opened or deleted. */
     private final Map<Integer, CompletableFuture<Void>> busy = new ConcurrentHashMap<>();
+    /** The logs whose new options could not be stored, with the time of the last attempt. */
+    private final Map<Integer, Long> unstored = new ConcurrentHashMap<>();
 
-    HostedReplicas(final int memberId, final LogHost host, final Runnable wake)
+    /** {@code site} has the node's options. */
+    HostedReplicas(final int memberId, final Site site, final LogHost host, final Runnable wake)
     {
         this.memberId = memberId;
+        this.site = site;
         this.host = host;
         this.wake = wake;
     }
@@ -45,6 +53,31 @@ final class HostedReplicas implements Replicas
     {
         final Membership members = metrics.control().membership();
         return members == null ? Roll.NONE : new Roll(members.epoch(), members.voters(), members.learners());
+    }
+
+    @Override
+    public Site site()
+    {
+        final int priority = host.nodes().control().priority(site.priority());
+        return priority == site.priority() ? site : new Site(site.zone(), priority);
+    }
+
+    @Override
+    public void alter(final CatalogEntry entry)
+    {
+        final int id = entry.id();
+        final HostedLog log = host.log(id);
+        if (log == null || busy.containsKey(id))
+        {
+            return;
+        }
+        final Long failedNs = unstored.get(id);
+        if (!log.plan().options().equals(entry.options()) ||
+            (failedNs != null && System.nanoTime() - failedNs >= RETRY_NS))
+        {
+            unstored.put(id, System.nanoTime());
+            await(id, host.alter(log, entry.options()).thenRun(() -> unstored.remove(id)));
+        }
     }
 
     @Override
@@ -101,6 +134,7 @@ final class HostedReplicas implements Replicas
     @Override
     public void delete(final int id)
     {
+        unstored.remove(id);
         await(id, host.delete(id));
     }
 

@@ -198,6 +198,12 @@ public final class NodeBuilder
         return set(NodeOptions.START_BY_MAJORITY, true);
     }
 
+    /** Sets the member's zone, such as {@code eu-west-1a}. The replicas of each named log are spread over the zones. */
+    public NodeBuilder zone(final String zone)
+    {
+        return set(NodeOptions.ZONE, zone);
+    }
+
     /** Lets the node host named logs. All members need this option. */
     public NodeBuilder namedLogs()
     {

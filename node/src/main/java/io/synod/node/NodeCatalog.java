@@ -8,6 +8,7 @@ import io.synod.MachineKind;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.Site;
 import io.synod.logs.LogHost;
 import io.synod.logs.LogSurvey;
 import io.synod.protocol.MemberSet;
@@ -25,7 +26,12 @@ final class NodeCatalog implements AutoCloseable
     private final Thread thread;
     private volatile boolean isClosed;
 
-    NodeCatalog(final int memberId, final LogHost host, final ClusterLogs logs, final Collection<MachineKind> kinds)
+    NodeCatalog(
+        final int memberId,
+        final Site site,
+        final LogHost host,
+        final ClusterLogs logs,
+        final Collection<MachineKind> kinds)
     {
         this.memberId = memberId;
         this.host = host;
@@ -34,7 +40,7 @@ final class NodeCatalog implements AutoCloseable
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
         agent = new CatalogAgent(
-            memberId, new HostedReplicas(memberId, host, wake), logs.connection, wake, System.nanoTime());
+            memberId, new HostedReplicas(memberId, site, host, wake), logs.connection, wake, System.nanoTime());
     }
 
     void start()

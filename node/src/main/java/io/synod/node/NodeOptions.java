@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
+import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
@@ -16,6 +17,7 @@ import io.synod.member.LogLevel;
 import io.synod.options.Option;
 import io.synod.options.OptionType;
 import io.synod.options.OptionValues;
+import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
 import io.synod.role.Timing;
 import io.synod.transport.aeron.DriverMode;
@@ -101,6 +103,11 @@ final class NodeOptions
     static final Option<Boolean> NAMED_LOGS = member(Option.of("namedLogs", BOOLEAN,
         "Hosts named logs and topics. Set it on all members.")
         .byDefault(false));
+    static final Option<String> ZONE = member(Option.of("zone",
+        new OptionType<>("name", NodeOptions::zone, String::valueOf),
+        "Members that can fail together, such as a rack or an availability zone, have the same zone. The replicas of " +
+        "each named log are spread over the zones.")
+        .byDefault("none", values -> ""));
     static final Option<Long> READ_LEASE = member(Option.of("readLease", DURATION,
         "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +
         "before it acknowledges commands. Set it on all members. Unsafe where machines can be suspended.")
@@ -334,5 +341,17 @@ final class NodeOptions
             values = component.addTo(values, config);
         }
         return values;
+    }
+
+    private static String zone(final String name, final String text)
+    {
+        try
+        {
+            return new Site(text, 0).zone();
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new ConfigException("the option '" + name + "' is invalid: " + ex.getMessage());
+        }
     }
 }

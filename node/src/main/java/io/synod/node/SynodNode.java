@@ -22,6 +22,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
+import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
@@ -196,7 +197,8 @@ public final class SynodNode extends FutureLog
     {
         try
         {
-            final NodeCatalog started = new NodeCatalog(config.memberId(), process.logHost(), logs, kinds);
+            final Site site = new Site(setup.get(NodeOptions.ZONE), config.priority());
+            final NodeCatalog started = new NodeCatalog(config.memberId(), site, process.logHost(), logs, kinds);
             catalog = started;
             process.onFault(started::close);
             started.start();

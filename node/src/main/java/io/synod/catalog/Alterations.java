@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.synod.LogOptions;
+
+/**
+ * Which options of a log can change. Replicas create their state machines at different times, so everything that a
+ * state machine may depend on is fixed. The catalog applies this rule to stored commands, so it must never change.
+ */
+final class Alterations
+{
+    /** Only the clients of a topic read these properties. */
+    private static final String TOPIC_PROPERTIES = "topic.";
+
+    private Alterations()
+    {
+    }
+
+    /** Says why a change is not allowed; null if it is. */
+    static String refusalOf(final LogOptions before, final LogOptions after)
+    {
+        if (!before.machine().equals(after.machine()))
+        {
+            return "its state machine cannot change: create another log";
+        }
+        return before.machine().isEmpty() || fixedProperties(before).equals(fixedProperties(after)) ? null :
+            "its properties cannot change, because its state machine may depend on them";
+    }
+
+    private static Map<String, String> fixedProperties(final LogOptions options)
+    {
+        final Map<String, String> fixed = new TreeMap<>(options.properties());
+        fixed.keySet().removeIf(key -> key.startsWith(TOPIC_PROPERTIES));
+        return fixed;
+    }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.regex.Pattern;
+
+/**
+ * What a node reports about itself for the placement of logs.
+ *
+ * @param zone     the nodes of a zone may fail together. Empty if the node has none.
+ * @param priority lower numbers are preferred as leader.
+ */
+public record Site(String zone, int priority)
+{
+    private static final int MAX_LENGTH = 63;
+    private static final Pattern ZONE = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*)?");
+
+    /** Throws {@link IllegalArgumentException} for an invalid name of a zone. */
+    public Site
+    {
+        if (zone.length() > MAX_LENGTH || !ZONE.matcher(zone).matches())
+        {
+            throw new IllegalArgumentException("a zone must be up to " + MAX_LENGTH +
+                " ASCII letters, digits, '.', '_' or '-', and start with a letter or digit");
+        }
+    }
+}
