@@ -20,6 +20,7 @@ import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.messaging.TargetRetention;
 import io.synod.messaging.codec.FieldReader;
 
 /**
@@ -53,9 +54,6 @@ public final class AtomicAppender
 {
     /** The total of undelivered commands at which batches wait: 32 MiB, or less if the leader's heap is nearly full. */
     public static final int MAX_UNDELIVERED = 32 << 20;
-
-    /** A log with a state machine is truncated after snapshots, unless it has a finite retention. */
-    private static final long EVERYTHING = 1L << 60;
 
     private final NamedLogs logs;
     private final String name;
@@ -103,9 +101,7 @@ public final class AtomicAppender
             throw new IllegalArgumentException(
                 "the target of an atomic append cannot have a state machine of its own: use Messaging instead");
         }
-        final boolean hasRetention = base.retentionBytes().isPresent() || base.retentionAge().isPresent();
-        return (hasRetention ? base : base.withRetentionBytes(EVERYTHING))
-            .withMachine(TargetMachine.KIND).withProperty(TargetMachine.APPENDER, name);
+        return TargetRetention.stored(base.withMachine(TargetMachine.KIND).withProperty(TargetMachine.APPENDER, name));
     }
 
     /** Returns whether a log was created with {@link #targetOptions}. */

@@ -39,6 +39,12 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
             Reason.NO_SUCH_LOG, "there is no topic '" + names.topic() + "': create it, or see 'synod topic list'");
     }
 
+    SynodException droppedMeanwhile()
+    {
+        return new SynodException(Reason.NO_SUCH_LOG, "the topic '" + names.topic() + "' was dropped while it was " +
+            "being altered: see 'synod topic list'");
+    }
+
     SynodException nameTaken(final LogInfo log)
     {
         return new SynodException(Reason.LOG_EXISTS, names.isOther(log) ?

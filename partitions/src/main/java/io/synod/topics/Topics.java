@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.synod.LogInfo;
@@ -22,7 +23,7 @@ import io.synod.topics.format.TopicParts;
 import io.synod.topics.lag.PartitionEnd;
 
 /**
- * Creates, opens, lists and drops the topics of a cluster whose members run with {@code namedLogs=true}.
+ * Creates, opens, alters, lists and drops the topics of a cluster whose members run with {@code namedLogs=true}.
  * <pre>{@code
  * Topic orders = Topics.on(client.logs()).create("orders", 16).get();
  * orders.producer(Codec.utf8()).send("customer-7", "2 pears").get();
@@ -81,6 +82,11 @@ public final class Topics
         {
             throw new IllegalArgumentException("partitions=" + partitions + " must be from 1 to " + MAX_PARTITIONS);
         }
+        if (!options.equals(options.withoutLeader()))
+        {
+            throw new IllegalArgumentException(
+                "a topic has no single leader: create it without one, and set it for a partition with NamedLogs.alter");
+        }
         final LogOptions firstOptions = TopicLogs.firstOptions(options, partitions);
         final TopicAssembly assembly = new TopicAssembly(logs, names);
         return logs.list(names.prefix()).thenCompose(existing ->
@@ -134,7 +140,7 @@ public final class Topics
         if (!unmet.isEmpty())
         {
             System.getLogger("io.synod").log(System.Logger.Level.WARNING,
-                exists + "other options, which stay: " + String.join("; ", unmet));
+                exists + "other options, which stay: " + String.join("; ", unmet) + ". Topics.alter changes them");
         }
     }
 
@@ -160,14 +166,37 @@ public final class Topics
     private static TopicInfo infoOf(final TopicLogs names, final LogInfo first)
     {
         return new TopicInfo(names.topic(), Integer.parseInt(TopicLogs.topicIdOf(first)),
-            TopicLogs.partitionsOf(first), first.options());
+            TopicLogs.partitionsOf(first), first.options().withoutLeader());
+    }
+
+    /**
+     * Changes the retention, the snapshot interval or the number of replicas of all partitions. The log of the groups
+     * takes only the number of replicas.
+     * <pre>{@code
+     * topics.alter("orders", options -> options.withRetentionMaxBytes(1L << 30)).get();
+     * }</pre>
+     * This method uses only the catalog, so it also works while partitions are full, unavailable or missing. It does
+     * not wait for the members to delete records or move replicas. After a failure, some partitions may still have
+     * the old options: call it again. It needs the right {@code administer}.
+     *
+     * @param name   the topic's name.
+     * @param change returns the new options for the current ones. It may be called several times.
+     * @return a future that fails with {@link Reason#NO_SUCH_LOG} if there is no such topic, and with
+     *         {@link IllegalArgumentException} if the function changes any other option.
+     */
+    public CompletableFuture<TopicInfo> alter(final String name, final UnaryOperator<LogOptions> change)
+    {
+        Objects.requireNonNull(change, "change must not be null");
+        final TopicLogs names = new TopicLogs(name);
+        return new TopicSettings(new TopicAssembly(logs, names)).alter(change)
+            .thenApply(parts -> infoOf(names, parts.template().orElseThrow()));
     }
 
     /**
      * Replaces the missing logs of a topic with empty ones, and so accepts that their data is lost. Groups stop at a
      * new partition until {@link ConsumerGroup#resetToUnread} is called. If the log of the groups was missing, all
      * groups begin again at their {@linkplain ConsumerOptions#withStart start}, and so do fencing tokens. Open the
-     * topic again afterwards.
+     * topic again afterwards. The new logs have the topic's current options.
      *
      * @param name the topic's name.
      * @return the names of the new logs; empty if none was missing.

@@ -93,7 +93,21 @@ public record TopicLogs(String topic)
     /** The options of a further partition of the topic that this partition belongs to. */
     public static LogOptions partitionOptions(final LogInfo partition)
     {
-        return partition.options().withProperty(TOPIC_ID, topicIdOf(partition));
+        return partition.options().withoutLeader().withProperty(TOPIC_ID, topicIdOf(partition));
+    }
+
+    /** The options of a partition, with the settings that all partitions share taken from other options. */
+    public static LogOptions withSharedSettings(final LogOptions partition, final LogOptions shared)
+    {
+        LogOptions options = partition.withReplicas(shared.replicas());
+        options = shared.retentionBytes().isPresent() ?
+            options.withRetentionBytes(shared.retentionBytes().getAsLong()) : options.withoutRetentionBytes();
+        options = shared.retentionAge().isPresent() ?
+            options.withRetentionAge(shared.retentionAge().get()) : options.withoutRetentionAge();
+        options = shared.retentionMaxBytes().isPresent() ?
+            options.withRetentionMaxBytes(shared.retentionMaxBytes().getAsLong()) : options.withoutRetentionMaxBytes();
+        return shared.snapshotInterval().isPresent() ?
+            options.withSnapshotInterval(shared.snapshotInterval().getAsLong()) : options;
     }
 
     /** The options of the log for the groups of the topic that this partition belongs to. */
@@ -116,6 +130,12 @@ public record TopicLogs(String topic)
     {
         return log.name().startsWith(prefix()) && log.name().indexOf('/', prefix().length()) < 0 &&
             log.options().property(TOPIC_ID).isPresent();
+    }
+
+    /** Compares two versions of a log's options. The original first partitions of all topics are alike in this. */
+    public static boolean haveSameTopicId(final LogOptions one, final LogOptions other)
+    {
+        return one.property(TOPIC_ID).equals(other.property(TOPIC_ID));
     }
 
     public static boolean belongsTo(final LogInfo other, final LogInfo first)

@@ -71,6 +71,12 @@ public final class TopicParts
         return Optional.ofNullable(parts.get(names.partition(partition)));
     }
 
+    /** All logs that belong to the topic, in the order of their names. */
+    public List<LogInfo> all()
+    {
+        return parts.values().stream().sorted(Comparator.comparing(LogInfo::name)).toList();
+    }
+
     public Optional<LogInfo> groups()
     {
         return Optional.ofNullable(parts.get(names.groups()));

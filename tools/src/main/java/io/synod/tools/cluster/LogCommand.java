@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,19 +17,17 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
-import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
-import io.synod.node.Options;
 import io.synod.node.SynodClient;
 
-/** Creates, lists and drops named logs. */
+/** Creates, alters, lists and drops named logs. */
 @Command(
     name = "log",
     description = {
-        "Creates, lists and drops named logs.",
+        "Creates, alters, lists and drops named logs.",
         "Each named log has its own order, leader, replicas and retention. The members must run with namedLogs=true."
     },
-    subcommands = {LogCommand.Create.class, LogCommand.ListAll.class, LogCommand.Drop.class},
+    subcommands = {LogCommand.Create.class, LogAlterCommand.class, LogCommand.ListAll.class, LogCommand.Drop.class},
     footer = {
         "",
         "Example:",
@@ -86,24 +82,12 @@ public final class LogCommand extends CommandGroup
                 "after each '/'.")
         private String name;
 
-        @Option(names = "--replicas", paramLabel = "N", description = "From 1 to 9; at most one on each member. " +
-            "Default: 3.")
-        private Integer replicas;
+        @Mixin
+        private final LogSettings settings = new LogSettings();
 
         @Option(names = "--machine", paramLabel = "KIND", description = "Runs a state machine of this kind, such as " +
             "store. Default: none.")
         private String machine;
-
-        @Option(names = "--retention-bytes", paramLabel = "SIZE", description = "Retains at least this much, for " +
-            "example 1g. Without a retention option or a state machine, nothing is deleted.")
-        private String retentionBytes;
-
-        @Option(names = "--retention-age", paramLabel = "TIME", description = "Retains commands at least this long, " +
-            "for example 7d.")
-        private String retentionAge;
-
-        @Option(names = "--snapshot-interval", paramLabel = "SIZE", description = "Log growth between snapshots.")
-        private String snapshotInterval;
 
         @Option(names = "--if-absent", description = "Succeeds without a change if the log exists, and warns if " +
             "its options differ.")
@@ -115,7 +99,8 @@ public final class LogCommand extends CommandGroup
             final LogOptions options;
             try
             {
-                options = options();
+                options = settings.applyTo(
+                    machine == null ? LogOptions.defaults() : LogOptions.defaults().withMachine(machine));
             }
             catch (final IllegalArgumentException ex)
             {
@@ -123,33 +108,14 @@ public final class LogCommand extends CommandGroup
             }
             final LogInfo log =
                 request(logs -> mayExist ? logs.createIfAbsent(name, options) : logs.create(name, options));
-            final List<String> unmet = LogDifferences.of(options, replicas, log.options());
+            final List<String> unmet = LogDifferences.of(options, settings.replicas(), log.options());
             if (!unmet.isEmpty())
             {
-                complain("the log exists with other options, which stay: " + String.join("; ", unmet));
+                complain("the log exists with other options, which stay: " + String.join("; ", unmet) +
+                    ". 'synod log alter' changes them, except the machine");
             }
-            LogDifferences.ofReplicas(replicas, log).ifPresent(this::complain);
+            LogDifferences.ofReplicas(settings.replicas(), log).ifPresent(this::complain);
             return print("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
-        }
-
-        private LogOptions options()
-        {
-            LogOptions options =
-                LogOptions.defaults().withReplicas(replicas == null ? LogOptions.DEFAULT_REPLICAS : replicas);
-            if (machine != null)
-            {
-                options = options.withMachine(machine);
-            }
-            if (retentionBytes != null)
-            {
-                options = options.withRetentionBytes(Options.size("--retention-bytes", retentionBytes));
-            }
-            if (retentionAge != null)
-            {
-                options = options.withRetentionAge(Duration.ofNanos(Options.duration("--retention-age", retentionAge)));
-            }
-            return snapshotInterval == null ?
-                options : options.withSnapshotInterval(Options.size("--snapshot-interval", snapshotInterval));
         }
     }
 
@@ -197,7 +163,7 @@ public final class LogCommand extends CommandGroup
             final String row = "%-" + width + "s %6s  %-8s  %-9s  %-9s  %s";
             out().println(String.format(row, "name", "id", "state", "members", "machine", "retention"));
             all.forEach(log -> out().println(String.format(row, log.name(), log.id(), stateOf(log), membersOf(log),
-                log.options().machine().orElse("-"), retentionOf(log.options()))));
+                log.options().machine().orElse("-"), LogSettings.retentionOf(log.options()))));
             out().flush();
             return Exit.OK;
         }
@@ -220,17 +186,6 @@ public final class LogCommand extends CommandGroup
         private static String stateOf(final LogInfo log)
         {
             return log.state().name().toLowerCase(Locale.ROOT);
-        }
-
-        private static String retentionOf(final LogOptions options)
-        {
-            final StringJoiner limits =
-                new StringJoiner(", ").setEmptyValue(options.machine().isPresent() ? "snapshots" : "unlimited");
-            // A state machine keeps its state whatever the retention, and "0 B" would suggest otherwise.
-            options.retentionBytes().stream().filter(bytes -> bytes > 0 || options.machine().isEmpty())
-                .forEach(bytes -> limits.add(StatusWords.bytes(bytes)));
-            options.retentionAge().ifPresent(age -> limits.add(StatusWords.duration(age.toSeconds())));
-            return limits.toString();
         }
     }
 

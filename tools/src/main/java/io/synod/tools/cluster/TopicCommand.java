@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.LogOptions;
-import io.synod.diagnosis.StatusWords;
-import io.synod.node.Options;
 import io.synod.topics.TopicGap;
 import io.synod.topics.TopicInfo;
 import io.synod.topics.Topics;
@@ -21,10 +18,10 @@ import io.synod.topics.format.TopicLogs;
 /** Manages topics. */
 @Command(
     name = "topic",
-    description = "Creates, lists, repairs and drops topics, and produces and consumes records.",
+    description = "Creates, alters, lists, repairs and drops topics, and produces and consumes records.",
     subcommands = {
         TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Repair.class, TopicCommand.Drop.class,
-        ProduceCommand.class, ConsumeCommand.class
+        TopicAlterCommand.class, ProduceCommand.class, ConsumeCommand.class
     },
     footer = {
         "",
@@ -45,41 +42,23 @@ public final class TopicCommand extends CommandGroup
             "cannot change later, and limits the number of consumers in a group.")
         private int partitions;
 
-        @Option(names = "--replicas", paramLabel = "N", description = "Replicas of each partition. Default: 3.")
-        private Integer replicas;
-
-        @Option(names = "--retention-bytes", paramLabel = "SIZE", description = "Retains at least this much of " +
-            "each partition, for example 1g. Without either retention option, no record is deleted.")
-        private String retentionBytes;
-
-        @Option(names = "--retention-age", paramLabel = "TIME", description = "Retains records at least this " +
-            "long, for example 7d.")
-        private String retentionAge;
+        @Mixin
+        private final LogSettings settings = new LogSettings();
 
         @Override
         int run(final Topics topics) throws InterruptedException
         {
-            LogOptions options =
-                LogOptions.defaults().withReplicas(replicas == null ? LogOptions.DEFAULT_REPLICAS : replicas);
-            if (retentionBytes != null)
-            {
-                options = options.withRetentionBytes(Options.size("--retention-bytes", retentionBytes));
-            }
-            if (retentionAge != null)
-            {
-                options = options.withRetentionAge(Duration.ofNanos(Options.duration("--retention-age", retentionAge)));
-            }
+            final LogOptions options = settings.applyTo(LogOptions.defaults());
             final String first = new TopicLogs(name).partition(0);
-            final LogOptions wanted = options;
             final List<String> unmet = await(logs().find(first)).filter(log -> TopicLogs.partitionsOf(log) > 0)
-                .map(log -> LogDifferences.of(wanted, replicas, log.options())).orElse(List.of());
+                .map(log -> LogDifferences.of(options, settings.replicas(), log.options())).orElse(List.of());
             if (!unmet.isEmpty())
             {
-                return complain("the topic '" + name + "' exists with other options, which cannot change: " +
-                    String.join("; ", unmet));
+                return complain("the topic '" + name + "' exists with other options: " + String.join("; ", unmet) +
+                    ". Use 'synod topic alter' to change them");
             }
             printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
-            await(logs().find(first)).flatMap(log -> LogDifferences.ofReplicas(replicas, log))
+            await(logs().find(first)).flatMap(log -> LogDifferences.ofReplicas(settings.replicas(), log))
                 .ifPresent(this::complain);
             return Exit.OK;
         }
@@ -136,11 +115,8 @@ public final class TopicCommand extends CommandGroup
 
         private static List<String> rowOf(final TopicInfo topic)
         {
-            final StringJoiner retention = new StringJoiner(", ").setEmptyValue("unlimited");
-            topic.options().retentionBytes().ifPresent(bytes -> retention.add(StatusWords.bytes(bytes)));
-            topic.options().retentionAge().ifPresent(age -> retention.add(StatusWords.duration(age.toSeconds())));
             return List.of(topic.name(), Integer.toString(topic.partitions()),
-                Integer.toString(topic.options().replicas()), retention.toString());
+                Integer.toString(topic.options().replicas()), LogSettings.retentionOf(topic.options()));
         }
     }
 

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.function.UnaryOperator;
+
+import io.synod.LogOptions;
+import io.synod.annotation.Internal;
+
+/**
+ * Gives the target of an atomic appender the retention of a log without a state machine. A target has one, so it would
+ * be truncated after snapshots. Without a minimum size or age, it therefore stores a size that no log reaches.
+ */
+@Internal
+public final class TargetRetention
+{
+    private static final long EVERYTHING = 1L << 60;
+
+    private TargetRetention()
+    {
+    }
+
+    /** Returns the options as the user has chosen them. Options of other logs are unchanged. */
+    public static LogOptions chosen(final LogOptions stored)
+    {
+        return AtomicAppender.isTarget(stored) && stored.retentionBytes().orElse(0) == EVERYTHING ?
+            stored.withoutRetentionBytes() : stored;
+    }
+
+    /** Applies a change to the chosen options of any log, and returns the options to store. */
+    public static LogOptions apply(final UnaryOperator<LogOptions> change, final LogOptions stored)
+    {
+        return stored(change.apply(chosen(stored)));
+    }
+
+    static LogOptions stored(final LogOptions chosen)
+    {
+        return AtomicAppender.isTarget(chosen) && chosen.retentionBytes().isEmpty() && chosen.retentionAge().isEmpty() ?
+            chosen.withRetentionBytes(EVERYTHING) : chosen;
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.messaging.TargetRetention;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+
+/**
+ * Changes the options of a topic's logs, with requests to the catalog only. The template changes first, and the other
+ * logs are then aligned with it. So an interrupted change is completed by the next one, and concurrent changes agree.
+ */
+record TopicSettings(TopicAssembly assembly)
+{
+    /** Also works if the topic lacks logs. Returns its logs after the change. */
+    CompletableFuture<TopicParts> alter(final UnaryOperator<LogOptions> change)
+    {
+        return assembly.list().thenCompose(parts -> alter(templateOf(parts), options ->
+        {
+            final LogOptions changed = TargetRetention.apply(change, options);
+            if (!changed.equals(TopicLogs.withSharedSettings(options, changed)))
+            {
+                throw new IllegalArgumentException("only the retention, the snapshot interval and the replicas of " +
+                    "a topic can be altered: change the options that are passed in, and leave the others as they are");
+            }
+            return changed;
+        })).thenCompose(altered -> align());
+    }
+
+    private LogInfo templateOf(final TopicParts parts)
+    {
+        return parts.template().orElseThrow(assembly::noSuchTopic);
+    }
+
+    /** Changes one log, unless another topic has taken its name since it was listed. */
+    CompletableFuture<LogInfo> alter(final LogInfo listed, final UnaryOperator<LogOptions> change)
+    {
+        return assembly.logs().alter(listed.name(), options ->
+        {
+            if (!TopicLogs.haveSameTopicId(options, listed.options()))
+            {
+                throw assembly.droppedMeanwhile();
+            }
+            return change.apply(options);
+        });
+    }
+
+    /** Lists again after each round, because a concurrent change may have been overwritten with older settings. */
+    CompletableFuture<TopicParts> align()
+    {
+        return assembly.list().thenCompose(parts ->
+        {
+            final LogOptions template = templateOf(parts).options();
+            final List<CompletableFuture<LogInfo>> changes = new ArrayList<>();
+            for (final LogInfo log : parts.all())
+            {
+                final UnaryOperator<LogOptions> alignment = TopicLogs.partitionsOf(log) == 0 ?
+                    options -> options.withReplicas(template.replicas()) :
+                    options -> TopicLogs.withSharedSettings(options, template);
+                if (!alignment.apply(log.options()).equals(log.options()))
+                {
+                    changes.add(alter(log, alignment));
+                }
+            }
+            return changes.isEmpty() ?
+                CompletableFuture.completedFuture(parts) : Futures.all(changes).thenCompose(changed -> align());
+        });
+    }
+}
