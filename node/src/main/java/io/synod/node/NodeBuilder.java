@@ -201,7 +201,7 @@ public final class NodeBuilder
     /** Sets the member's zone, such as {@code eu-west-1a}. The replicas of each named log are spread over the zones. */
     public NodeBuilder zone(final String zone)
     {
-        return set(NodeOptions.ZONE, zone);
+        return option(NodeOptions.ZONE.name(), zone);
     }
 
     /** Lets the node host named logs. All members need this option. */

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.Zones;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
@@ -29,6 +30,7 @@ final class CatalogChecker
     private final Map<Integer, Truth> logs = new TreeMap<>();
     /** The newest state of the catalog that any node has had. */
     final Map<Integer, CatalogEntry> entries = new TreeMap<>();
+    Zones zones = Zones.NONE;
     private final Set<Integer> dropped = new HashSet<>();
     private final Set<Integer> droppable = new HashSet<>();
     private final Map<Long, Long> digests = new HashMap<>();
@@ -90,6 +92,7 @@ final class CatalogChecker
             return;
         }
         revision = catalog.revision();
+        zones = catalog.zones();
         for (final int id : entries.keySet())
         {
             if (catalog.entry(id) == null)

@@ -14,6 +14,7 @@ import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.CatalogMachine;
 import io.synod.catalog.Replicas;
+import io.synod.catalog.Site;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.MemberOrder;
@@ -27,6 +28,9 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     final int id;
     /** By log id, including the main log. Empty if the machine is not in use. */
     final NavigableMap<Integer, CatalogReplica> directories = new TreeMap<>();
+
+    /** Null if the node reports no zone and no priority. */
+    Site site;
 
     private final WholeNodes whole;
     private final SimNode node;
@@ -206,6 +210,12 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     public Local nodes()
     {
         return directories.get(WholeNodes.MAIN_LOG).local();
+    }
+
+    @Override
+    public Site site()
+    {
+        return site;
     }
 
     @Override

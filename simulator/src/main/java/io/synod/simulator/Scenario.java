@@ -23,7 +23,9 @@ public enum Scenario
     /** All faults, with several logs on each node that sleep when they are idle: {@link ManyLogsRun}. */
     MANY_LOGS(7, 0),
     /** Named logs are created, dropped and moved under faults: {@link CatalogRun}. */
-    CATALOG(17, 5);
+    CATALOG(17, 5),
+    /** Named logs are altered and spread over zones under faults, and then a zone fails: {@link ZonesRun}. */
+    ZONES(37, 11);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -56,6 +58,7 @@ public enum Scenario
             case WIDE_AREA -> WideAreaRun.run(seed, lines);
             case MANY_LOGS -> ManyLogsRun.run(seed, lines);
             case CATALOG -> CatalogRun.run(seed, lines);
+            case ZONES -> ZonesRun.run(seed, lines);
         };
     }
 

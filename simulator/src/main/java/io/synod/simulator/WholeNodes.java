@@ -246,7 +246,8 @@ public final class WholeNodes
             {
                 return "node " + node.id + " has the directories " + node.ids();
             }
-            if (MemberSet.contains(voters, node.id) && replicas[node.id] < most - 1)
+            // Zones come before an even load.
+            if (node.site == null && MemberSet.contains(voters, node.id) && replicas[node.id] < most - 1)
             {
                 return "the replicas are uneven: " + Arrays.toString(replicas);
             }

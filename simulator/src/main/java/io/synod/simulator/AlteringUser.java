@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import io.synod.LogOptions;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogClient;
+import io.synod.protocol.MemberSet;
+import io.synod.simulator.check.Violation;
+
+/**
+ * An application in a {@link ZonesRun} that appends to one log, while two operators alter it. Each operator counts its
+ * alterations in a property, which shows one that is lost or undone.
+ */
+final class AlteringUser
+{
+    private static final long PAUSE_NS = 1_500_000_000L;
+    private static final List<String> OPERATORS = List.of("first", "second");
+
+    final String name;
+
+    private final WholeNodes whole;
+    private final SimRandom random;
+    /** For each operator, the number of its last alteration that has succeeded. */
+    private final Map<String, Integer> confirmed = new TreeMap<>();
+    /** 0 until the log exists. */
+    private int id;
+    private LogClient log;
+    private int altering;
+
+    AlteringUser(final WholeNodes whole, final SimRandom random, final String name)
+    {
+        this.whole = whole;
+        this.random = random;
+        this.name = name;
+        create();
+    }
+
+    private CatalogClient connectCatalog()
+    {
+        return new CatalogClient(new FaultyCatalogLink(whole, connect(Catalog.ID), true), random::nextLong);
+    }
+
+    private LogClient connect(final int logId)
+    {
+        return new LogClient(whole, logId, WholeNodes.OUTSIDE, whole.events::after);
+    }
+
+    private void create()
+    {
+        then(connectCatalog().create(name, LogOptions.defaults(), true), entry ->
+        {
+            id = entry.id();
+            log = connect(id);
+            OPERATORS.forEach(operator -> alter(connectCatalog(), operator, 1));
+        });
+    }
+
+    private void alter(final CatalogClient catalog, final String operator, final int number)
+    {
+        checkAlterations();
+        if (whole.isHealed)
+        {
+            return;
+        }
+        final int replicas = random.pick(3, 3, 3, 4, 5);
+        final int leader = random.chance(0.3) ? random.between(0, whole.machines.size() - 1) : MemberSet.NOBODY;
+        final CompletableFuture<?> unused = append();
+        altering++;
+        then(catalog.alter(name, options -> (leader < 0 ? options.withoutLeader() : options.withLeader(leader))
+            .withReplicas(replicas).withProperty(operator, Integer.toString(number))), entry ->
+            {
+                altering--;
+                confirmed.put(operator, number);
+                whole.events.after(random.exponential(PAUSE_NS), () -> alter(catalog, operator, number + 1));
+            });
+    }
+
+    private void checkAlterations()
+    {
+        confirmed.forEach((operator, number) -> Violation.check(
+            Integer.parseInt(whole.checker.entries.get(id).options().property(operator).orElse("0")) >= number,
+            "Z4", "an alteration of a log is lost", id, number));
+    }
+
+    /** Appends a command, and checks that the log has kept all that it has acknowledged. */
+    CompletableFuture<?> append()
+    {
+        final long before = whole.checker.acknowledged(id);
+        final LogClient.Call call = new LogClient.Call(new byte[1], null);
+        log.sendAfter(0, call);
+        final CompletableFuture<Void> acknowledged = new CompletableFuture<>();
+        final CompletableFuture<?> unused = call.result.thenRun(() -> whole.events.after(0, () ->
+        {
+            whole.checker.onAcknowledged(id, call.sequence, before);
+            acknowledged.complete(null);
+        }));
+        return acknowledged;
+    }
+
+    /** Returns what this user still waits for, or null. */
+    String lack()
+    {
+        checkAlterations();
+        return id == 0 || altering > 0 ? "a request for " + name + " has no response" : null;
+    }
+
+    private <T> void then(final CompletableFuture<T> request, final Consumer<T> onSuccess)
+    {
+        final CompletableFuture<T> unused = request.whenComplete((result, failure) -> whole.events.after(0, () ->
+        {
+            if (failure == null)
+            {
+                onSuccess.accept(result);
+                return;
+            }
+            // A creation fails if a founder loses its directory in the middle of it.
+            Violation.check(id == 0 && whole.operator.hasLostDisks, "C5", "a request fails: " + failure, id);
+            create();
+        }));
+    }
+}

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import io.synod.annotation.Internal;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.Site;
+import io.synod.protocol.MemberSet;
+import io.synod.simulator.check.Violation;
+
+/**
+ * Five or six {@link WholeNodes} in three zones. Clients alter their logs while nodes fail. Once all logs are in their
+ * places, a whole zone fails, and every log must continue under a leader with the best priority that is left.
+ */
+@Internal
+public final class ZonesRun
+{
+    private static final long SECOND_NS = WholeNodes.SECOND_NS;
+    private static final long FAULTS_NS = 12 * SECOND_NS;
+    private static final long OUTAGE_NS = 60 * SECOND_NS;
+    private static final long LOOK_NS = SECOND_NS / 50;
+    private static final int ZONES = 3;
+
+    private final WholeNodes whole;
+    private final SimRandom random;
+    private final List<AlteringUser> users = new ArrayList<>();
+    private final Map<Integer, CatalogEntry> seen = new HashMap<>();
+
+    private ZonesRun(final WholeNodes whole, final SimRandom random)
+    {
+        this.whole = whole;
+        this.random = random;
+    }
+
+    /** Runs a seed. */
+    public static SimReport run(final long seed)
+    {
+        return run(seed, null);
+    }
+
+    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    static SimReport run(final long seed, final Consumer<String> lines)
+    {
+        final SimRandom random = new SimRandom(seed, "zones");
+        final NodeSettings settings = new NodeSettings(5, 64, 4 << 10, random.chance(0.3), false);
+        final WholeNodes whole =
+            new WholeNodes(seed, settings, new EventQueue(), log -> memberId -> (command, reply) -> {}, lines);
+        return whole.nodes.report(seed, SimRun.failureOf(() -> new ZonesRun(whole, random).play(seed % 2 == 0)));
+    }
+
+    /** In a fixed layout, the zones are known before the first log, and the nodes stay the same. */
+    private void play(final boolean isFixed)
+    {
+        for (final CatalogNode node : whole.machines)
+        {
+            final Site site = new Site("zone" + node.id % ZONES, random.pick(0, 1, 1, 2));
+            node.site = isFixed ? site : new Site("", 0);
+            whole.events.after(random.between(0, FAULTS_NS), () -> node.site = site);
+        }
+        if (isFixed)
+        {
+            await("V2", this::unreportedZone);
+            watchPlacements();
+        }
+        IntStream.range(0, random.between(2, 5)).forEach(i -> users.add(new AlteringUser(whole, random, "log-" + i)));
+        for (int i = random.between(0, 8); i > 0; i--)
+        {
+            final int nodeId = random.between(0, whole.machines.size() - 1);
+            whole.events.after(random.between(0, FAULTS_NS), () -> whole.operator.strike(nodeId));
+        }
+        for (int i = isFixed ? 0 : random.between(0, 3); i > 0; i--)
+        {
+            whole.events.after(random.between(0, FAULTS_NS - 1), whole.operator::act);
+        }
+        whole.pass(FAULTS_NS);
+        whole.settle(this::lack);
+        loseZone("zone" + random.between(0, ZONES - 1));
+    }
+
+    private String unreportedZone()
+    {
+        return nodesIn(whole.membership().voters())
+            .filter(node -> !node.site.equals(whole.checker.zones.siteOf(node.id)))
+            .map(node -> "node " + node.id + " has not reported its zone").findFirst().orElse(null);
+    }
+
+    /** Z1. */
+    private void watchPlacements()
+    {
+        whole.events.after(LOOK_NS, this::watchPlacements);
+        for (final CatalogEntry entry : logs())
+        {
+            final CatalogEntry before = seen.put(entry.id(), entry);
+            Violation.check(before == null || !before.options().equals(entry.options()) ||
+                MemberSet.size(before.wanted().voters()) != MemberSet.size(entry.wanted().voters()) ||
+                mostInOneZone(entry.wanted().voters()) <= mostInOneZone(before.wanted().voters()),
+                "Z1", "a move puts more of a log's replicas into one zone", entry.id());
+        }
+    }
+
+    private String lack()
+    {
+        final long voters = whole.membership().voters();
+        for (final CatalogEntry entry : logs())
+        {
+            final long placed = entry.wanted().voters();
+            if (!survivesEachZone(placed) && someSurvive(voters, MemberSet.size(placed)))
+            {
+                return "a zone has the majority of " + entry;
+            }
+            final int pinned = entry.options().leader().orElse(MemberSet.NOBODY);
+            if (MemberSet.contains(voters, pinned) ? entry.wanted().leader() != pinned :
+                !isPreferred(entry.wanted().leader(), placed))
+            {
+                return "another node should lead " + entry;
+            }
+        }
+        return users.stream().map(AlteringUser::lack).filter(Objects::nonNull).findFirst()
+            .orElseGet(this::unreportedZone);
+    }
+
+    /** Z2 and Z3. */
+    private void loseZone(final String zone)
+    {
+        final long voters = whole.membership().voters();
+        if (!survivesEachZone(voters))
+        {
+            return;
+        }
+        final long lost = nodesIn(voters).filter(node -> node.site.zone().equals(zone))
+            .mapToLong(node -> MemberSet.of(node.id)).sum();
+        nodesIn(lost).forEach(node -> whole.nodes.all.get(node.id).shutDown());
+        for (final CatalogEntry entry : logs())
+        {
+            if (someSurvive(voters, MemberSet.size(entry.wanted().voters())))
+            {
+                final AlteringUser user = users.stream().filter(one -> one.name.equals(entry.name())).findFirst()
+                    .orElseThrow();
+                final CompletableFuture<?> appended = user.append();
+                await("Z2", () -> appended.isDone() ? null : entry + " accepts no command without " + zone);
+                final long left = entry.wanted().voters() & ~lost;
+                final boolean staysLeader = MemberSet.contains(left, entry.wanted().leader());
+                await("Z3", () -> staysLeader ||
+                    nodesIn(left).anyMatch(node -> whole.leads(entry.id(), node.id) && isPreferred(node.id, left)) ?
+                    null : "a node with a better priority should lead " + entry);
+            }
+        }
+    }
+
+    private void await(final String rule, final Supplier<String> lack)
+    {
+        final long limitNs = whole.events.nowNs() + OUTAGE_NS;
+        for (String lacking = lack.get(); lacking != null; lacking = lack.get())
+        {
+            Violation.check(whole.events.nowNs() < limitNs, rule, lacking);
+            whole.pass(SECOND_NS / 4);
+        }
+    }
+
+    private List<CatalogEntry> logs()
+    {
+        return whole.checker.entries.values().stream().filter(entry -> entry.id() != Catalog.ID).toList();
+    }
+
+    private Stream<CatalogNode> nodesIn(final long nodes)
+    {
+        return whole.machines.stream().filter(node -> MemberSet.contains(nodes, node.id));
+    }
+
+    private boolean isPreferred(final int nodeId, final long nodes)
+    {
+        return MemberSet.contains(nodes, nodeId) &&
+            nodesIn(nodes).allMatch(node -> node.site.priority() >= whole.machines.get(nodeId).site.priority());
+    }
+
+    private long mostInOneZone(final long nodes)
+    {
+        return nodesIn(nodes).collect(Collectors.groupingBy(node -> node.site.zone(), Collectors.counting()))
+            .values().stream().reduce(0L, Math::max);
+    }
+
+    private boolean survivesEachZone(final long voters)
+    {
+        return 2 * mostInOneZone(voters) < MemberSet.size(voters);
+    }
+
+    /** Tries all placements, so that the check does not share the planner's reasoning. */
+    private boolean someSurvive(final long nodes, final int replicas)
+    {
+        return LongStream.rangeClosed(1, nodes)
+            .anyMatch(set -> (set & ~nodes) == 0 && MemberSet.size(set) == replicas && survivesEachZone(set));
+    }
+}

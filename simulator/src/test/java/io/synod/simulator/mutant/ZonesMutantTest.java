@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+import java.util.stream.LongStream;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.simulator.ZonesRun;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+/** Zones, priorities and alterations keep their rules in the simulator, which finds each deliberate mistake. */
+@Tag("once")
+@Tag("slow")
+final class ZonesMutantTest
+{
+    private static final String PLANNER = "catalog/Planner.java";
+
+    private static final List<Mutant> MUTANTS = List.of(
+        Mutant.of("A log stays in one zone when zones are set", "V2", PLANNER,
+            "if (emptier != MemberSet.EMPTY)", "if (emptier != emptier)"),
+        Mutant.of("Balancing the load ignores zones", "Z1", PLANNER,
+            "zones.below(zones.crowd(from, voters), others, staying)", "others"),
+        Mutant.of("A log keeps replicas that it no longer needs", "V2", PLANNER,
+            "MemberSet.size(voters) > entry.options().replicas()", "MemberSet.size(voters) > Long.SIZE"),
+        Mutant.of("Leaders are chosen without regard to priorities", "V2", PLANNER,
+            "zones.preferred(pinnedOr(voters, entry))", "pinnedOr(voters, entry)"),
+        Mutant.of("A log does not move to the node that should lead it", "V2", PLANNER,
+            "MemberSet.contains(pinned(entry), to) || ", ""),
+        Mutant.of("Any survivor leads while the wanted leader is down", "Z3", "catalog/Mover.java",
+            "zones.preferred(all)", "all"),
+        Mutant.of("An alteration overwrites one that its client has not seen", "Z4", "catalog/Catalog.java",
+            " || alterations.getOrDefault(entry.id(), 0L) > alter.revision()", ""),
+        Mutant.of("The catalog's snapshot leaves out the alterations", "C1", "catalog/Catalog.java",
+            "alterations.put(in.readInt(), in.readLong());", "in.readInt(); in.readLong();"));
+
+    private final MutantRunner runner = new MutantRunner(ZonesRun.class);
+
+    @Test
+    void seedsFindNothing()
+    {
+        LongStream.rangeClosed(1, Boolean.getBoolean("synod.long") ? 20 : 2)
+            .forEach(seed -> assertNull(ZonesRun.run(seed).failure(), "seed " + seed));
+    }
+
+    @Test
+    void eachMistakeCanStillBeMade()
+    {
+        MUTANTS.forEach(runner::compile);
+    }
+
+    @Test
+    void findsEveryMistake() throws InterruptedException
+    {
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "takes minutes");
+
+        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.mutantSeeds", 200));
+
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors());
+    }
+}
