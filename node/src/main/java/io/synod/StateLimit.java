@@ -2,8 +2,11 @@
 package io.synod;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
+
+import io.synod.annotation.Internal;
 
 /**
  * Keeps the state of a {@link ReplicatedStateMachine} within its members' heaps, which may differ in size.
@@ -141,6 +144,25 @@ public interface StateLimit
     {
         refusals.accept("the state machine does not support credentials with a prefix");
         return null;
+    }
+
+    /**
+     * Checks a command that {@link #authorize} has allowed, if the state machine passes it on to other named logs.
+     *
+     * @param targets accepts the names of the logs that the client may write to.
+     * @return as for {@link #authorize}.
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default DirectBuffer authorizeTargets(
+        final Predicate<String> targets,
+        final DirectBuffer command,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        return command;
     }
 
     /**

@@ -15,7 +15,9 @@ import java.util.List;
 
 import io.synod.LogOptions;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.keys.Grants;
 
 /** The bytes of the catalog's requests, answers and entries. Commands are stored, so their encoding never changes. */
 final class CatalogCodec
@@ -27,6 +29,7 @@ final class CatalogCodec
     private static final int PAGE = 5;
     private static final int DROPPED = 6;
     private static final int REFUSED = 7;
+    private static final int VISIBLE_PAGE = 20;
     private static final int UPGRADED = 8;
     private static final int ALTER = 9;
 
@@ -73,7 +76,7 @@ final class CatalogCodec
             final Request request = readRequest(in);
             return in.available() == 0 ? request : null;
         }
-        catch (final IOException | IllegalArgumentException ex)
+        catch (final IOException | IllegalArgumentException | ConfigException ex)
         {
             return null;
         }
@@ -170,6 +173,13 @@ final class CatalogCodec
             out.writeUTF(page.prefix());
             out.writeUTF(page.after());
         }
+        else if (request instanceof Request.VisiblePage visible)
+        {
+            out.writeByte(VISIBLE_PAGE);
+            out.writeUTF(visible.page().prefix());
+            out.writeUTF(visible.page().after());
+            out.writeUTF(visible.grants().toString());
+        }
         else if (request instanceof Request.Dropped dropped)
         {
             out.writeByte(DROPPED);
@@ -196,6 +206,8 @@ final class CatalogCodec
             case FIND -> new Request.Find(LogNames.check(in.readUTF()), in.readBoolean());
             case PAGE -> new Request.Page(in.readUTF(), in.readUTF());
             case DROPPED -> new Request.Dropped(readList(in, DataInput::readInt));
+            case VISIBLE_PAGE ->
+                new Request.VisiblePage(new Request.Page(in.readUTF(), in.readUTF()), Grants.parse(in.readUTF()));
             case REFUSED -> new Request.Refused(in.readUTF());
             default -> throw new IOException("unknown request");
         };

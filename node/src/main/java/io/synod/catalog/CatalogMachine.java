@@ -71,8 +71,12 @@ public final class CatalogMachine implements ReplicatedStateMachine
         }
         if (request instanceof Request.Page page)
         {
-            final List<CatalogEntry> entries = catalog.page(page.prefix(), page.after(), PAGE_LENGTH);
-            return answer(Status.OK, entries.size() < PAGE_LENGTH ? "" : entries.get(PAGE_LENGTH - 1).name(), entries);
+            return pageOf(catalog.page(page.prefix(), page.after(), PAGE_LENGTH));
+        }
+        if (request instanceof Request.VisiblePage visible)
+        {
+            return pageOf(catalog.page(visible.page().prefix(), visible.page().after(), Integer.MAX_VALUE).stream()
+                .filter(entry -> visible.grants().show(entry.name())).limit(PAGE_LENGTH).toList());
         }
         if (request instanceof Request.Upgraded)
         {
@@ -85,6 +89,11 @@ public final class CatalogMachine implements ReplicatedStateMachine
         }
         return request instanceof Request.Refused refused ?
             answer(Status.NOT_PERMITTED, refused.cause(), List.of()) : answer(Status.MALFORMED, "", List.of());
+    }
+
+    private Answer pageOf(final List<CatalogEntry> entries)
+    {
+        return answer(Status.OK, entries.size() < PAGE_LENGTH ? "" : entries.get(PAGE_LENGTH - 1).name(), entries);
     }
 
     private Answer answer(final Status status, final String text, final List<CatalogEntry> entries)

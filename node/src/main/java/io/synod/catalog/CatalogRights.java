@@ -9,11 +9,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
+import io.synod.NamedLogs;
 import io.synod.StateLimit;
+import io.synod.transport.keys.Grant;
+import io.synod.transport.keys.Grants;
+import io.synod.transport.keys.Party.Right;
 
 /**
- * What a client with credentials may ask of the catalog. It sees only the names that start with its prefix, and needs
- * the right {@code administer} to create, alter or drop a log. Only members, which are not checked, send updates.
+ * What a client with credentials may ask of the catalog. It sees only the logs that its grants name, and needs
+ * the right {@code administer} on a log to change it. Only members, which are not checked, send updates.
  */
 final class CatalogRights implements StateLimit
 {
@@ -52,19 +56,23 @@ final class CatalogRights implements StateLimit
     {
         if (request instanceof Request.Create create)
         {
-            return checked(caller, request, create.name(), caller.mayAdminister());
+            return toChange(caller, request, create.name());
         }
         if (request instanceof Request.Drop drop)
         {
-            return checked(caller, request, drop.name(), caller.mayAdminister());
+            return toChange(caller, request, drop.name());
         }
         if (request instanceof Request.Alter alter)
         {
-            return checked(caller, request, alter.name(), caller.mayAdminister());
+            return toChange(caller, request, alter.name());
         }
         if (request instanceof Request.Find find)
         {
-            return checked(caller, request, find.name(), true);
+            return toFind(caller, request, find.name());
+        }
+        if (request instanceof Request.Page page && hasGrants(caller))
+        {
+            return new Request.VisiblePage(page, grantsOf(caller));
         }
         if (request instanceof Request.Page page && !page.prefix().startsWith(caller.prefix()))
         {
@@ -76,16 +84,45 @@ final class CatalogRights implements StateLimit
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 
-    private static Request checked(
-        final Caller caller, final Request request, final String name, final boolean hasRight)
+    /** The member passes either the text of the grants, or one prefix of log names, which has no '='. */
+    private static boolean hasGrants(final Caller caller)
     {
-        if (!name.startsWith(caller.prefix()))
+        return caller.prefix().indexOf('=') >= 0;
+    }
+
+    private static Grants grantsOf(final Caller caller)
+    {
+        return Grants.parse(caller.prefix());
+    }
+
+    private static Request toFind(final Caller caller, final Request request, final String name)
+    {
+        if (hasGrants(caller))
         {
-            return new Request.Refused("'" + caller.name() + "' may use only logs whose names start with '" +
-                caller.prefix() + "': create credentials with another --logs");
+            return grantsOf(caller).show(name) ? request : new Request.Refused("'" + caller.name() + "' has no " +
+                "grant for the log '" + shown(name) + "': " + Grant.advice(caller.name(), null, shown(name)));
         }
-        return hasRight ? request : new Request.Refused("'" + caller.name() + "' has no right to administer, which " +
-            "creating, altering and dropping logs needs: create credentials with --may administer");
+        return name.startsWith(caller.prefix()) ? request : new Request.Refused("'" + caller.name() + "' may use " +
+            "only logs whose names start with '" + caller.prefix() + "': create credentials with another --logs");
+    }
+
+    private static Request toChange(final Caller caller, final Request request, final String name)
+    {
+        if (hasGrants(caller))
+        {
+            return grantsOf(caller).allow(Right.ADMINISTER, name) ? request : new Request.Refused("'" + caller.name() +
+                "' has no right to administer the log '" + shown(name) + "': " +
+                Grant.advice(caller.name(), Right.ADMINISTER, shown(name)));
+        }
+        return caller.mayAdminister() || !name.startsWith(caller.prefix()) ? toFind(caller, request, name) :
+            new Request.Refused("'" + caller.name() + "' has no right to administer, which creating, altering and " +
+            "dropping logs needs: create credentials with --may administer");
+    }
+
+    /** The name goes into the audit log. */
+    private static String shown(final String name)
+    {
+        return LogNames.printable(name, NamedLogs.MAX_NAME_LENGTH);
     }
 
     @Override

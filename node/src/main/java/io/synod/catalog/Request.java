@@ -4,6 +4,7 @@ package io.synod.catalog;
 import java.util.List;
 
 import io.synod.LogOptions;
+import io.synod.transport.keys.Grants;
 
 /** A command or a query of the catalog. */
 sealed interface Request
@@ -66,6 +67,11 @@ sealed interface Request
 
     /** A query for the next entries whose names have a prefix and follow another name. */
     record Page(String prefix, String after) implements Request
+    {
+    }
+
+    /** Takes the place of a {@link Page} from a client with grants, on the member that answers it. */
+    record VisiblePage(Page page, Grants grants) implements Request
     {
     }
 

@@ -113,6 +113,12 @@ public final class Probes
         return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.REFUSED;
     }
 
+    /** Whether nothing came back from a member's address, as when the member ignores the credentials. */
+    public boolean isSilent(final MemberAddress member)
+    {
+        return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.SILENT;
+    }
+
     /** Members that have another cluster name than this command refuse all that it says; null if one has the same. */
     public Symptom otherCluster()
     {

@@ -2,18 +2,20 @@
 package io.synod.hosting;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
 import io.synod.StateLimit;
+import io.synod.server.RightsCheck;
 
 /**
  * Calls the hosted machine's {@link StateLimit} on the replica's thread. Exceptions of the limit are reported and do
  * not stop the member, because a client's request can cause them.
  */
-public final class HostedLimit
+public final class HostedLimit implements RightsCheck.Authorizer
 {
     private final Consumer<Throwable> reports;
     /** Ends with the request that the limit is asked about, so that it cannot read the next one. */
@@ -111,6 +113,7 @@ public final class HostedLimit
     }
 
     /** See {@link StateLimit#authorize}; null also if the limit throws. */
+    @Override
     public DirectBuffer authorize(
         final Caller caller,
         final DirectBuffer buffer,
@@ -131,6 +134,29 @@ public final class HostedLimit
         {
             offered.wrap(buffer, 0, offset + length);
             final DirectBuffer allowed = limit.authorize(caller, offered, offset, length, refusals);
+            return allowed == offered ? buffer : allowed;
+        }
+        catch (final RuntimeException ex)
+        {
+            reports.accept(ex);
+            return null;
+        }
+    }
+
+    /** See {@link StateLimit#authorizeTargets}; null also if the limit throws. */
+    @Override
+    public DirectBuffer authorizeTargets(
+        final Predicate<String> targets,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        try
+        {
+            offered.wrap(buffer, 0, offset + length);
+            final DirectBuffer allowed =
+                limit == null ? offered : limit.authorizeTargets(targets, offered, offset, length, refusals);
             return allowed == offered ? buffer : allowed;
         }
         catch (final RuntimeException ex)

@@ -160,7 +160,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     /** While clients without credentials are served they own no names: they need them when they have credentials. */
     Claimant claimant()
     {
-        return ingress.isOpen() && ingress.sender().isMember() ? Claimant.ANONYMOUS : sender().claimant();
+        return ingress.isOpen() && ingress.sender().isMember() ? Claimant.ANONYMOUS : sender().claimant(scope);
     }
 
     /** Whether the sender of the current request may see everything that is stored. */

@@ -112,7 +112,7 @@ final class ReplicaState
             links, links, services);
         service.formation(begun.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
-            service, this::ownerOf, limit::authorize));
+            service, this::ownerOf, limit));
         changedOptions = member::takeChanged;
         final LiveOptions options = member.options();
         service.limits(options.clients());

@@ -93,7 +93,7 @@ public final class NamedLog extends FutureLog
         if (party == null)
         {
             owner.party().requireNamedLogs();
-            party = isCatalog() ? owner.party() : owner.party().on(route.name());
+            party = isCatalog() ? owner.party().onAllLogs() : owner.party().on(route.name());
         }
         return party;
     }

@@ -12,8 +12,8 @@ public final class LogScope
     public static final LogScope DEFAULT = new LogScope("");
 
     /**
-     * Every client of named logs may send queries and commands to the catalog, whose state machine checks its rights
-     * and its prefix of log names. Only clients that reach all logs may read or administer the catalog's log itself.
+     * Every client of named logs may send queries and commands to the catalog, whose state machine checks its
+     * grants. Only clients that reach all logs may read or administer the catalog's log itself.
      */
     public static final LogScope CATALOG = new LogScope("");
 
@@ -33,30 +33,44 @@ public final class LogScope
     /** Whether a client may connect. */
     boolean admits(final Party party)
     {
-        return this == DEFAULT || (this == CATALOG ? !party.logs().isEmpty() : party.reaches(name));
+        return this == DEFAULT || (this == CATALOG ? party.grants().reachNamedLogs() : party.reaches(name));
     }
 
     /** Whether a client that is admitted may send commands, send queries, or administer. */
     boolean allows(final Party party, final Right right)
     {
-        return this == CATALOG && right != Right.ADMINISTER || hasFull(party, right);
+        return hasFull(party, right) ||
+            right != Right.ADMINISTER && (this == CATALOG || isNamed() && party.grants().haveGroupIn(name));
+    }
+
+    boolean isNamed()
+    {
+        return this != DEFAULT && this != CATALOG;
     }
 
     /** Whether a client that is admitted may see everything that is stored. */
     public boolean mayReadLog(final Party party)
     {
-        return hasFull(party, Right.READ) && party.prefix().isEmpty();
+        return hasFull(party, Right.READ) && !hasKeyPrefix(party);
+    }
+
+    /** Whether a prefix of store keys confines the client here. */
+    boolean hasKeyPrefix(final Party party)
+    {
+        return this == DEFAULT && !party.prefix().isEmpty();
     }
 
     private boolean hasFull(final Party party, final Right right)
     {
-        return party.may(right) && !((this == DEFAULT || this == CATALOG) && party.isLimitedToLogs());
+        return this == DEFAULT ? party.may(right) && !party.isLimitedToLogs() :
+            this == CATALOG ? party.grants().allowEverywhere(right) : party.grants().allow(right, name);
     }
 
     /** What the state machine is told. */
-    Caller callerOf(final Sender sender)
+    Caller callerOf(final Sender sender, final boolean isCommand)
     {
-        return this == CATALOG ? sender.catalogCaller() : sender.caller();
+        return this == DEFAULT ? sender.caller() :
+            this == CATALOG ? sender.catalogCaller() : sender.callerOn(name, isCommand);
     }
 
     @Override

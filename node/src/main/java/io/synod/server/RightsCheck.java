@@ -3,6 +3,7 @@ package io.synod.server;
 
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
@@ -11,6 +12,7 @@ import io.synod.Caller;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
@@ -30,6 +32,17 @@ public final class RightsCheck implements RequestInbox
     {
         DirectBuffer authorize(
             Caller caller, DirectBuffer request, int offset, int length, Consumer<String> refusals);
+
+        /** See {@link io.synod.StateLimit#authorizeTargets}. */
+        default DirectBuffer authorizeTargets(
+            final Predicate<String> targets,
+            final DirectBuffer command,
+            final int offset,
+            final int length,
+            final Consumer<String> refusals)
+        {
+            return command;
+        }
     }
 
     /**
@@ -95,7 +108,7 @@ public final class RightsCheck implements RequestInbox
     {
         sender = senders.get();
         // Frames that were still queued when their sender's handshake expired have no rights, and open nothing.
-        return !sender.party().rights().isEmpty() &&
+        return !sender.party().grants().list().isEmpty() &&
             (scope.admits(sender.party()) || refuse("its credentials do not reach this log")) &&
             (sender.owns(owners.ofConnection.applyAsLong(connectionId)) || refuse("the connection is not its own"));
     }
@@ -107,7 +120,7 @@ public final class RightsCheck implements RequestInbox
 
     private boolean lacks(final Right right)
     {
-        return refuse(sender.party().may(right) ?
+        return refuse(sender.party().may(right) && !sender.party().hasGrantForm() ?
             "its right to " + right.word() + " applies only to the logs with its prefix" :
             "it has no right to " + right.word());
     }
@@ -122,15 +135,22 @@ public final class RightsCheck implements RequestInbox
 
     private boolean mayReadLog()
     {
-        return sender.party().prefix().isEmpty() ? scope.mayReadLog(sender.party()) || lacks(Right.READ) :
+        return !scope.hasKeyPrefix(sender.party()) ? scope.mayReadLog(sender.party()) || lacks(Right.READ) :
             refuse("credentials with a prefix cannot read the log");
     }
 
     /** The request to pass on in the place of this one; null if none. */
-    private DirectBuffer authorized(final DirectBuffer request, final int offset, final int length)
+    private DirectBuffer authorized(
+        final DirectBuffer request, final int offset, final int length, final boolean isCommand)
     {
-        return sender.party().isMember() ? request :
-            authorizer.authorize(scope.callerOf(sender), request, offset, length, reasons);
+        if (sender.party().isMember())
+        {
+            return request;
+        }
+        final DirectBuffer allowed =
+            authorizer.authorize(scope.callerOf(sender, isCommand), request, offset, length, reasons);
+        return allowed == request && isCommand && scope.isNamed() ?
+            authorizer.authorizeTargets(sender.targets(), request, offset, length, reasons) : allowed;
     }
 
     private boolean mayAdminister(final String what)
@@ -196,7 +216,7 @@ public final class RightsCheck implements RequestInbox
         final int length)
     {
         final DirectBuffer allowed =
-            begin(connectionId) && mayUse(sessionId) ? authorized(buffer, offset, length) : null;
+            begin(connectionId) && mayUse(sessionId) ? authorized(buffer, offset, length, true) : null;
         final boolean isSame = allowed == buffer;
         return allowed == null || next.onAppend(connectionId, sessionId, requestId,
             allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
@@ -256,7 +276,8 @@ public final class RightsCheck implements RequestInbox
         final int offset,
         final int length)
     {
-        final DirectBuffer allowed = begin(connectionId) && may(Right.READ) ? authorized(query, offset, length) : null;
+        final DirectBuffer allowed =
+            begin(connectionId) && may(Right.READ) ? authorized(query, offset, length, false) : null;
         if (allowed != null)
         {
             final boolean isSame = allowed == query;
@@ -296,7 +317,8 @@ public final class RightsCheck implements RequestInbox
     public void onSavePosition(
         final long connectionId, final long nonce, final String name, final long nextSequence)
     {
-        if (begin(connectionId) && (nextSequence == SubscriptionDescriptor.REMOVED && sender.caller().mayAdminister() ?
+        final boolean isRemoval = nextSequence == SubscriptionDescriptor.REMOVED;
+        if (begin(connectionId) && (isRemoval && scope.allows(sender.party(), Right.ADMINISTER) ?
             mayAdminister("subscription '" + name + "' removed") : mayReadLog()))
         {
             next.onSavePosition(connectionId, nonce, name, nextSequence);
@@ -336,10 +358,16 @@ public final class RightsCheck implements RequestInbox
     public void onChangeMember(final long connectionId, final long nonce, final MemberOrder order)
     {
         // Where a log's replicas are concerns the whole cluster.
-        if (begin(connectionId) && (!sender.party().isLimitedToLogs() || refuse("it may not change members")) &&
+        if (begin(connectionId) && (mayChangeMembers() || refuse("it may not change members")) &&
             mayAdminister("change of members: " + order))
         {
             next.onChangeMember(connectionId, nonce, order);
         }
+    }
+
+    private boolean mayChangeMembers()
+    {
+        final Party party = sender.party();
+        return !party.isLimitedToLogs() && (scope == LogScope.DEFAULT || party.may(Right.ADMINISTER));
     }
 }

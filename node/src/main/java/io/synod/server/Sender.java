@@ -4,9 +4,14 @@ package io.synod.server;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
 
 import io.synod.Caller;
 import io.synod.session.Claimant;
+import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -15,27 +20,99 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 /**
  * The credentials that a request came with, and what is derived from them. Nothing here depends on the cluster's
  * secret, so it is the same on all members and after the secret is rotated.
- *
- * @param owner  identifies the credentials as the owner of sessions and connections; never 0 or negative. The lower
- *               half is a hash of the name, which is all that release 0.0.3 records and compares. The upper half is a
- *               hash of name, rights and prefix.
- * @param caller what a state machine is told.
- * @param catalogCaller what the catalog is told: its keys are the names of logs, so the prefix is that of log names.
  */
-public record Sender(Party party, long owner, Caller caller, Caller catalogCaller)
+public final class Sender
 {
     private static final long LOWER_HALF = 0xFFFF_FFFFL;
 
-    public static Sender of(final Party party)
+    private final Party party;
+    private final long owner;
+    private final Caller caller;
+    private final Caller catalogCaller;
+    /** For whole named logs: one for each combination of rights, at {@link #indexOf}. */
+    private final Caller[] namedCallers = new Caller[indexOf(true, true, true) + 1];
+    /** By the name of a log with consumer groups. */
+    private final Map<String, Caller> groupCallers = new HashMap<>();
+    private final Predicate<String> targets = this::mayWriteTo;
+
+    private Sender(final Party party)
     {
-        return new Sender(party, hashOfAll(party) << Integer.SIZE | hashOfName(party.name()),
-            callerOf(party, party.prefix()), callerOf(party, party.isLimitedToLogs() ? party.logs() : ""));
+        final Grants grants = party.grants();
+        this.party = party;
+        owner = hashOfAll(party) << Integer.SIZE | hashOfName(party.name());
+        caller = new Caller(party.name(), party.prefix(),
+            party.may(Right.APPEND), party.may(Right.READ), party.may(Right.ADMINISTER));
+        catalogCaller = party.hasGrantForm() ? new Caller(party.name(), grants.toString(), false, false, false) :
+            new Caller(party.name(), party.isLimitedToLogs() ? grants.list().get(0).name() : "",
+            caller.mayAppend(), caller.mayRead(), caller.mayAdminister());
+        Arrays.setAll(namedCallers, index -> new Caller(party.name(), "", (index & indexOf(true, false, false)) != 0,
+            (index & indexOf(false, true, false)) != 0, (index & indexOf(false, false, true)) != 0));
+        grants.groupsLogs().forEach(log ->
+            groupCallers.put(log, new Caller(party.name(), grants.groupPrefixesIn(log), true, true, false)));
     }
 
-    private static Caller callerOf(final Party party, final String prefix)
+    public static Sender of(final Party party)
     {
-        return new Caller(
-            party.name(), prefix, party.may(Right.APPEND), party.may(Right.READ), party.may(Right.ADMINISTER));
+        return new Sender(party);
+    }
+
+    private static int indexOf(final boolean mayAppend, final boolean mayRead, final boolean mayAdminister)
+    {
+        return (mayAppend ? 1 : 0) | (mayRead ? 2 : 0) | (mayAdminister ? 4 : 0);
+    }
+
+    public Party party()
+    {
+        return party;
+    }
+
+    /**
+     * Identifies the credentials as the owner of sessions and connections; never 0 or negative. The lower half is a
+     * hash of the name, which is all that release 0.0.3 records and compares. The upper half is a hash of the name and
+     * the grants.
+     */
+    public long owner()
+    {
+        return owner;
+    }
+
+    /** What the state machine of the default log is told. */
+    Caller caller()
+    {
+        return caller;
+    }
+
+    /** What the catalog is told. The prefix is the prefix of log names, or else the text of all grants. */
+    Caller catalogCaller()
+    {
+        return catalogCaller;
+    }
+
+    /**
+     * What the state machine of a named log is told. A consumer is confined to its groups, unless other grants allow
+     * all such requests. A group's commands have conditions, so these must give {@code read} as well.
+     */
+    Caller callerOn(final String log, final boolean isCommand)
+    {
+        final Grants grants = party.grants();
+        final boolean mayAppend = grants.allow(Right.APPEND, log);
+        final boolean mayRead = grants.allow(Right.READ, log);
+        final Caller ofGroups = mayRead && (mayAppend || !isCommand) ? null : groupCallers.get(log);
+        return ofGroups != null ? ofGroups :
+            namedCallers[indexOf(mayAppend, mayRead, grants.allow(Right.ADMINISTER, log))];
+    }
+
+    /** Accepts the names of the logs that a command of this client may write to through another log. */
+    Predicate<String> targets()
+    {
+        return targets;
+    }
+
+    /** The client confirms such a write with a query. In the form of release 0.1.0 it has equal rights everywhere. */
+    private boolean mayWriteTo(final String log)
+    {
+        return party.grants().allow(Right.APPEND, log) &&
+            (!party.hasGrantForm() || party.grants().allow(Right.READ, log));
     }
 
     /** FNV-1a. */
@@ -69,8 +146,8 @@ public record Sender(Party party, long owner, Caller caller, Caller catalogCalle
     }
 
     /** Named subscriptions belong to a client's name, so they outlast a change of its rights. */
-    public Claimant claimant()
+    public Claimant claimant(final LogScope scope)
     {
-        return new Claimant(party.isMember() ? Claimant.CLUSTER : party.name(), caller.mayAdminister());
+        return new Claimant(party.isMember() ? Claimant.CLUSTER : party.name(), scope.allows(party, Right.ADMINISTER));
     }
 }

@@ -23,6 +23,7 @@ import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.keys.Grants;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -269,6 +270,34 @@ final class CatalogTest
         client.drop("b/1").join();
         assertInstanceOf(Request.Refused.class, CatalogRights.allowed(caller, new Request.Updates(List.of())));
         assertInstanceOf(Request.Refused.class, CatalogRights.allowed(caller, null));
+    }
+
+    @Test
+    void grantsShowAndChangeOnlyTheirLogs()
+    {
+        final List<String> visible = new ArrayList<>();
+        for (int number = 100; number < 100 + CatalogMachine.PAGE_LENGTH; number++)
+        {
+            visible.add(client.create("a/" + number, DEFAULTS, false).join().name());
+        }
+        List.of("b/0", "c/0", "c/eu/0", "c/groups", "d").forEach(name -> client.create(name, DEFAULTS, false).join());
+        visible.addAll(List.of("c/0", "c/groups", "d"));
+        caller = new Caller("app", "read=a/ produce=c administer=d administer=@default", false, false, false);
+
+        assertEquals(visible, names(""));
+        assertEquals(List.of("c/0", "c/groups"), names("c"));
+        assertEquals(List.of(), names("b"));
+        assertEquals(Reason.NOT_PERMITTED, reasonOf(client.find("c/eu/0")));
+        assertEquals(Reason.NOT_PERMITTED, reasonOf(client.create("c/1", DEFAULTS, false)));
+        assertEquals(Reason.NOT_PERMITTED, reasonOf(client.drop("a/100")));
+        assertInstanceOf(
+            Request.Refused.class, CatalogRights.allowed(caller, new Request.Alter("a/100", 1, 1, DEFAULTS)));
+        assertInstanceOf(Request.Alter.class, CatalogRights.allowed(caller, new Request.Alter("d", 1, 1, DEFAULTS)));
+        client.drop("d").join();
+
+        final Request forged = new Request.VisiblePage(new Request.Page("", ""), Grants.parse("read=*"));
+        assertEquals(forged, CatalogCodec.decodeRequest(CatalogCodec.encode(forged)));
+        assertInstanceOf(Request.Refused.class, CatalogRights.allowed(caller, forged));
     }
 
     @Test

@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Test;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 import io.synod.transport.keys.Sessions;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class RightsCheckTest
@@ -88,6 +90,17 @@ final class RightsCheckTest
     {
         party = Party.client("billing", Right.parse(rights));
         party = logs.isEmpty() ? party : party.withLogs(logs);
+        return allowed(scope);
+    }
+
+    private Set<String> allowed(final LogScope scope, final String grants) throws Exception
+    {
+        party = Party.client("billing", Grants.parse(grants));
+        return allowed(scope);
+    }
+
+    private Set<String> allowed(final LogScope scope) throws Exception
+    {
         checked = checkOf(scope);
         passed.clear();
         prefixes.clear();
@@ -153,6 +166,63 @@ final class RightsCheckTest
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, ALL, "billing/"));
         assertEquals(List.of("billing/", "billing/"), prefixes);
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, "read", "billing/"));
+    }
+
+    @Test
+    void eachLogHasTheRightsOfTheGrantsThatApplyToIt() throws Exception
+    {
+        final String grants = "append=invoices/ read=orders/ administer=tmp/ read=@default";
+
+        assertEquals(needing(Right.APPEND), allowed(LogScope.named("invoices/eu"), grants));
+        assertEquals(needing(Right.READ), allowed(LogScope.named("orders/eu"), grants));
+        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription"), allowed(LogScope.named("tmp/a"), grants));
+        assertEquals(needing(Right.READ), allowed(LogScope.DEFAULT, grants));
+        assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, grants));
+        assertEquals(Set.of(), allowed(LogScope.named("other"), grants));
+        assertTrue(audit.contains("refused to billing administer=tmp/ append=invoices/ read=@default read=orders/ on " +
+            "log 'orders/eu': it has no right to append"), audit::toString);
+    }
+
+    @Test
+    void rightsOnTheDefaultLogApplyNowhereElse() throws Exception
+    {
+        final String grants = ALL + "=@default append=a";
+        final LogScope log = LogScope.named("a");
+
+        assertEquals(NEEDED.keySet(), allowed(LogScope.DEFAULT, grants));
+        assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, grants));
+        assertEquals(needing(Right.APPEND), allowed(log, grants));
+        assertFalse(log.mayReadLog(party));
+        assertFalse(Sender.of(party).claimant(log).isAdministrator());
+        passed.clear();
+        checked.onSavePosition(1, 1, "other", 0);
+        assertEquals(List.of(), passed);
+    }
+
+    @Test
+    void aPrefixOfKeysConfinesOnlyTheDefaultLog() throws Exception
+    {
+        assertEquals(needing(Right.READ), allowed(LogScope.named("a"), "read=@default:k/ read=a"));
+        assertEquals(List.of(""), prefixes);
+        assertEquals(needing(null), allowed(LogScope.DEFAULT, "read=@default:k/ read=a"));
+        assertEquals(List.of("k/"), prefixes);
+    }
+
+    @Test
+    void aConsumerReachesTheGroupsOnlyThroughTheirStateMachine() throws Exception
+    {
+        final LogScope groups = LogScope.named("orders/groups");
+
+        assertEquals(needing(Right.READ), allowed(LogScope.named("orders/0"), "consume=orders:a"));
+        assertEquals(needing(null, "onOpenSession", "onCloseSession", "onAskAnswers"),
+            allowed(groups, "consume=orders:a consume=orders:b consume=other:c"));
+        assertEquals(List.of("a/ b/", "a/ b/"), prefixes);
+        assertFalse(groups.mayReadLog(party));
+        assertEquals(Set.of(), allowed(groups, "produce=orders consume=orders"));
+
+        final Set<String> withRead = allowed(groups, "consume=orders:a read=orders/");
+        assertTrue(withRead.contains("onAskMachine") && !withRead.contains("onAppend"), withRead::toString);
+        assertTrue(allowed(groups, "consume=orders:a append,read=orders/").contains("onAppend"));
     }
 
     private void call(final Method method) throws ReflectiveOperationException

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging;
 
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.engine.ShareLimit;
 
 /**
  * Holds back batches while an appender's outbox is too large in total. The leader replaces them before they are in the
- * log, so replicas with another heap or another release still agree.
+ * log, so replicas with another heap or another release still agree. It also replaces a batch for a target that its
+ * client may not write to.
  */
 final class AppenderLimit extends ShareLimit
 {
@@ -31,6 +37,40 @@ final class AppenderLimit extends ShareLimit
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         return isFull() ? new UnsafeBuffer(new byte[]{AppenderMachine.HELD_BACK}) : null;
+    }
+
+    @Override
+    public DirectBuffer authorizeTargets(
+        final Predicate<String> targets,
+        final DirectBuffer command,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        final String denied = targetsOf(new FieldReader(command, offset, length)).stream()
+            .filter(targets.negate()).findFirst().orElse(null);
+        if (denied == null)
+        {
+            return command;
+        }
+        final String why = "nothing was appended, because the client needs the rights 'append' and 'read' on the " +
+            "target " + denied + ": issue credentials with 'synod keys client NAME --grant append,read=" + denied +
+            " ...', or with a prefix of that name";
+        refusals.accept(why);
+        return new UnsafeBuffer(new FieldWriter().putByte(AppenderMachine.FORBIDDEN).putText(why).toBytes());
+    }
+
+    private static List<String> targetsOf(final FieldReader command)
+    {
+        try
+        {
+            return AtomicBatch.read(command).targets();
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            // The state machine rejects it.
+            return List.of();
+        }
     }
 
     @Override

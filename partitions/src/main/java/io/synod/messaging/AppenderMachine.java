@@ -18,6 +18,7 @@ import io.synod.messaging.codec.FieldWriter;
  * <pre>
  *   APPEND  offsets, commands     -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
  *   HELD_BACK; replaces an APPEND -&gt; BUSY, empty target. Release 0.1.0 replies INVALID, and changes nothing either.
+ *   FORBIDDEN  text; likewise     -&gt; FORBIDDEN, text
  *   OFFSET  name; a query         -&gt; DONE, value
  *   ROOM    target; a query       -&gt; DONE, once a batch for that target may no longer be BUSY
  * </pre>
@@ -30,6 +31,8 @@ final class AppenderMachine implements MessagingMachine
     static final int OFFSET = 2;
     static final int ROOM = 3;
     static final int HELD_BACK = 4;
+    /** A command, and its reply. */
+    static final int FORBIDDEN = 5;
 
     static final int DONE = 1;
     static final int CONFLICT = 2;
@@ -62,6 +65,12 @@ final class AppenderMachine implements MessagingMachine
         if (command.length() == 1 && command.buffer().getByte(command.offset()) == HELD_BACK)
         {
             send(new FieldWriter().putByte(BUSY).putText(""), reply);
+            return;
+        }
+        if (command.length() > 0 && command.length() <= Reply.MAX_LENGTH &&
+            command.buffer().getByte(command.offset()) == FORBIDDEN)
+        {
+            reply.reply(command.buffer(), command.offset(), command.length());
             return;
         }
         final AtomicBatch batch;

@@ -44,8 +44,8 @@ import io.synod.messaging.codec.FieldReader;
  * <b>Targets</b> must be created with {@link #targetOptions}; they also accept ordinary appends. Readers need no
  * change, but must have {@code synod-partitions} on their class path. The sequences that they see may have gaps.
  * <p>
- * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and {@code read} for the
- * targets. Whoever may append to the appender's log can write to all its targets.
+ * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and for each target of
+ * its batches. Otherwise the batch fails with {@link Reason#NOT_PERMITTED}, and nothing has changed.
  * <p>
  * This class is thread-safe, and need not be closed. It continues after a restore from a backup, but not after its log
  * was dropped. Members need the artifact {@code synod-partitions}.
@@ -167,6 +167,8 @@ public final class AtomicAppender
                     case AppenderMachine.CONFLICT -> CompletableFuture.completedFuture(false);
                     case AppenderMachine.BUSY ->
                         awaitRoom(reply.getText()).thenCompose(room -> submit(command, targets));
+                    case AppenderMachine.FORBIDDEN ->
+                        CompletableFuture.failedFuture(new SynodException(Reason.NOT_PERMITTED, reply.getText()));
                     default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.getText()));
                 };
             }));

@@ -3,6 +3,7 @@ package io.synod.messaging;
 
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
@@ -108,6 +109,18 @@ final class MessagingLimit implements StateLimit
         }
         refusals.accept(REFUSAL);
         return new UnsafeBuffer(Envelope.begin(Envelope.REFUSED).toBytes());
+    }
+
+    @Override
+    public DirectBuffer authorizeTargets(
+        final Predicate<String> targets,
+        final DirectBuffer command,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        return inner == null || Envelope.isOne(command, offset, length) ? command :
+            inner.authorizeTargets(targets, command, offset, length, refusals);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 import io.synod.topics.lag.PartitionEnd;
@@ -234,12 +235,27 @@ public final class Topics
      */
     public CompletableFuture<List<GroupStatus>> groups(final String name, final Duration timeout)
     {
+        return groups(name, "", timeout);
+    }
+
+    /**
+     * Like {@link #groups(String, Duration)}, for one group. It needs only that group's credentials.
+     *
+     * @return empty if there is no such group.
+     */
+    public CompletableFuture<Optional<GroupStatus>> group(final String name, final String group, final Duration timeout)
+    {
+        return groups(name, new GroupKeys(group).group() + "/", timeout).thenApply(found -> found.stream().findFirst());
+    }
+
+    private CompletableFuture<List<GroupStatus>> groups(final String name, final String prefix, final Duration timeout)
+    {
         Objects.requireNonNull(timeout, "timeout must not be null");
         final TopicLogs names = new TopicLogs(name);
         final TopicAssembly assembly = new TopicAssembly(logs, names);
         return assembly.list().thenCompose(parts -> parts.groups().isPresent() && parts.partitions() > 0 ?
             CompletableFuture.completedFuture(parts) : assembly.whole()).thenCompose(parts ->
-            logs.logAsync(names.groups()).thenCompose(log -> GroupStatuses.read(name, log, "", parts.partitions(),
+            logs.logAsync(names.groups()).thenCompose(log -> GroupStatuses.read(name, log, prefix, parts.partitions(),
             partition -> PartitionEnd.find(logs, names.partition(partition), timeout))));
     }
 

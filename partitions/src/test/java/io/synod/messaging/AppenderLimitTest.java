@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -11,7 +14,9 @@ import io.synod.messaging.codec.FieldReader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class AppenderLimitTest
 {
@@ -54,6 +59,21 @@ class AppenderLimitTest
     void theBoundFallsWhenOtherLogsFillTheHeap()
     {
         assertEquals(4, fill(296 << 20));
+    }
+
+    @Test
+    void aBatchNeedsTheRightsOnEachTarget()
+    {
+        final DirectBuffer batch =
+            new UnsafeBuffer(new AtomicBatch().add("a", new byte[1]).add("b", new byte[1]).toBytes());
+        final List<String> audit = new ArrayList<>();
+        assertSame(batch, limit.authorizeTargets(target -> true, batch, 0, batch.capacity(), audit::add));
+
+        final DirectBuffer substitute = limit.authorizeTargets("a"::equals, batch, 0, batch.capacity(), audit::add);
+        assertEquals(AppenderMachine.FORBIDDEN, substitute.getByte(0));
+        assertTrue(audit.get(0).contains("--grant append,read=b"), audit::toString);
+        assertThrows(IllegalArgumentException.class,
+            () -> AtomicBatch.read(new FieldReader(substitute, 0, substitute.capacity())));
     }
 
     /** Release 0.1.0 passes every command to this decoder, and changes nothing if it throws. */

@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
+import io.synod.store.engine.Leases;
 
 /**
  * Applies a client's credentials to its requests, before they reach the log: a command that reveals stored data needs
@@ -19,9 +20,18 @@ final class ClientRules
     /** The first protocol version between members whose stores know {@link Request#OF_TENANT}. */
     private static final int OWNERS_VERSION = 3;
 
+    /** Null for an ordinary store. */
+    private final KeyFolders folders;
     private volatile boolean isEveryMemberUpgraded;
     private volatile boolean hasSeenOlderMember;
     private volatile boolean hasOwners;
+    /** Kept only with folders. Every later lease gets an owner, so this holds for all later states too. */
+    private volatile boolean areAllOwnersKnown;
+
+    ClientRules(final KeyFolders folders)
+    {
+        this.folders = folders;
+    }
 
     void onClusterVersion(final int version)
     {
@@ -33,11 +43,15 @@ final class ClientRules
     }
 
     /** Once the store records owners, all members must know them, even those that are down. */
-    void onState(final boolean newHasOwners)
+    void onState(final Leases leases)
     {
-        if (hasOwners != newHasOwners)
+        if (hasOwners != leases.hasOwners())
         {
-            hasOwners = newHasOwners;
+            hasOwners = leases.hasOwners();
+        }
+        if (folders != null && hasOwners && !areAllOwnersKnown)
+        {
+            areAllOwnersKnown = leases.all().stream().allMatch(lease -> lease.owner() != null);
         }
     }
 
@@ -64,6 +78,10 @@ final class ClientRules
         {
             return request;
         }
+        if (folders != null)
+        {
+            return inFolders(caller, request, offset, length, refusals);
+        }
         final DirectBuffer confined = PrefixRule.confined(caller.prefix(), request, offset, length, refusals);
         final boolean isRefused = confined != request && confined.getByte(0) == Request.NO_RIGHT;
         return !isRefused && (hasOwners || isEveryMemberUpgraded) &&
@@ -71,6 +89,26 @@ final class ClientRules
             new UnsafeBuffer(Request.ofTenant(
                 new Tenant(caller.name(), caller.prefix(), hasSeenOlderMember), request, offset, length)) :
             confined;
+    }
+
+    /** Only named logs have folders, and every release with named logs knows the owners of leases. */
+    private DirectBuffer inFolders(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        final String objection = PrefixRule.objectionTo(
+            new MessageReader(request, offset, length), folders.rangesOf(caller),
+            range -> folders.refusal().apply(caller, PrefixRule.printable(Keys.text(range.fromKey()))));
+        if (objection != null)
+        {
+            return PrefixRule.refused(objection, refusals);
+        }
+        return isAboutLeases(new MessageReader(request, offset, length)) ?
+            new UnsafeBuffer(Request.ofTenant(folders.tenantOf(caller, areAllOwnersKnown), request, offset, length)) :
+            request;
     }
 
     /**

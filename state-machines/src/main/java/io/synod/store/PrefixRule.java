@@ -4,6 +4,7 @@ package io.synod.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,8 +27,21 @@ final class PrefixRule
         final int length,
         final Consumer<String> refusals)
     {
+        if (length > 0 && (request.getByte(offset) == Request.REVOKE || request.getByte(offset) == Request.LEASE))
+        {
+            // Only the state knows which keys the lease has.
+            return new UnsafeBuffer(Request.below(prefix, request, offset, length));
+        }
+        final String objection = objectionTo(new MessageReader(request, offset, length),
+            List.of(KeyRange.prefix(prefix)), range -> text(prefix, range.toString()));
+        return objection == null ? request : refused(objection, refusals);
+    }
+
+    /** Returns null if each range of keys that a request names is within one of the allowed ranges. */
+    static String objectionTo(
+        final MessageReader in, final List<KeyRange> allowed, final Function<KeyRange, String> explanation)
+    {
         final List<KeyRange> used = new ArrayList<>();
-        final MessageReader in = new MessageReader(request, offset, length);
         try
         {
             final int kind = in.readByte();
@@ -43,33 +57,32 @@ final class PrefixRule
                     in.readBoolean();
                     used.addAll(Request.readRanges(in));
                 }
-                case Request.GRANT, Request.RENEW, Request.LEASES, Request.STATUS ->
+                case Request.GRANT, Request.RENEW, Request.LEASES, Request.STATUS, Request.REVOKE, Request.LEASE ->
                 {
-                    // They tell and change no keys.
-                }
-                case Request.REVOKE, Request.LEASE ->
-                {
-                    // Only the state knows which keys the lease has.
-                    return new UnsafeBuffer(Request.below(prefix, request, offset, length));
+                    // They name no keys.
                 }
                 default -> used.add(KeyRange.all());
             }
         }
         catch (final MalformedMessageException ex)
         {
-            return refused(ex.getMessage(), refusals);
+            return ex.getMessage();
         }
-        final KeyRange allowed = KeyRange.prefix(prefix);
-        return used.stream().filter(range -> !allowed.contains(range)).findFirst()
-            .map(range -> refused(text(prefix, range.toString()), refusals)).orElse(request);
+        return used.stream().filter(range -> allowed.stream().noneMatch(each -> each.contains(range))).findFirst()
+            .map(explanation).orElse(null);
     }
 
     static String text(final String prefix, final String wanted)
     {
-        final String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "...";
-        // A client must not be able to forge lines in the log.
-        return "'" + shown.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") + "' is outside the prefix '" + prefix +
+        return "'" + printable(wanted) + "' is outside the prefix '" + prefix +
             "' of this client: create credentials with another --prefix";
+    }
+
+    /** A client must not be able to forge lines in the member's log. */
+    static String printable(final String wanted)
+    {
+        final String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "...";
+        return shown.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
     }
 
     static DirectBuffer refused(final String why, final Consumer<String> refusals)

@@ -20,7 +20,7 @@ final class StoreLimit extends ShareLimit
     /** Part of the limit that the history may take when a member's heap is filling. */
     private static final int HISTORY_PART = 4;
 
-    private final ClientRules rules = new ClientRules();
+    private final ClientRules rules;
     private final Keyspace keyspace;
     private final long wantedHistory;
     private volatile long mostHistory = Keyspace.DEFAULT_HISTORY_BYTES;
@@ -29,8 +29,9 @@ final class StoreLimit extends ShareLimit
     private volatile long dueCompaction;
 
     /** Members lower the limit of the history to {@code wantedHistory} bytes when it has grown beyond that. */
-    StoreLimit(final Keyspace keyspace, final long wantedHistory)
+    StoreLimit(final Keyspace keyspace, final long wantedHistory, final KeyFolders folders)
     {
+        rules = new ClientRules(folders);
         this.keyspace = keyspace;
         this.wantedHistory = wantedHistory;
     }
@@ -51,7 +52,7 @@ final class StoreLimit extends ShareLimit
     private void publish()
     {
         share().onHeld(keyspace.heldBytes());
-        rules.onState(keyspace.leases().hasOwners());
+        rules.onState(keyspace.leases());
         mostHistory = keyspace.mostHistoryBytes();
         exceedsWantedHistory = keyspace.historyBytes() > wantedHistory && keyspace.mostHistoryBytes() > wantedHistory;
         final long within = keyspace.oldestWithinLimit();

@@ -43,19 +43,26 @@ public final class StoreMachine implements ReplicatedStateMachine
     /** Creates an empty store, which takes as much of the heap as the member can spare. */
     public StoreMachine()
     {
-        this(Long.MAX_VALUE);
+        this(Long.MAX_VALUE, null);
     }
 
-    private StoreMachine(final long wantedHistory)
+    private StoreMachine(final long wantedHistory, final KeyFolders folders)
     {
-        limit = new StoreLimit(keyspace, wantedHistory);
+        limit = new StoreLimit(keyspace, wantedHistory, folders);
     }
 
     /** Creates a store whose members call {@link Store#keepHistory} when its history exceeds this many bytes. */
     @Internal
     public static StoreMachine withHistory(final long bytes)
     {
-        return new StoreMachine(bytes);
+        return new StoreMachine(bytes, null);
+    }
+
+    /** Like {@link #withHistory(long)}, for a store in which a client's prefixes apply within folders. */
+    @Internal
+    public static StoreMachine withHistory(final long bytes, final KeyFolders folders)
+    {
+        return new StoreMachine(bytes, folders);
     }
 
     /**

@@ -120,6 +120,55 @@ final class StoreRightsTest
         assertEquals(Refusal.NO_RIGHT, Futures.refusalOf(assertThrows(CompletionException.class, request::join)));
     }
 
+    private void useFolders()
+    {
+        machine = StoreMachine.withHistory(
+            Long.MAX_VALUE, new KeyFolders(List.of("live/", "offsets/"), (caller, key) -> "not " + key));
+        log = new DirectLog(machine);
+    }
+
+    /** The new machine knows no cluster version, as while a member has been down since startup. */
+    @Test
+    void aPrefixInFoldersGivesOnlyItsKeysAndLeases()
+    {
+        useFolders();
+        final Caller bill = new Caller("app", "bill/", true, true, false);
+        final Caller billing = new Caller("app", "billing/", true, true, false);
+        final long foreign = grant(billing);
+        final long own = grant(bill);
+        put(bill, "live/bill/0", own).join();
+        put(bill, "offsets/bill/0", 0).join();
+
+        Stream.of("offsets/billing/0", "offsets/bill", "bill/0", "other/bill/0")
+            .forEach(key -> assertRefused(put(bill, key, 0)));
+        assertEquals("not offsets/billing/0", audited.get(0));
+        assertRefused(send(bill, Request.of(Txn.of(Op.delete(KeyRange.prefix("offsets/bill"))))));
+        assertRefused(send(bill, Request.of(Txn.when(Condition.isMissing("live/billing/0")).then())));
+        assertRefused(send(bill, Request.of(Request.COMPACT, 1)));
+        assertRefused(put(bill, "live/bill/1", foreign));
+        assertRefused(send(bill, Request.renew(List.of(foreign))));
+        assertRefused(send(bill, Request.of(Request.REVOKE, foreign)));
+        send(bill, Request.of(Request.REVOKE, own)).join();
+    }
+
+    @Test
+    void severalPrefixesGiveNoLeaseFromBeforeOwnersWereRecorded()
+    {
+        useFolders();
+        final Caller both = new Caller("app", "a/ b/", true, true, false);
+        final long old = grant(SERVICE);
+        put(SERVICE, "live/c/0", old).join();
+        final long own = grant(both);
+        put(both, "live/b/0", own).join();
+        assertRefused(send(both, Request.of(Request.REVOKE, old)));
+
+        send(SERVICE, Request.of(Request.REVOKE, old)).join();
+        final long later = grant(SERVICE);
+        put(SERVICE, "live/c/0", later).join();
+        assertRefused(send(both, Request.of(Request.REVOKE, later)));
+        send(both, Request.of(Request.REVOKE, own)).join();
+    }
+
     private byte[] snapshot() throws IOException
     {
         final ByteArrayOutputStream written = new ByteArrayOutputStream();

@@ -5,6 +5,7 @@ import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.store.StoreMachine;
+import io.synod.topics.format.GroupRights;
 import io.synod.topics.format.TopicLogs;
 
 /** The state machine of a topic's groups: a store, whose leader reports the lag of each group. */
@@ -24,6 +25,6 @@ public final class GroupsKind implements MachineKind
     {
         TopicLogs.withGroupsIn(context.logName(), context.options())
             .ifPresent(topic -> new LagReporter(context, topic).start());
-        return StoreMachine.withHistory(HISTORY_BYTES);
+        return StoreMachine.withHistory(HISTORY_BYTES, GroupRights.foldersOf(context.logName()));
     }
 }

@@ -11,10 +11,15 @@ import io.synod.transactions.protocol.Wire;
 /** The command {@link Wire#COMMIT}. */
 record CommitRequest(Stamp id, Stamp ticket, List<Stamp> seen, List<TxnPart> parts)
 {
+    static CommitRequest read(final FieldReader in)
+    {
+        return new CommitRequest(Stamp.read(in), Stamp.read(in), in.getAll(Stamp::read), in.getAll(TxnPart::read));
+    }
+
+    /** Reads a request, and checks that this partition can coordinate it. */
     static CommitRequest read(final FieldReader in, final Siblings siblings)
     {
-        final CommitRequest request =
-            new CommitRequest(Stamp.read(in), Stamp.read(in), in.getAll(Stamp::read), in.getAll(TxnPart::read));
+        final CommitRequest request = read(in);
         in.end();
         FieldReader.require(!request.parts.isEmpty() && request.own().partition() == siblings.self,
             "the first part of a transaction is not the coordinator's");

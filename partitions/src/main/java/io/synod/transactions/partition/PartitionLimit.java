@@ -2,11 +2,13 @@
 package io.synod.transactions.partition;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
+import io.synod.messaging.codec.FieldReader;
 import io.synod.store.engine.HeapShare;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.ShareLimit;
@@ -21,12 +23,15 @@ final class PartitionLimit extends ShareLimit
     static final long REPORT_INTERVAL_NS = 1_000_000_000L;
 
     private final Keyspace keyspace;
+    /** The names of all partitions of the store begin with it. */
+    private final String prefix;
     private volatile String waiting;
     private boolean hasReported;
     private long reportedNs;
 
-    PartitionLimit(final Keyspace keyspace)
+    PartitionLimit(final Keyspace keyspace, final String prefix)
     {
+        this.prefix = prefix;
         this.keyspace = keyspace;
     }
 
@@ -73,10 +78,41 @@ final class PartitionLimit extends ShareLimit
             kind == Wire.SPLIT && !caller.mayAdminister() ? "a split needs the right 'administer'" :
             !caller.mayRead() ? "a transaction needs the rights 'append' and 'read'" :
             !caller.prefix().isEmpty() ? "a partitioned store does not support credentials with a key prefix" : null;
-        if (why == null)
+        return why == null ? request : forbidden(why, refusals);
+    }
+
+    @Override
+    public DirectBuffer authorizeTargets(
+        final Predicate<String> targets,
+        final DirectBuffer command,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        final int kind = length == 0 ? 0 : command.getByte(offset);
+        final boolean isAllowed = targets.test(prefix) || (kind == Wire.COMMIT ?
+            mayWriteToAll(targets, new FieldReader(command, offset + 1, length - 1)) : kind != Wire.SPLIT);
+        return isAllowed ? command : forbidden("the request affects partitions on which the client lacks the right " +
+            "'append' or 'read': issue credentials with 'synod keys client NAME --grant append,read=" + prefix +
+            " ...'", refusals);
+    }
+
+    /** The coordinator passes the parts of a transaction on with a member's rights. */
+    private boolean mayWriteToAll(final Predicate<String> targets, final FieldReader commit)
+    {
+        try
         {
-            return request;
+            return CommitRequest.read(commit).parts().stream()
+                .allMatch(part -> targets.test(prefix + part.partition()));
         }
+        catch (final IllegalArgumentException ex)
+        {
+            return false;
+        }
+    }
+
+    private static DirectBuffer forbidden(final String why, final Consumer<String> refusals)
+    {
         refusals.accept(why);
         return new UnsafeBuffer(Wire.begin(Wire.FORBIDDEN).putText(why).toBytes());
     }

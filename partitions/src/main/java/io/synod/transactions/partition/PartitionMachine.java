@@ -54,7 +54,7 @@ final class PartitionMachine implements MessagingMachine
     {
         this.siblings = siblings;
         keys = new PartitionKeys(store.keyspace(), siblings.self == 0);
-        limit = new PartitionLimit(keys.keyspace);
+        limit = new PartitionLimit(keys.keyspace, siblings.prefix);
         splitter = new Splitter(keys, locks, siblings);
         participant = new Participant(keys, locks, claims, splitter, siblings);
         coordinator = new Coordinator(locks, outcomes, participant, siblings);

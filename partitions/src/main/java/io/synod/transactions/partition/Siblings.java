@@ -13,7 +13,7 @@ import io.synod.transactions.protocol.Wire;
 final class Siblings
 {
     final int self;
-    private final String prefix;
+    final String prefix;
     private final MessageOutbox outbox;
     private final Map<Integer, String> names = new HashMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import picocli.CommandLine.Command;
@@ -19,11 +20,13 @@ import picocli.CommandLine.Parameters;
 import io.synod.Codec;
 import io.synod.Start;
 import io.synod.protocol.ConfigException;
+import io.synod.store.Store;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
+import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.lag.PartitionEnd;
 
@@ -78,8 +81,7 @@ final class ConsumeCommand extends TopicsTool
         }
         final ConsumerOptions options = options();
         final Topic topic = await(topics.open(name));
-        if (since != null && group != null && await(topics.groups(name, partitionTimeout())).stream()
-            .anyMatch(status -> status.group().equals(group)))
+        if (since != null && group != null && await(topics.group(name, group, partitionTimeout())).isPresent())
         {
             complain("--since has no effect, because the group exists: use 'synod group reset --to-time' to move it");
         }
@@ -110,16 +112,20 @@ final class ConsumeCommand extends TopicsTool
     private int reportUnavailable(final TopicConsumer consumer) throws InterruptedException
     {
         final Topic topic = consumer.topic();
-        final Map<String, CompletableFuture<PartitionEnd>> ends = new LinkedHashMap<>();
+        final Map<String, CompletableFuture<?>> ends = new LinkedHashMap<>();
         final TopicLogs names = new TopicLogs(name);
         consumer.assignments().forEach(each -> ends.put(names.partition(each.partition()),
             PartitionEnd.of(topic.partitionLog(each.partition()), partitionTimeout())));
         if (group != null)
         {
-            ends.put(names.groups(), PartitionEnd.of(topic.groupsLog(), partitionTimeout()));
+            // A consumer's credentials may not cover the log itself, only the keys of its group.
+            final Store store = Store.on(topic.groupsLog());
+            ends.put(names.groups(), store.get(new GroupKeys(group).offset(0))
+                .orTimeout(partitionTimeout().toNanos(), TimeUnit.NANOSECONDS)
+                .whenComplete((found, ex) -> store.close()));
         }
         final List<String> silent = new ArrayList<>();
-        for (final Map.Entry<String, CompletableFuture<PartitionEnd>> end : ends.entrySet())
+        for (final Map.Entry<String, CompletableFuture<?>> end : ends.entrySet())
         {
             if (await(end.getValue().handle((found, ex) -> found == null)))
             {

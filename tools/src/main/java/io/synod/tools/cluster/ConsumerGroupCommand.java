@@ -29,7 +29,6 @@ import io.synod.topics.PartitionStatus;
 import io.synod.topics.TopicGap;
 import io.synod.topics.TopicInfo;
 import io.synod.topics.Topics;
-import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
 
 /** Manages consumer groups. */
@@ -184,9 +183,7 @@ public final class ConsumerGroupCommand extends CommandGroup
 
         final GroupStatus statusOf(final Topics topics) throws InterruptedException
         {
-            final String wanted = new GroupKeys(group).group();
-            return await(topics.groups(topic, partitionTimeout())).stream()
-                .filter(status -> status.group().equals(wanted)).findFirst().orElseThrow(this::noSuchGroup);
+            return await(topics.group(topic, group, partitionTimeout())).orElseThrow(this::noSuchGroup);
         }
 
         final SynodException noSuchGroup()

@@ -4,12 +4,14 @@ package io.synod.tools.cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.protocol.ConfigException;
+import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
@@ -26,10 +28,17 @@ import io.synod.transport.keys.Party;
         "",
         "Example:",
         "  synod keys new cluster.keys          # copy it to all members, and start them with --keys cluster.keys",
-        "  synod keys client billing --from cluster.keys --may append,read billing.keys"
+        "  synod keys client billing --from cluster.keys --may append,read billing.keys",
+        "  synod keys client shop --from cluster.keys --grant produce=orders --grant consume=refunds:shop shop.keys"
     })
 public final class KeysCommand extends CommandGroup
 {
+    private static final String GRANT = "Use it once for each grant, instead of --may. RIGHTS=PREFIX gives rights on " +
+        "the named logs with a prefix, RIGHTS=@default on the default log, RIGHTS=@default:KEYS on its store keys " +
+        "with a prefix, and 'RIGHTS=*' on all logs. For one topic: produce=TOPIC, consume=TOPIC:GROUP, or " +
+        "consume=TOPIC to read without a group.";
+    private static final String NEW_RELEASE = ". It needs release 0.2.0 or later on all members";
+
     /** Makes the secret of a cluster. */
     @Command(
         name = "new",
@@ -56,7 +65,6 @@ public final class KeysCommand extends CommandGroup
             description = "The cluster's key file.") final Path cluster,
         @Option(
             names = "--may",
-            required = true,
             paramLabel = "RIGHTS",
             description = "Comma-separated rights: append, read, administer.") final String rights,
         @Option(
@@ -71,12 +79,29 @@ public final class KeysCommand extends CommandGroup
             description = "Applies the rights to the named logs with this prefix, instead of the default log. " +
                 "'*' applies them to all logs, including the default log.")
         final String logs,
+        @Option(names = "--grant", paramLabel = "GRANT", description = GRANT) final List<String> grants,
         @Parameters(
             index = "1", paramLabel = "FILE", description = "File to create, with mode 600.") final Path file)
     {
-        final Party party = Party.client(name, Party.Right.parse(rights), prefix);
-        return write(file, "give it only to " + name,
+        requireOne(rights, grants);
+        if (grants != null && (logs != null || !prefix.isEmpty()))
+        {
+            throw new ConfigException("--logs and --prefix need --may: with --grant, write RIGHTS=PREFIX for logs, " +
+                "or RIGHTS=@default:KEYS for store keys");
+        }
+        final Party party = grants != null ?
+            Party.client(name, Grants.parse(grants)) : Party.client(name, Party.Right.parse(rights), prefix);
+        return write(file, "give it only to " + name + (party.hasGrantForm() ? NEW_RELEASE + " and the client" : ""),
             KeyFile.read(cluster).forClient(logs == null ? party : party.withLogs(logs)));
+    }
+
+    private static void requireOne(final String rights, final List<String> grants)
+    {
+        if ((rights == null) == (grants == null))
+        {
+            throw new ConfigException("give either --may=RIGHTS or --grant=GRANT, such as --may append,read or " +
+                "--grant consume=orders:billing");
+        }
     }
 
     /** Shows what people may know of a file. */
@@ -149,13 +174,15 @@ public final class KeysCommand extends CommandGroup
         @Parameters(index = "0", paramLabel = "NAME", description = "The client.") final String name,
         @Option(
             names = "--may",
-            required = true,
             paramLabel = "RIGHTS",
             description = "Comma-separated rights: append, read, administer.") final String rights,
+        @Option(names = "--grant", paramLabel = "GRANT", description = GRANT) final List<String> grants,
         @Parameters(index = "1", paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, "copy the file to all members; they will then ignore " + name + " if it has more rights",
-            KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
+        requireOne(rights, grants);
+        final String next = "copy the file to all members; they will then ignore " + name + " if it has more rights";
+        return grants != null ? tell(file, next + NEW_RELEASE, KeyFile.restrict(file, name, Grants.parse(grants))) :
+            tell(file, next, KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
     }
 
     /** Prints a token for the status page. */

@@ -12,10 +12,16 @@ import io.synod.node.ClientConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
 
 /** What probing the members shows for certain about why a command got no response. */
-record Silence(List<MemberAddress> members, Probes probes)
+record Silence(List<MemberAddress> members, Probes probes, String noteOnCredentials)
 {
+    Silence(final List<MemberAddress> members, final Probes probes)
+    {
+        this(members, probes, "");
+    }
+
     /** Probes the members once. This takes about a second for each member that ignores the probe. */
     static Silence probe(final ClientConfig config)
     {
@@ -23,8 +29,9 @@ record Silence(List<MemberAddress> members, Probes probes)
         config.members().forEach(members::add);
         try
         {
-            return new Silence(
-                members, Probes.ask(config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), members));
+            final Keys keys = KeyFile.readIfNamed(config.transport().keys());
+            return new Silence(members, Probes.ask(config.clusterName(), keys, members),
+                keys == null ? "" : keys.party().noteOnOlderMembers());
         }
         catch (final ConfigException ex)
         {
@@ -49,7 +56,8 @@ record Silence(List<MemberAddress> members, Probes probes)
     String causeOr(final String hint)
     {
         final boolean areSomeDown = !probes.areAnyAnswered() && members.stream().anyMatch(probes::isRefused);
-        return cause().orElse(areSomeDown ? notListening() + "; " + hint : hint);
+        return cause().orElse((areSomeDown ? notListening() + "; " + hint : hint) +
+            (members.stream().anyMatch(probes::isSilent) ? noteOnCredentials : ""));
     }
 
     private String notListening()

@@ -37,6 +37,8 @@ public final class Probe
     public static final int NOBODY = -1;
 
     static final int LENGTH = 512;
+    /** Enough for an encrypted probe of a client with the longest name and grants. */
+    static final int MAX_SEALED_LENGTH = 3 * LENGTH;
     static final int MAGIC = 0x53594E4F;
     static final int QUERY = '?' << 24;
 
@@ -184,7 +186,7 @@ public final class Probe
 
     private static Reply receive(final DatagramSocket socket, final Keys keys, final long nonce) throws IOException
     {
-        final DatagramPacket packet = new DatagramPacket(new byte[2 * LENGTH], 2 * LENGTH);
+        final DatagramPacket packet = new DatagramPacket(new byte[MAX_SEALED_LENGTH], MAX_SEALED_LENGTH);
         try
         {
             socket.receive(packet);

@@ -27,7 +27,7 @@ public final class ProbeResponder
     /** When each member has asked last, by {@link System#nanoTime}; 0 if it has not. */
     private final AtomicLongArray askedNs = new AtomicLongArray(Ballot.MAX_MEMBER_ID + 1);
     /** Has room for a probe that is sealed. */
-    private final ByteBuffer buffer = ByteBuffer.allocate(2 * Probe.LENGTH);
+    private final ByteBuffer buffer = ByteBuffer.allocate(Probe.MAX_SEALED_LENGTH);
     /** Null if there are no keys. */
     private volatile SealedSockets sealed;
     private volatile Supplier<Probe.Reply> replies = () -> null;

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.synod.protocol.ConfigException;
 
@@ -39,11 +41,17 @@ import io.synod.protocol.ConfigException;
  * </pre>
  * All secrets count, and the first is preferred. {@code withdrawn} ends the service for a client,
  * {@code restricted} for those of its keys that allow more, and {@code open} serves those without keys too.
+ * <p>
+ * In the lines {@code client} and {@code restricted}, the word {@value #SEE_GRANTS} stands for the lines
+ * {@code grant NAME GRANT}. Older releases reject the file and quote that word in their error.
  */
 public final class KeyFile
 {
     private static final String CLUSTER = "synod-keys 1";
     private static final String CLIENT = "synod-client-keys 1";
+    private static final String SEE_GRANTS = "grants-need-release-0.2.0";
+    private static final String GRANT = "grant";
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final int MAX_LENGTH = 64 << 10;
     private static final Set<PosixFilePermission> TOO_MANY = EnumSet.of(
         PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.GROUP_WRITE);
@@ -114,14 +122,9 @@ public final class KeyFile
     private static Keys parse(final Path file, final String text)
     {
         final List<String> lines = text.lines().map(KeyFile::content).filter(line -> !line.isEmpty()).toList();
-        final String kind = lines.isEmpty() ? "" : lines.get(0);
-        final boolean isClient = CLIENT.equals(kind);
-        if (!isClient && !CLUSTER.equals(kind))
-        {
-            throw wrong(file, "must begin with '" + CLUSTER + "' or '" + CLIENT + "', as synod keys writes it");
-        }
+        final boolean isClient = isOfClient(file, lines.isEmpty() ? "" : lines.get(0));
         Party party = Party.MEMBER;
-        final Map<String, Set<Party.Right>> limits = new HashMap<>();
+        final Map<String, Limit> limits = new HashMap<>();
         boolean isOpen = false;
         final Map<Integer, byte[]> secrets = new LinkedHashMap<>();
         for (final String line : lines.subList(1, lines.size()))
@@ -129,7 +132,9 @@ public final class KeyFile
             final String[] words = line.split("\\s+");
             if (isClient && (words.length == 3 || words.length == 4) && "client".equals(words[0]))
             {
-                party = Party.parse(Arrays.copyOfRange(words, 1, words.length));
+                party = words.length == 3 && SEE_GRANTS.equals(words[2]) ?
+                    Party.client(words[1], grantsOf(file, words[1], lines)) :
+                    Party.parse(Arrays.copyOfRange(words, 1, words.length));
             }
             else if (isClient && words.length == 3 && "key".equals(words[0]))
             {
@@ -142,17 +147,19 @@ public final class KeyFile
             }
             else if (!isClient && words.length == 2 && "withdrawn".equals(words[0]))
             {
-                limits.put(words[1], Set.of());
+                limits.put(words[1], Limit.WITHDRAWN);
             }
             else if (!isClient && words.length == 3 && "restricted".equals(words[0]))
             {
-                limits.merge(words[1], Party.Right.parse(words[2]), (before, now) -> before.isEmpty() ? before : now);
+                final Limit limit = SEE_GRANTS.equals(words[2]) ?
+                    Limit.of(grantsOf(file, words[1], lines)) : new Limit(Party.Right.parse(words[2]), null);
+                limits.merge(words[1], limit, (before, now) -> before.isWithdrawn() ? before : now);
             }
             else if (!isClient && "open".equals(line))
             {
                 isOpen = true;
             }
-            else
+            else if (!isAnnouncedGrant(words, isClient ? "client" : "restricted", lines))
             {
                 // Without its text, which may be a secret.
                 throw wrong(file, "has an invalid line: line " +
@@ -164,6 +171,49 @@ public final class KeyFile
             throw wrong(file, "is incomplete: copy it again");
         }
         return new Keys(party, secrets, limits, isOpen);
+    }
+
+    private static boolean isOfClient(final Path file, final String firstLine)
+    {
+        if (!CLIENT.equals(firstLine) && !CLUSTER.equals(firstLine))
+        {
+            throw wrong(file, "must begin with '" + CLUSTER + "' or '" + CLIENT + "', as synod keys writes it");
+        }
+        return CLIENT.equals(firstLine);
+    }
+
+    /** A grant that no line refers to would be ignored, and a restriction with it. */
+    private static boolean isAnnouncedGrant(final String[] words, final String head, final List<String> lines)
+    {
+        return words.length == 3 && GRANT.equals(words[0]) &&
+            lines.stream().anyMatch(line -> wordsOf(line).equals(List.of(head, words[1], SEE_GRANTS)));
+    }
+
+    private static Grants grantsOf(final Path file, final String client, final List<String> lines)
+    {
+        final List<String> grants = lines.stream().map(KeyFile::wordsOf).filter(words -> isAbout(GRANT, client, words))
+            .map(words -> words.get(2)).toList();
+        if (grants.isEmpty())
+        {
+            throw wrong(file, "is incomplete: it has no grants for '" + client + "'. Copy it again");
+        }
+        return Grants.parse(grants);
+    }
+
+    private static List<String> wordsOf(final String line)
+    {
+        return List.of(BLANKS.split(line));
+    }
+
+    private static boolean isAbout(final String head, final String client, final List<String> words)
+    {
+        return words.size() == 3 && head.equals(words.get(0)) && client.equals(words.get(1));
+    }
+
+    private static List<String> linesOf(final String head, final String client, final Grants grants)
+    {
+        return Stream.concat(Stream.of(head + " " + client + " " + SEE_GRANTS),
+            grants.list().stream().map(grant -> GRANT + " " + client + " " + grant)).toList();
     }
 
     private static String content(final String line)
@@ -222,7 +272,9 @@ public final class KeyFile
         }
         else
         {
-            text.append(CLIENT).append("\nclient ").append(keys.party()).append('\n');
+            final Party party = keys.party();
+            text.append(CLIENT).append('\n').append(party.hasGrantForm() ?
+                String.join("\n", linesOf("client", party.name(), party.grants())) : "client " + party).append('\n');
             keys.secrets.forEach((id, key) -> text.append(String.format("key %08x ", id))
                 .append(encoder.encodeToString(key)).append('\n'));
         }
@@ -272,11 +324,24 @@ public final class KeyFile
     /** Ends the service for those keys of a client that allow more than it may do now. */
     public static Keys restrict(final Path file, final Party client)
     {
-        final String beginning = "restricted " + client.name() + " ";
+        return restrict(file, client.name(), List.of("restricted " + client.name() + " " +
+            Party.Right.list(client.grants().anywhere())));
+    }
+
+    /** Ends the service for those keys of a client that allow anything beyond these grants. */
+    public static Keys restrict(final Path file, final String client, final Grants grants)
+    {
+        Party.checkName(client);
+        return restrict(file, client, linesOf("restricted", client, grants));
+    }
+
+    private static Keys restrict(final Path file, final String client, final List<String> restriction)
+    {
         return change(file, lines ->
         {
-            lines.removeIf(line -> line.startsWith(beginning));
-            lines.add(beginning + Party.Right.list(client.rights()));
+            lines.removeIf(line -> isAbout("restricted", client, wordsOf(content(line))) ||
+                isAbout(GRANT, client, wordsOf(content(line))));
+            lines.addAll(restriction);
         });
     }
 

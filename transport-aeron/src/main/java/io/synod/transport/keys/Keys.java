@@ -7,11 +7,9 @@ import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 import io.synod.protocol.ConfigException;
-import io.synod.transport.keys.Party.Right;
 
 /**
  * What a process can seal and open with: the secrets of a cluster, from which each party's keys are derived; or only
@@ -25,8 +23,8 @@ public final class Keys
     /** By the id of the secret, the preferred one first. A client has its keys here, no secrets. */
     final Map<Integer, byte[]> secrets;
     private final List<Integer> secretIds;
-    /** By the name of a client, the most that its keys may allow; nothing if it was withdrawn. */
-    private final Map<String, Set<Right>> limits;
+    /** By the name of a client. */
+    private final Map<String, Limit> limits;
     private final boolean isOpen;
 
     Keys(final Party party, final Map<Integer, byte[]> secrets)
@@ -37,7 +35,7 @@ public final class Keys
     Keys(
         final Party party,
         final Map<Integer, byte[]> secrets,
-        final Map<String, Set<Right>> limits,
+        final Map<String, Limit> limits,
         final boolean isOpen)
     {
         this.party = party;
@@ -74,10 +72,10 @@ public final class Keys
         }
         if (!isServed(client))
         {
-            final Set<Right> limit = limits.get(client.name());
-            throw new ConfigException("the name '" + client.name() + "' was " + (limit.isEmpty() ?
+            final Limit limit = limits.get(client.name());
+            throw new ConfigException("the name '" + client.name() + "' was " + (limit.isWithdrawn() ?
                 "withdrawn: choose another one" :
-                "restricted to " + Right.list(limit) + ": grant no more, or run 'synod keys restrict' again"));
+                "restricted to " + limit + ": grant no more, or run 'synod keys restrict' again"));
         }
         final Map<Integer, byte[]> keys = new LinkedHashMap<>();
         secrets.forEach((id, secret) -> keys.put(id, derived(secret, client)));
@@ -106,7 +104,7 @@ public final class Keys
     {
         // Members of different releases compare this value, so the input must not change for existing key files.
         final StringBuilder contents = new StringBuilder().append(secretIds).append(isOpen ? " open" : "");
-        limits.forEach((name, rights) -> contents.append('\n').append(name).append(' ').append(Right.list(rights)));
+        limits.forEach((name, limit) -> contents.append('\n').append(name).append(' ').append(limit));
         final byte[] digest = Hkdf.derive(
             secrets.get(secretId(0)), "fingerprint", contents.toString().getBytes(StandardCharsets.UTF_8));
         return Math.max(1, ByteBuffer.wrap(digest).getLong() >>> Short.SIZE);
@@ -137,7 +135,8 @@ public final class Keys
 
     private boolean isServed(final Party other)
     {
-        return limits.getOrDefault(other.name(), other.rights()).containsAll(other.rights());
+        final Limit limit = limits.get(other.name());
+        return limit == null || limit.admits(other);
     }
 
     private static byte[] derived(final byte[] secret, final Party party)
@@ -151,8 +150,8 @@ public final class Keys
     {
         final StringBuilder text = new StringBuilder("keys of ").append(party).append(", secret");
         secretIds.forEach(id -> text.append(' ').append(String.format("%08x", id)));
-        limits.forEach((name, rights) ->
-            text.append(rights.isEmpty() ? ", withdrawn " + name : ", " + name + " at most " + Right.list(rights)));
+        limits.forEach((name, limit) ->
+            text.append(limit.isWithdrawn() ? ", withdrawn " + name : ", " + name + " at most " + limit));
         return text.append(isOpen ? ", open to those without keys" : "").toString();
     }
 }

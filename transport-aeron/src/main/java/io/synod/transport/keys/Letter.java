@@ -15,6 +15,7 @@ import java.util.OptionalInt;
  *   | "SYNK" | 1    | zeros  | secretId | partyLength | party | random | sealed | tag |
  *   +--------+------+--------+----------+-------------+-------+--------+--------+-----+
  * </pre>
+ * The length of a party with more than 127 bytes takes two bytes, with the highest bit set. Release 0.1.0 rejects that.
  */
 final class Letter
 {
@@ -23,6 +24,7 @@ final class Letter
 
     private static final int RANDOM_LENGTH = 16;
     private static final int FIXED_LENGTH = 13;
+    private static final int LONG_PARTY = 0x8000;
     private static final byte[] NONCE = new byte[Aead.NONCE_LENGTH];
 
     private Letter()
@@ -39,16 +41,25 @@ final class Letter
         final Keys keys, final int secretId, final Party party, final SecureRandom random, final ByteBuffer content)
     {
         final byte[] name = party.encode();
-        final int headLength = FIXED_LENGTH + name.length + RANDOM_LENGTH;
+        final int headLength = partyOffset(name.length) + name.length + RANDOM_LENGTH;
         final byte[] salt = new byte[RANDOM_LENGTH];
         random.nextBytes(salt);
         final byte[] in = new byte[content.remaining()];
         content.get(in);
         final byte[] out = new byte[headLength + in.length + Aead.TAG_LENGTH];
-        ByteBuffer.wrap(out).putInt(MAGIC).put(TYPE).put(new byte[3]).putInt(secretId)
-            .put((byte)name.length).put(name).put(salt);
+        final ByteBuffer head = ByteBuffer.wrap(out).putInt(MAGIC).put(TYPE).put(new byte[3]).putInt(secretId);
+        if (name.length > Byte.MAX_VALUE)
+        {
+            head.put((byte)((LONG_PARTY | name.length) >>> Byte.SIZE));
+        }
+        head.put((byte)name.length).put(name).put(salt);
         new Aead(keyOf(keys.keyOf(secretId, party), salt)).seal(NONCE, headLength, in, in.length, out);
         return ByteBuffer.wrap(out);
+    }
+
+    private static int partyOffset(final int partyLength)
+    {
+        return partyLength > Byte.MAX_VALUE ? FIXED_LENGTH + 1 : FIXED_LENGTH;
     }
 
     private static byte[] keyOf(final byte[] partyKey, final byte[] salt)
@@ -75,12 +86,15 @@ final class Letter
             return null;
         }
         final int secretId = head.getInt(FIXED_LENGTH - 1 - Integer.BYTES);
-        final int headLength = FIXED_LENGTH + head.get(FIXED_LENGTH - 1) + RANDOM_LENGTH;
-        if (headLength < FIXED_LENGTH + RANDOM_LENGTH || headLength + Aead.TAG_LENGTH > in.length)
+        final boolean isLong = head.get(FIXED_LENGTH - 1) < 0;
+        final int partyLength = isLong ? head.getChar(FIXED_LENGTH - 1) ^ LONG_PARTY : head.get(FIXED_LENGTH - 1);
+        final int partyOffset = partyOffset(partyLength);
+        final int headLength = partyOffset + partyLength + RANDOM_LENGTH;
+        if ((isLong && partyLength <= Byte.MAX_VALUE) || headLength + Aead.TAG_LENGTH > in.length)
         {
             return null;
         }
-        final Party party = Party.decode(Arrays.copyOfRange(in, FIXED_LENGTH, headLength - RANDOM_LENGTH));
+        final Party party = Party.decode(Arrays.copyOfRange(in, partyOffset, headLength - RANDOM_LENGTH));
         final byte[] partyKey = party == null ? null : keys.keyOf(secretId, party);
         if (partyKey == null)
         {

@@ -3,41 +3,72 @@ package io.synod.transport.keys;
 
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.synod.protocol.ConfigException;
 
 /**
- * Who speaks, and what that one may do. Both are part of its key, so that nobody can claim more than it was given.
- *
- * @param name   of a client; empty for members, and for whoever has the cluster's secret.
- * @param rights all for members.
- * @param prefix of the keys of the store to which the rights are confined; empty if they count for all, and the log.
- * @param logs   empty if the rights apply to log 0 only, {@link #ALL_LOGS} if they apply to every log; otherwise they
- *               apply only to the named logs with this prefix, and not to log 0.
+ * A client's name and {@link Grants}, or a member. Both are part of the party's key, so that a client cannot claim more
+ * than it was given. The methods without a log's name describe the default log; {@link #on} gives those of a named log.
+ * <p>
+ * A party has one text. One that release 0.1.0 can express has that release's form, such as
+ * {@code billing read,logs=billing/}. Any other has a word for each grant, which older releases reject.
  */
-public record Party(String name, Set<Right> rights, String prefix, String logs)
+public final class Party
 {
     /** In place of a prefix of log names: all named logs, and log 0. */
     public static final String ALL_LOGS = "*";
 
-    /** Whoever has the cluster's secret. */
+    /** Any process that has the cluster's secret. */
     public static final Party MEMBER = new Party("", EnumSet.allOf(Right.class), "", ALL_LOGS);
 
-    /** With all of them, {@link #encode} has fewer bytes than the 127 that a datagram has room for. */
+    /** With these limits, the form of release 0.1.0 fits the 127 bytes that its datagrams allow. */
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_PREFIX_LENGTH = 60;
     private static final int MAX_LOGS_LENGTH = 56;
 
+    /** The most bytes of {@link #encode}. */
+    static final int MAX_LENGTH = MAX_NAME_LENGTH + 1 + Grants.MAX_LENGTH;
+
     /** Follows the rights in the same word, where it cannot be mistaken for a prefix of keys. */
     private static final String LOGS = ",logs=";
 
-    /** Copies the rights. */
-    public Party
+    private final String name;
+    private final Set<Right> rights;
+    private final String prefix;
+    /** Null if the party has the form with grants. */
+    private final String logs;
+    private final Grants grants;
+    private final String text;
+    /** The named log that {@link #on} has selected for a party with grants; otherwise null. */
+    private final String log;
+
+    private Party(final String name, final Set<Right> rights, final String prefix, final String logs)
     {
-        rights = Set.copyOf(rights);
+        this.name = name;
+        this.rights = Set.copyOf(rights);
+        this.prefix = prefix;
+        this.logs = logs;
+        grants = Grants.of(rights, prefix, logs);
+        text = name.isEmpty() ? "a member" :
+            (name + " " + Right.list(rights) + (logs.isEmpty() ? "" : LOGS + logs) + " " + prefix).stripTrailing();
+        log = null;
+    }
+
+    private Party(
+        final String name, final Grants grants, final String log, final Set<Right> rights, final String prefix)
+    {
+        this.name = name;
+        this.rights = Set.copyOf(rights);
+        this.prefix = prefix;
+        this.grants = grants;
+        this.log = log;
+        logs = null;
+        text = name + " " + grants;
     }
 
     /** A party whose rights apply to log 0 only. */
@@ -65,6 +96,29 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
             throw new ConfigException("'" + name + "' has no rights; it needs at least one of " +
                 Right.list(EnumSet.allOf(Right.class)));
         }
+        checkKeyPrefix(rights, prefix);
+        return new Party(name, rights, prefix);
+    }
+
+    /**
+     * A client with grants. It has the form of release 0.1.0 if that can express them.
+     *
+     * @throws ConfigException if no client can have the name.
+     */
+    public static Party client(final String name, final Grants grants)
+    {
+        checkName(name);
+        final Grant first = grants.list().get(0);
+        if (grants.list().size() > 1 || first.scope() == Grant.Scope.TOPIC || first.name().length() > MAX_LOGS_LENGTH)
+        {
+            return new Party(name, grants, null, grants.onDefault(), grants.keyPrefix());
+        }
+        return new Party(
+            name, first.rights(), first.part(), first.scope() == Grant.Scope.ALL ? ALL_LOGS : first.name());
+    }
+
+    static void checkKeyPrefix(final Set<Right> rights, final String prefix)
+    {
         if (prefix.length() > MAX_PREFIX_LENGTH || !prefix.matches("[!-~&&[^#]]*"))
         {
             throw new ConfigException("the prefix '" + prefix + "' must have 1 to " + MAX_PREFIX_LENGTH +
@@ -75,7 +129,6 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
             throw new ConfigException("the right to administer applies to the whole cluster: leave it out, or the " +
                 "prefix '" + prefix + "'");
         }
-        return new Party(name, rights, prefix);
     }
 
     /**
@@ -101,16 +154,46 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
         return new Party(name, rights, prefix, newLogs);
     }
 
+    /** A client's name; empty for a member. */
+    public String name()
+    {
+        return name;
+    }
+
+    /** The rights on the default log. In the form of release 0.1.0, those of its only grant. */
+    public Set<Right> rights()
+    {
+        return rights;
+    }
+
+    /** The prefix of the store keys to which the rights are confined; empty if they apply to the whole log. */
+    public String prefix()
+    {
+        return prefix;
+    }
+
+    /** Everything that the party may do, whichever form it has. */
+    public Grants grants()
+    {
+        return grants;
+    }
+
+    /** Whether release 0.1.0 cannot express the party's grants. */
+    public boolean hasGrantForm()
+    {
+        return logs == null;
+    }
+
     /** Whether the rights apply only to some named logs, and so neither to log 0 nor to the cluster. */
     public boolean isLimitedToLogs()
     {
-        return !logs.isEmpty() && !ALL_LOGS.equals(logs);
+        return hasGrantForm() ? log == null && rights.isEmpty() : !logs.isEmpty() && !ALL_LOGS.equals(logs);
     }
 
-    /** Whether the rights apply to a named log. */
+    /** Whether any rights apply to a named log. */
     public boolean reaches(final String logName)
     {
-        return !logs.isEmpty() && (ALL_LOGS.equals(logs) || logName.startsWith(logs));
+        return grants.reach(logName);
     }
 
     /**
@@ -123,10 +206,30 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
         requireNamedLogs();
         if (!reaches(logName))
         {
-            throw ConfigException.notPermitted("keys: '" + this + "' may use only logs whose names start with '" +
-                logs + "', not '" + logName + "': create credentials with another --logs for that");
+            throw ConfigException.notPermitted("keys: '" + this + (hasGrantForm() ?
+                "' has no grant for the log '" + logName + "': " + Grant.advice(name, null, logName) :
+                "' may use only logs whose names start with '" + logs + "', not '" + logName +
+                "': create credentials with another --logs for that"));
         }
-        return isMember() ? this : new Party(name, rights, "");
+        return isMember() ? this : hasGrantForm() ? withRightsOn(logName) : new Party(name, rights, "");
+    }
+
+    /** Like {@link #on}, for the rights that apply to every log, as the catalog's own log requires. */
+    public Party onAllLogs()
+    {
+        requireNamedLogs();
+        final Set<Right> everywhere = EnumSet.allOf(Right.class);
+        everywhere.removeIf(right -> !grants.allowEverywhere(right));
+        return hasGrantForm() ? new Party(name, grants, ALL_LOGS, everywhere, "") : this;
+    }
+
+    private Party withRightsOn(final String logName)
+    {
+        final Set<Right> there = EnumSet.allOf(Right.class);
+        there.removeIf(right ->
+            !grants.allow(right, logName) && (right == Right.ADMINISTER || !grants.haveGroupIn(logName)));
+        return new Party(
+            name, grants, logName, there, grants.allow(Right.READ, logName) ? "" : grants.groupPrefixesIn(logName));
     }
 
     /**
@@ -136,7 +239,7 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
      */
     public void requireNamedLogs()
     {
-        if (logs.isEmpty())
+        if (!grants.reachNamedLogs())
         {
             throw ConfigException.notPermitted("keys: '" + this + "' may use only the default log: 'synod keys " +
                 "client " + name + " --logs PREFIX ...' creates credentials for named logs");
@@ -180,6 +283,13 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
      */
     public void require(final Right right)
     {
+        if (hasGrantForm() && !may(right))
+        {
+            throw ConfigException.notPermitted("keys: '" + this + "' has no right to " + right.word() + (log == null ?
+                " on the default log or the cluster: " + Grant.advice(name, right.word() + "=" + Grant.DEFAULT_LOG) :
+                (ALL_LOGS.equals(log) ? " on all logs: " : " on the log '" + log + "': ") +
+                Grant.advice(name, right, log)));
+        }
         if (isLimitedToLogs())
         {
             throw ConfigException.notPermitted("keys: '" + this + "' may use only logs whose names start with '" +
@@ -200,11 +310,24 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
     public void requireLog(final Right right)
     {
         require(right);
+        if (hasGrantForm() && !prefix.isEmpty())
+        {
+            throw ConfigException.notPermitted("keys: '" + this + "' may use only its " + (log == null ?
+                "store keys, not the default log itself: " : "groups, not the log '" + log + "' itself: ") +
+                Grant.advice(name, right.word() + "=" + (log == null ? Grant.DEFAULT_LOG : log)));
+        }
         if (!prefix.isEmpty())
         {
             throw ConfigException.notPermitted("keys: '" + this + "' may use only store keys with the prefix '" +
                 prefix + "', not the log itself: create credentials without --prefix for that");
         }
+    }
+
+    /** A sentence for a client that members ignore, because older members cannot say why they do. May be empty. */
+    public String noteOnOlderMembers()
+    {
+        return hasGrantForm() ? ". Members before release 0.2.0 ignore credentials with these grants: upgrade all " +
+            "members, or issue credentials with --may" : "";
     }
 
     /** The bytes that stand in datagrams, and in the derivation of its key. */
@@ -223,7 +346,9 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
         }
         try
         {
-            final Party party = parse(text.split(" ", -1));
+            final String[] words = text.split(" ", -1);
+            final Party party = bytes.length > MAX_LENGTH ? null : words.length > 1 && isGrant(words[1]) ?
+                client(words[0], Grants.parse(List.of(words).subList(1, words.length))) : parse(words);
             return party != null && party.toString().equals(text) ? party : null;
         }
         catch (final ConfigException ex)
@@ -232,7 +357,13 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
         }
     }
 
-    /** Reads the words of {@link #toString}; null if they are too few or too many. */
+    private static boolean isGrant(final String word)
+    {
+        final int equals = word.indexOf('=');
+        return equals >= 0 && !word.substring(0, equals + 1).endsWith(LOGS);
+    }
+
+    /** Reads the form of release 0.1.0; null if the words are too few or too many. */
     static Party parse(final String... words)
     {
         if (words.length < 2 || words.length > 3)
@@ -245,12 +376,23 @@ public record Party(String name, Set<Right> rights, String prefix, String logs)
         return logsAt < 0 ? party : party.withLogs(words[1].substring(logsAt + LOGS.length()));
     }
 
-    /** Like {@code billing append,read}, {@code billing read billing/} or {@code billing read,logs=billing/}. */
+    @Override
+    public boolean equals(final Object other)
+    {
+        return other instanceof Party party && text.equals(party.text) && Objects.equals(log, party.log);
+    }
+
+    @Override
+    public int hashCode()
+    {
+        return text.hashCode();
+    }
+
+    /** Like {@code billing append,read}, {@code billing read,logs=billing/} or {@code billing produce=a read=b/}. */
     @Override
     public String toString()
     {
-        return isMember() ? "a member" :
-            (name + " " + Right.list(rights) + (logs.isEmpty() ? "" : LOGS + logs) + " " + prefix).stripTrailing();
+        return text;
     }
 
     /** What a client may do. */

@@ -111,7 +111,7 @@ final class KeyFileTest
             final Party party = Party.client("billing", EnumSet.of(Right.READ), prefix);
 
             assertEquals(party, Party.decode(party.encode()));
-            assertEquals("", Party.decode(party.encode()).logs());
+            assertFalse(Party.decode(party.encode()).grants().reachNamedLogs());
         }
     }
 

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.store;
+
+import java.util.List;
+import java.util.function.BiFunction;
+
+import io.synod.Caller;
+import io.synod.annotation.Internal;
+
+/**
+ * Describes a store whose keys are {@code FOLDER/PREFIX/...}. A client's {@link Caller#prefix} is then a list of
+ * prefixes with blanks between them, and the client may use each of them in each folder.
+ *
+ * @param folders each ends with a slash. A client can end only leases whose keys are all in the first folder.
+ * @param refusal explains to a client why it may not use the keys from a certain one on.
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public record KeyFolders(List<String> folders, BiFunction<Caller, String, String> refusal)
+{
+    List<KeyRange> rangesOf(final Caller caller)
+    {
+        return prefixesOf(caller).stream()
+            .flatMap(prefix -> folders.stream().map(folder -> KeyRange.prefix(folder + prefix))).toList();
+    }
+
+    /**
+     * A tenant has only one prefix, which also entitles it to the leases without a known owner. So a client with
+     * several prefixes gets the whole first folder only when no such lease is left. Until then, the leases under its
+     * other prefixes end by expiring.
+     */
+    Tenant tenantOf(final Caller caller, final boolean areAllOwnersKnown)
+    {
+        final List<String> prefixes = prefixesOf(caller);
+        return new Tenant(caller.name() + " " + caller.prefix(),
+            folders.get(0) + (prefixes.size() > 1 && areAllOwnersKnown ? "" : prefixes.get(0)), false);
+    }
+
+    private static List<String> prefixesOf(final Caller caller)
+    {
+        return List.of(caller.prefix().split(" ", -1));
+    }
+}
