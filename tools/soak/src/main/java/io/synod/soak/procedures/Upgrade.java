@@ -17,6 +17,7 @@ public final class Upgrade implements Procedure
         }
         rig.cluster().members().forEach(member -> member.install(rig.tested()));
         new RollingRestart().apply(rig);
+        rig.onMembersUpgraded();
         if (!areClientsFirst)
         {
             new KillClients().apply(rig);

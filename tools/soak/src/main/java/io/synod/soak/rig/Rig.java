@@ -48,6 +48,9 @@ public final class Rig
     private final Map<String, TestDatabase> databases = new ConcurrentHashMap<>();
     private final List<ClientProcess> started = new CopyOnWriteArrayList<>();
     private Installation clientVersion;
+    private boolean areMembersUpgraded;
+    /** An open client keeps its rights, so this changes only while the application is down. */
+    private boolean usesLeastRights;
     private ClientProcess clients;
     private int names;
     private int losses;
@@ -65,6 +68,8 @@ public final class Rig
         this.patience = patience;
         cluster = new Cluster(shell, first);
         clientVersion = first;
+        areMembersUpgraded = !first.isRelease();
+        usesLeastRights = areMembersUpgraded;
         random = new Random(seed);
     }
 
@@ -113,8 +118,8 @@ public final class Rig
     public void issue(final Grant grant) throws IOException
     {
         final String file = grant.name() + ".new";
-        cluster.local("keys client " + grant.name() + " --from " + Cluster.KEYS + " " + grant.rights() + " " + file)
-            .orThrow();
+        final String rights = usesLeastRights ? grant.least() : grant.rights();
+        cluster.local("keys client " + grant.name() + " --from " + Cluster.KEYS + " " + rights + " " + file).orThrow();
         Files.move(shell.directory().resolve(file), shell.directory().resolve(grant.file()),
             StandardCopyOption.ATOMIC_MOVE);
     }
@@ -154,7 +159,30 @@ public final class Rig
     public void restartClients() throws IOException, InterruptedException
     {
         clientVersion = cluster.installation();
+        if (areMembersUpgraded && !usesLeastRights)
+        {
+            usesLeastRights = true;
+            for (final Grant grant : grants())
+            {
+                if (!grant.least().equals(grant.rights()))
+                {
+                    issue(grant);
+                }
+            }
+        }
         clients = startClients();
+    }
+
+    /** From its next restart on, the application has credentials that the last release rejects. */
+    public void onMembersUpgraded()
+    {
+        areMembersUpgraded = true;
+    }
+
+    /** Whether all members run the version under test. */
+    public boolean areMembersUpgraded()
+    {
+        return areMembersUpgraded;
     }
 
     /** The application's process. */

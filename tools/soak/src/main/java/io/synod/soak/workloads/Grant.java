@@ -5,15 +5,22 @@ package io.synod.soak.workloads;
  * The credentials of one client.
  *
  * @param name   the client's name.
- * @param rights the options of {@code synod keys client}.
+ * @param rights the options of {@code synod keys client} that the last release knows.
+ * @param least  the options for the least rights, once no member or client runs that release.
  */
-public record Grant(String name, String rights)
+public record Grant(String name, String rights, String least)
 {
     /** For what only Java can create. */
     public static final Grant CREATOR = new Grant("creator", "--may append,read,administer --logs *");
 
     /** For audits. Even a transaction that only reads a partitioned store needs {@code append}. */
     public static final Grant AUDITOR = new Grant("auditor", "--may append,read --logs *");
+
+    /** Credentials that are the same in every release. */
+    public Grant(final String name, final String rights)
+    {
+        this(name, rights, rights);
+    }
 
     /** The key file, relative to the directory of the run. */
     public String file()

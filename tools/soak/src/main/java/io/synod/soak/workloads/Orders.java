@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.synod.Codec;
 import io.synod.node.SynodClient;
@@ -33,8 +35,11 @@ public final class Orders implements Workload
     /** The groups that store their offsets in the topic. */
     public static final List<String> GROUPS = List.of("billing", "shipping");
 
-    static final Grant CONSUMER = new Grant("consumer", "--may append,read --logs " + TOPIC + "/");
-    private static final Grant PRODUCER = new Grant("producer", "--may append --logs " + TOPIC + "/");
+    static final Grant CONSUMER = new Grant("consumer", "--may append,read --logs " + TOPIC + "/",
+        Stream.concat(GROUPS.stream(), Stream.of(Processor.GROUP, Sink.GROUP, XaTransfers.SHIPMENTS))
+        .map(group -> "--grant consume=" + TOPIC + ":" + group).collect(Collectors.joining(" ")));
+    private static final Grant PRODUCER =
+        new Grant("producer", "--may append --logs " + TOPIC + "/", "--grant produce=" + TOPIC);
 
     @Override
     public List<Grant> grants()

@@ -23,9 +23,12 @@ import io.synod.topics.Topics;
 /** Copies each order into another topic exactly once, with an atomic appender. */
 final class Processor implements Workload
 {
+    static final String GROUP = "processor";
+
     private static final String APPENDER = "invoicing/appender";
     private static final String INVOICES = "invoicing/invoices";
-    private static final Grant GRANT = new Grant("processor", "--may append,read --logs invoicing/");
+    private static final Grant GRANT = new Grant("processor", "--may append,read --logs invoicing/",
+        "--grant append,read=" + APPENDER + " --grant produce=" + INVOICES + " --grant consume=" + INVOICES);
 
     @Override
     public List<Grant> grants()
@@ -44,13 +47,13 @@ final class Processor implements Workload
     public void start(final Application application)
     {
         Event.EXPECT.report(INVOICES, Orders.TOPIC, Guarantee.EXACTLY_ONCE);
-        application.run("processor", () ->
+        application.run(GROUP, () ->
         {
             final SynodClient client = application.client(GRANT);
             final AtomicAppender appender = Application.await(AtomicAppender.open(client.logs(), APPENDER));
             final Producer<String> invoices = Orders.open(client, INVOICES).producer(Codec.utf8());
             (Application.isReleased() ? new BySequence(appender, invoices) : new ByPosition(appender, invoices))
-                .consume(application, "processor");
+                .consume(application, GROUP);
         });
     }
 

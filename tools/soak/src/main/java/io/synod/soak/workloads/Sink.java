@@ -18,6 +18,8 @@ import io.synod.topics.TopicRecord;
 /** Writes the orders into PostgreSQL exactly once. */
 final class Sink implements Workload
 {
+    static final String GROUP = "archive";
+
     private static final Table ARCHIVE = new Table("postgres", "archive");
 
     @Override
@@ -41,7 +43,7 @@ final class Sink implements Workload
         application.run("sink", () ->
         {
             final Topic orders = Orders.open(application.client(Orders.CONSUMER), Orders.TOPIC);
-            try (JdbcSink sink = JdbcSink.ofTopic("archive", orders, Codec.utf8()).start(database, (connection, all) ->
+            try (JdbcSink sink = JdbcSink.ofTopic(GROUP, orders, Codec.utf8()).start(database, (connection, all) ->
             {
                 for (final TopicRecord<String> record : all)
                 {

@@ -30,8 +30,9 @@ import io.synod.xa.SynodXa;
  */
 public final class XaTransfers implements Workload
 {
+    static final String SHIPMENTS = "shipments";
+
     private static final String STREAM = "transfers";
-    private static final String SHIPMENTS = "shipments";
     private static final List<String> DATABASES = List.of("postgres", "mariadb");
     private static final Grant GRANT = new Grant("teller", "--may append,read --prefix xa/soak/");
 
