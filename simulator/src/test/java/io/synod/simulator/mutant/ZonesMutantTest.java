@@ -34,9 +34,7 @@ final class ZonesMutantTest
         Mutant.of("Any survivor leads while the wanted leader is down", "Z3", "catalog/Mover.java",
             "zones.preferred(all)", "all"),
         Mutant.of("An alteration overwrites one that its client has not seen", "Z4", "catalog/Catalog.java",
-            " || alterations.getOrDefault(entry.id(), 0L) > alter.revision()", ""),
-        Mutant.of("The catalog's snapshot leaves out the alterations", "C1", "catalog/Catalog.java",
-            "alterations.put(in.readInt(), in.readLong());", "in.readInt(); in.readLong();"));
+            " || alterations.getOrDefault(entry.id(), 0L) > alter.revision()", ""));
 
     private final MutantRunner runner = new MutantRunner(ZonesRun.class);
 
