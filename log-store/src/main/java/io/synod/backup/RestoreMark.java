@@ -37,6 +37,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
     private static final String FIRST_HEAD = "synod-restored 1 ";
     /** With origin, epoch and next slot. */
     private static final String HEAD = "synod-restored 2 ";
+    private static final String NEWER = "(?s)synod-restored [3-9] .*";
     private static final String DAMAGED = "cannot be read; copy it from another member of this cluster";
 
     /** The mark of a log without entries that tell of a restore. */
@@ -67,12 +68,15 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
                 return new RestoreMark(
                     origin, numbers.length == 1 ? 1 : Integer.parseInt(numbers[1]), Slot.NONE);
             }
+            final StorageFault fault = new StorageFault(file.toString(), DAMAGED);
+            throw text.matches(NEWER) ? fault : fault.asDamage();
         }
-        catch (final IOException | NumberFormatException damaged)
+        catch (final IOException | NumberFormatException ex)
         {
-            throw new StorageFault(file.toString(), StorageFault.NO_POSITION, DAMAGED + ": " + damaged, damaged);
+            final StorageFault fault =
+                new StorageFault(file.toString(), StorageFault.NO_POSITION, DAMAGED + ": " + ex, ex);
+            throw ex instanceof IOException ? fault : fault.asDamage();
         }
-        throw new StorageFault(file.toString(), DAMAGED);
     }
 
     /**
@@ -86,6 +90,17 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
             throw new ConfigException("dataDirectory=" + dataDirectory + " is incomplete: 'synod restore' was " +
                 "interrupted. Delete the directory's contents and restore again.");
         }
+    }
+
+    /**
+     * Makes the members of a restored directory begin with at least this epoch. The directory has never been used, and
+     * is incomplete after a crash in this method.
+     */
+    public static void raiseEpoch(final Path dataDirectory, final int leastEpoch) throws IOException
+    {
+        final RestoreMark mark = read(dataDirectory);
+        begin(dataDirectory);
+        new RestoreMark(mark.origin, Math.max(mark.epoch, leastEpoch), mark.nextSlot).finish(dataDirectory);
     }
 
     /** Notes durably that a restore has begun. */

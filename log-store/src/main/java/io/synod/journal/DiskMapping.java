@@ -235,9 +235,12 @@ final class DiskMapping implements Storage.MappedFile
         }
         catch (final IOException e)
         {
-            throw new StorageFault(name, position == StorageFault.NO_POSITION ? position : position + at,
+            final StorageFault fault = new StorageFault(
+                name, position == StorageFault.NO_POSITION ? position : position + at,
                 "cannot be read at byte " + at + " of the file or after it: " + e + ". The disk has lost data: " +
                     "replace the member.", e);
+            // The subclasses report that the file cannot be opened, or an interrupt.
+            throw e.getClass() == IOException.class ? fault.asDamage() : fault;
         }
         finally
         {

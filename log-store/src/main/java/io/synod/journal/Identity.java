@@ -48,10 +48,11 @@ record Identity(
         {
             file.readThrough(StorageFault.NO_POSITION);
             final UnsafeBuffer buffer = file.buffer();
+            SmallFile.refuseNewer(NAME, buffer, 0, MAGIC, FORMAT_VERSION);
             if (buffer.capacity() != LENGTH)
             {
                 throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + LENGTH +
-                    ": it is truncated. Replace the member.");
+                    ": it is truncated. Replace the member.").asDamage();
             }
             SmallFile.check(NAME, buffer, MAGIC, FORMAT_VERSION, CHECKSUM_OFFSET);
             return new Identity(

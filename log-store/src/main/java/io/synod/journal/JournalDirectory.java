@@ -155,7 +155,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         if (names.stream().anyMatch(SegmentDescriptor::isName))
         {
             throw new StorageFault(Identity.NAME, "is missing, but there are segments: put it back, or replace the " +
-                "member with an empty directory.");
+                "member with an empty directory.").asDamage();
         }
         Mark.create(storage, config.startPosition());
         Identity.of(config, incarnation).write(storage);
@@ -167,7 +167,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             mark.bootId() != storage.bootId())
         {
             throw new StorageFault(Mark.NAME, "the machine has rebooted since this member last ran, and its journal " +
-                "was not synced to disk (durability WRITTEN): accepted entries may be lost. Replace the member.");
+                "was not synced to disk (durability WRITTEN): accepted entries may be lost. Replace the member.")
+                .asDamage();
         }
     }
 
@@ -210,7 +211,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         if (segments.count() == 0 && mark.life() > 0)
         {
             throw new StorageFault(SegmentDescriptor.nameOf(identity.startPosition()),
-                "is missing, and so are all other segments: put them back, or replace the member.");
+                "is missing, and so are all other segments: put them back, or replace the member.").asDamage();
         }
     }
 

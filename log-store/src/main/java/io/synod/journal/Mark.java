@@ -238,13 +238,13 @@ final class Mark implements AutoCloseable
     private void read()
     {
         final UnsafeBuffer buffer = file.buffer();
+        SmallFile.refuseNewer(NAME, buffer, 0, MAGIC, FORMAT_VERSION);
         if (buffer.capacity() != 2 * COPY_LENGTH)
         {
             throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + 2 * COPY_LENGTH +
-                ": it is truncated. Replace the member.");
+                ": it is truncated. Replace the member.").asDamage();
         }
         // A newer version of Synod may have written only one copy yet, which makes the other one obsolete.
-        SmallFile.refuseNewer(NAME, buffer, 0, MAGIC, FORMAT_VERSION);
         SmallFile.refuseNewer(NAME, buffer, COPY_LENGTH, MAGIC, FORMAT_VERSION);
         int copies = 0;
         for (int offset = 0; offset < 2 * COPY_LENGTH; offset += COPY_LENGTH)
@@ -263,7 +263,8 @@ final class Mark implements AutoCloseable
         isOneCopyDamaged = copies == 1 && life > 0;
         if (copies == 0)
         {
-            throw new StorageFault(NAME, "is damaged: neither of its copies can be read. Replace the member.");
+            throw new StorageFault(NAME, "is damaged: neither of its copies can be read. Replace the member.")
+                .asDamage();
         }
     }
 

@@ -97,7 +97,7 @@ final class Recovery
         {
             if (verdict.kind() == JournalDamage.Kind.MEMBER_LOST)
             {
-                throw new StorageFault(verdict.file(), verdict.position(), verdict.meaning());
+                throw new StorageFault(verdict.file(), verdict.position(), verdict.meaning()).asDamage();
             }
         }
         return this;

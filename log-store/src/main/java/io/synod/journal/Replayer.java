@@ -65,7 +65,7 @@ final class Replayer
         if (!isBegun)
         {
             throw new StorageFault(SegmentDescriptor.nameOf(firstPosition), "is not the start of the journal, and " +
-                "the files before it are missing: put them back, or replace the member.");
+                "the files before it are missing: put them back, or replace the member.").asDamage();
         }
     }
 

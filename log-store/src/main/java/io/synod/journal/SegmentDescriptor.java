@@ -79,12 +79,13 @@ final class SegmentDescriptor
     static void check(
         final String name, final UnsafeBuffer buffer, final Segments segments, final Incarnation incarnation)
     {
+        SmallFile.refuseNewer(name, buffer, 0, MAGIC, GROWING_FORMAT);
         final int length = segments.segmentLength();
         if (buffer.capacity() != length && !(segments.count() == 1 && isGrowing(buffer, length)))
         {
             throw new StorageFault(name, "is " + buffer.capacity() + " bytes long instead of " + length +
                 ": it is truncated, or is not a segment of this journal. Restore the complete file, or replace the " +
-                "member.");
+                "member.").asDamage();
         }
         SmallFile.check(name, buffer, MAGIC, GROWING_FORMAT, CHECKSUM_OFFSET);
         final Incarnation found = incarnationOf(buffer);
@@ -92,7 +93,7 @@ final class SegmentDescriptor
         if (!found.equals(incarnation) || basePosition != basePositionOf(name))
         {
             throw new StorageFault(name, "is the segment at position " + basePosition + " of incarnation " + found +
-                ", not of this directory's " + incarnation + ": a file was put in the wrong place.");
+                ", not of this directory's " + incarnation + ": a file was put in the wrong place.").asDamage();
         }
     }
 

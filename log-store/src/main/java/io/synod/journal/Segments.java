@@ -305,7 +305,7 @@ final class Segments implements AutoCloseable
         if (SegmentDescriptor.basePositionOf(name) != nextBasePosition())
         {
             throw new StorageFault(name, "does not continue the segments before it: the file for position " +
-                nextBasePosition() + " is missing. Put it back, or replace the member.");
+                nextBasePosition() + " is missing. Put it back, or replace the member.").asDamage();
         }
     }
 }

@@ -91,18 +91,22 @@ final class SmallFile
         if (buffer.getLong(0, LITTLE_ENDIAN) != magic)
         {
             throw new StorageFault(
-                name, "is not a journal file: it was overwritten or replaced.");
+                name, "is not a journal file: it was overwritten or replaced.").asDamage();
         }
         refuseNewer(name, buffer, 0, magic, newestFormat);
         if (!isWhole(buffer, magic, checksumOffset))
         {
-            throw new StorageFault(name, "is damaged: checksum mismatch. Replace the member.");
+            throw new StorageFault(name, "is damaged: checksum mismatch. Replace the member.").asDamage();
         }
     }
 
     static void refuseNewer(
         final String name, final DirectBuffer buffer, final int offset, final long magic, final int newestFormat)
     {
+        if (buffer.capacity() < offset + FORMAT_OFFSET + Integer.BYTES)
+        {
+            return;
+        }
         final int format = buffer.getInt(offset + FORMAT_OFFSET, LITTLE_ENDIAN);
         if (buffer.getLong(offset, LITTLE_ENDIAN) == magic && format > newestFormat)
         {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.NoSuchFileException;
+
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 
@@ -17,6 +20,7 @@ public final class StorageFault extends RuntimeException implements SynodFailure
 
     private final String file;
     private final long position;
+    private boolean isDamage;
 
     /**
      * Creates a fault.
@@ -41,6 +45,22 @@ public final class StorageFault extends RuntimeException implements SynodFailure
     public StorageFault(final String file, final String found)
     {
         this(file, NO_POSITION, found, null);
+    }
+
+    /** Marks this fault as {@linkplain #isDamage damage}, and returns it. Call this before it is thrown. */
+    public StorageFault asDamage()
+    {
+        isDamage = true;
+        return this;
+    }
+
+    /**
+     * Returns whether a file is corrupt or missing, so that a restart cannot help. False for a file of a newer release,
+     * and if the system lacks space, descriptors or permissions.
+     */
+    public boolean isDamage()
+    {
+        return isDamage || getCause() instanceof NoSuchFileException || getCause() instanceof CharacterCodingException;
     }
 
     public String file()

@@ -54,7 +54,7 @@ record MembersFile(Path directory)
         final int last = lines.size() - 1;
         if (last < 1 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
         {
-            throw new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
+            throw unreadable(path, lines);
         }
         final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
         for (final String line : lines.subList(1, last))
@@ -85,6 +85,14 @@ record MembersFile(Path directory)
         {
             throw notWritten(directory, NAME, ex);
         }
+    }
+
+    /** A file whose checksum is right was written by another release. */
+    static StorageFault unreadable(final Path path, final List<String> lines)
+    {
+        final StorageFault fault =
+            new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
+        return SealedText.isSealed(lines) ? fault : fault.asDamage();
     }
 
     static StorageFault notWritten(final Path directory, final String name, final IOException reason)

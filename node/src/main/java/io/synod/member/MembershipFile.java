@@ -59,7 +59,7 @@ record MembershipFile(Path directory)
         final int last = lines.size() - 1;
         if (last < 4 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
         {
-            throw new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
+            throw MembersFile.unreadable(path, lines);
         }
         final long formation = Long.parseUnsignedLong(lines.get(1).substring("formation ".length()), 16);
         final String[] numbers = lines.get(2).split(" ", -1);

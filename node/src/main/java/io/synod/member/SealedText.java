@@ -53,7 +53,7 @@ public final class SealedText
     public static boolean isSealed(final List<String> lines)
     {
         final int last = lines.size() - 1;
-        return lines.get(last).equals(CRC + crcOf(String.join("\n", lines.subList(0, last)) + "\n"));
+        return last >= 0 && lines.get(last).equals(CRC + crcOf(String.join("\n", lines.subList(0, last)) + "\n"));
     }
 
     private static String crcOf(final String text)
