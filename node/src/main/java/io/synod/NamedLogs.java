@@ -91,6 +91,36 @@ public interface NamedLogs
     }
 
     /**
+     * Asks the running members what they have of a log, to prepare a {@linkplain #recover recovery}. The log is not
+     * changed. This needs the right {@code administer}, and release 0.2.0 or later on all members.
+     *
+     * @param name the log's name.
+     * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
+     */
+    default CompletableFuture<LogSurvivors> findSurvivors(final String name)
+    {
+        return CompletableFuture.failedFuture(new SynodException(
+            io.synod.failure.Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
+    }
+
+    /**
+     * Continues a log that has lost its majority from one replica. <b>Acknowledged commands that this replica lacks are
+     * lost, and their sequences are used again.</b> The log keeps its id, and gets new replicas on running members.
+     * As after a restore, open handles fail with {@link io.synod.failure.Reason#CLUSTER_REPLACED}, and state machines
+     * get {@link ReplicatedStateMachine#onRestored}. It is safe to repeat this call after any failure.
+     *
+     * @param name     the log's name.
+     * @param survivor the member whose replica continues, usually the {@linkplain LogSurvivors#best best} one.
+     * @return a future that completes when the log has a leader, and so waits if the survivor goes down. It fails with
+     *         {@link io.synod.failure.Reason#MISUSE} if the log has a majority or the member has no readable replica.
+     */
+    default CompletableFuture<LogInfo> recover(final String name, final int survivor)
+    {
+        return CompletableFuture.failedFuture(new SynodException(
+            io.synod.failure.Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
+    }
+
+    /**
      * Drops a log and deletes its data on every node. A node that is down deletes its replica when it returns. The name
      * can be used again at once, for a new log with another id.
      *

@@ -8,7 +8,18 @@ import java.util.List;
  *
  * @param revision the sequence of the last command that the catalog had applied.
  * @param text     the cause of a failure; for a page, the name to continue after, or empty at the end.
+ * @param recovery {@link Recovery#NONE} unless the query has asked for it.
  */
-record Answer(Status status, long revision, String text, List<CatalogEntry> entries, List<Integer> ids)
+record Answer(
+    Status status, long revision, String text, List<CatalogEntry> entries, List<Integer> ids, Recovery recovery)
 {
+    Answer(
+        final Status status,
+        final long revision,
+        final String text,
+        final List<CatalogEntry> entries,
+        final List<Integer> ids)
+    {
+        this(status, revision, text, entries, ids, Recovery.NONE);
+    }
 }

@@ -53,6 +53,7 @@ public final class Catalog
     private int unsafeEpoch;
     /** For each log that has been altered, the revision of the last alteration. */
     private final TreeMap<Integer, Long> alterations = new TreeMap<>();
+    private final TreeMap<Integer, Recovery> recoveries = new TreeMap<>();
     private Zones zones = Zones.NONE;
     /** Whether a command has been applied that release 0.1.0 does not know. */
     private boolean isExtended;
@@ -126,6 +127,11 @@ public final class Catalog
         return id == null ? null : entries.get(id);
     }
 
+    synchronized Recovery recovery(final int id)
+    {
+        return recoveries.getOrDefault(id, Recovery.NONE);
+    }
+
     synchronized String failureOf(final String name)
     {
         return failures.get(name);
@@ -194,6 +200,10 @@ public final class Catalog
         {
             return alter(alter);
         }
+        if (command instanceof Request.OfRecovery request)
+        {
+            return recover(request);
+        }
         if (command instanceof Request.Create create)
         {
             return create(create);
@@ -254,11 +264,47 @@ public final class Catalog
         return Status.OK;
     }
 
+    private Status recover(final Request.OfRecovery request)
+    {
+        final CatalogEntry entry = find(request.name());
+        if (entry == null || entry.isCreating())
+        {
+            return Status.MISSING;
+        }
+        final Recovery recovery = recovery(entry.id());
+        if (request instanceof Request.Examine)
+        {
+            putRecovery(entry.id(), recovery.asked(revision, entry));
+            return Status.OK;
+        }
+        if (!(request instanceof Request.Recover order))
+        {
+            return Status.MALFORMED;
+        }
+        if (!recovery.allows(order, entry))
+        {
+            return recovery.order().token() == order.token() ? Status.OK : Status.CONFLICT;
+        }
+        putRecovery(entry.id(), recovery.ordered(order, entry));
+        change(entry, entry.wanted(), entry.actual(), entry.actual().members(), MemberSet.EMPTY);
+        return Status.OK;
+    }
+
+    private void putRecovery(final int id, final Recovery recovery)
+    {
+        recoveries.put(id, recovery);
+        changed.add(id);
+    }
+
     private void update(final Update update)
     {
         if (update instanceof Update.Locate locate)
         {
             zones = zones.with(locate.node(), locate.site());
+        }
+        else if (update instanceof Update.OfRecovery step && recoveries.containsKey(step.id()))
+        {
+            putRecovery(step.id(), recovery(step.id()).with(step));
         }
         else if (update instanceof Update.Drain drain)
         {
@@ -333,6 +379,17 @@ public final class Catalog
 
     private void report(final CatalogEntry entry, final Roll roll)
     {
+        final Recovery recovery = recovery(entry.id());
+        if (recovery.isPending(entry))
+        {
+            if (!recovery.isObsolete(roll))
+            {
+                // The lost nodes are no longer wanted, so the planner chooses running ones.
+                change(entry, new Placement(roll.voters(), MemberSet.EMPTY, MemberSet.first(roll.voters())), roll,
+                    MemberSet.EMPTY, MemberSet.EMPTY);
+            }
+            return;
+        }
         if (roll.epoch() > entry.actual().epoch())
         {
             final long removed = entry.actual().members() & ~roll.members();
@@ -342,6 +399,10 @@ public final class Catalog
 
     private void note(final CatalogEntry entry, final Update.Apply apply)
     {
+        if (recovery(entry.id()).isPending(entry))
+        {
+            return;
+        }
         final long node = MemberSet.of(apply.node());
         change(entry, entry.wanted(), entry.actual(), (entry.absent() & ~node) | (apply.isAbsent() ? node : 0),
             (entry.applicants() & ~node) | (apply.isApplying() ? node : 0));
@@ -385,6 +446,7 @@ public final class Catalog
         entries.remove(entry.id());
         ids.remove(entry.name());
         alterations.remove(entry.id());
+        recoveries.remove(entry.id());
         dropped.add(entry.id());
         digest -= digestOf(entry);
         changed.add(entry.id());
@@ -435,6 +497,12 @@ public final class Catalog
             out.writeInt(alteration.getKey());
             out.writeLong(alteration.getValue());
         }
+        out.writeInt(recoveries.size());
+        for (final Map.Entry<Integer, Recovery> recovery : recoveries.entrySet())
+        {
+            out.writeInt(recovery.getKey());
+            RecoveryCodec.write(out, recovery.getValue());
+        }
     }
 
     private void readExtension(final DataInput in) throws IOException
@@ -443,6 +511,10 @@ public final class Catalog
         for (int remaining = in.readInt(); remaining > 0; remaining--)
         {
             alterations.put(in.readInt(), in.readLong());
+        }
+        for (int remaining = in.readInt(); remaining > 0; remaining--)
+        {
+            recoveries.put(in.readInt(), RecoveryCodec.read(in));
         }
     }
 
@@ -476,6 +548,7 @@ public final class Catalog
         }
         zones = Zones.NONE;
         alterations.clear();
+        recoveries.clear();
         isExtended = format == FORMAT;
         if (isExtended)
         {

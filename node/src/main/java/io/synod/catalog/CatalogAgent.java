@@ -32,6 +32,8 @@ public final class CatalogAgent
     private final CatalogStart start;
     private final ReplicaKeeper keeper;
     private final Mover mover;
+    private final Repairer repairer;
+    private final Recoverer recoverer;
     private final Removals removals = new Removals();
     private final Presence presence = new Presence();
     /** The logs that need a look before the next sweep. */
@@ -61,13 +63,20 @@ public final class CatalogAgent
 
     /** {@code wake} makes the caller call {@link #work} soon; any thread may run it. */
     public CatalogAgent(
-        final int nodeId, final Replicas replicas, final CatalogLink link, final Runnable wake, final long nowNs)
+        final int nodeId,
+        final Replicas replicas,
+        final Salvage salvage,
+        final CatalogLink link,
+        final Runnable wake,
+        final long nowNs)
     {
         this.nodeId = nodeId;
         this.replicas = replicas;
         this.link = link;
         this.wake = wake;
-        start = new CatalogStart(nodeId, replicas);
+        repairer = new Repairer(nodeId, salvage);
+        recoverer = new Recoverer(nodeId, salvage);
+        start = new CatalogStart(nodeId, replicas, repairer);
         keeper = new ReplicaKeeper(nodeId, replicas);
         mover = new Mover(nodeId, replicas);
         changedNs = nowNs;
@@ -180,6 +189,7 @@ public final class CatalogAgent
             catalog.entries().stream().filter(entry -> MemberSet.contains(entry.nodes(), nodeId))
                 .forEach(entry -> pending.add(entry.id()));
             mover.forgetOld(nowNs);
+            repairer.discardLeftovers(catalog, nowNs);
         }
     }
 
@@ -204,7 +214,18 @@ public final class CatalogAgent
             new Planner(catalog, nodes.roll(), nodes.heard(), presence.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
-        pending.removeIf(id -> !look(catalog, id, updates, nowNs));
+        // A node that has just started does not hear all others yet.
+        final boolean mayConclude = own.isLeader() && MemberSet.contains(presence.steady(), nodeId);
+        pending.removeIf(id ->
+        {
+            final CatalogEntry entry = catalog.entry(id);
+            final Recovery recovery = catalog.recovery(id);
+            if (entry != null && mayConclude)
+            {
+                Recoverer.conclude(entry, recovery, nodes.heard() | presence.recent(), updates);
+            }
+            return !look(catalog, id, updates, nowNs) && !recovery.inquiry().isOpen();
+        });
         if (maySend && !updates.isEmpty())
         {
             submit(updates.subList(0, Math.min(updates.size(), batchLimit)));
@@ -236,6 +257,11 @@ public final class CatalogAgent
                 replicas.delete(id);
             }
             return false;
+        }
+        if (id != Catalog.ID &&
+            (recoverer.recover(entry, catalog.recovery(id), replica, updates) || repairer.repair(entry, updates)))
+        {
+            return true;
         }
         final boolean isUnsafe = id == Catalog.ID && entry.actual().epoch() == catalog.unsafeEpoch();
         if (isUnsafe && !entry.isCreating())

@@ -161,6 +161,12 @@ public final class CatalogClient
             alter(name, current -> current.equals(options) ? current : change.apply(current));
     }
 
+    /** Returns the requests for logs that have lost their majority. */
+    public RecoveryClient recoveries()
+    {
+        return new RecoveryClient(this, tokens);
+    }
+
     /** Drops a log, and completes with its last entry. */
     public CompletableFuture<CatalogEntry> drop(final String name)
     {
@@ -200,13 +206,13 @@ public final class CatalogClient
         });
     }
 
-    private CompletableFuture<Answer> ask(final Request query)
+    CompletableFuture<Answer> ask(final Request query)
     {
         return link.query(CatalogCodec.encode(query), Consistency.LINEARIZABLE).thenApply(CatalogCodec::decodeAnswer);
     }
 
     /** The client must check for the upgrade: a leader of 0.1.0 would append a command that only others apply. */
-    private CompletableFuture<Answer> submit(final Request command)
+    CompletableFuture<Answer> submit(final Request command)
     {
         return !command.needsUpgrade() ? send(command) : ask(new Request.Upgraded()).thenCompose(answer ->
         {
@@ -237,7 +243,7 @@ public final class CatalogClient
         return new SynodException(Reason.NO_SUCH_LOG, "there is no log '" + name + "': check the name, or create it");
     }
 
-    private static SynodException failure(final Answer answer, final String name)
+    static SynodException failure(final Answer answer, final String name)
     {
         return switch (answer.status())
         {

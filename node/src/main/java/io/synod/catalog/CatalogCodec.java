@@ -32,6 +32,7 @@ final class CatalogCodec
     private static final int VISIBLE_PAGE = 20;
     private static final int UPGRADED = 8;
     private static final int ALTER = 9;
+    private static final int RECOVERY = 24;
 
     private static final int PLACE = 1;
     private static final int REPORT = 2;
@@ -40,6 +41,7 @@ final class CatalogCodec
     private static final int DRAIN = 5;
     private static final int LOCATE = 6;
     private static final int RESTORED = 16;
+    private static final int OF_RECOVERY = 24;
 
     @FunctionalInterface
     interface Writer<T>
@@ -86,11 +88,12 @@ final class CatalogCodec
     {
         try
         {
-            final DataInput in = new DataInputStream(new ByteArrayInputStream(bytes));
+            final DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
             final int code = in.readUnsignedByte();
             final Status status = code < Status.values().length ? Status.values()[code] : Status.MALFORMED;
             return new Answer(status, in.readLong(), in.readUTF(),
-                readList(in, CatalogCodec::readEntry), readList(in, DataInput::readInt));
+                readList(in, CatalogCodec::readEntry), readList(in, DataInput::readInt),
+                in.available() == 0 ? Recovery.NONE : RecoveryCodec.read(in));
         }
         catch (final IOException ex)
         {
@@ -119,6 +122,10 @@ final class CatalogCodec
         out.writeUTF(answer.text());
         writeList(out, answer.entries(), CatalogCodec::writeEntry);
         writeList(out, answer.ids(), DataOutput::writeInt);
+        if (!answer.recovery().equals(Recovery.NONE))
+        {
+            RecoveryCodec.write(out, answer.recovery());
+        }
     }
 
     private static void writeRequest(final DataOutput out, final Request request) throws IOException
@@ -143,6 +150,11 @@ final class CatalogCodec
             out.writeLong(alter.token());
             out.writeLong(alter.revision());
             out.writeUTF(alter.options().toString());
+        }
+        else if (request instanceof Request.OfRecovery ofRecovery)
+        {
+            out.writeByte(RECOVERY);
+            RecoveryCodec.writeRequest(out, ofRecovery);
         }
         else if (request instanceof Request.Updates updates)
         {
@@ -202,6 +214,7 @@ final class CatalogCodec
             case ALTER -> new Request.Alter(
                 LogNames.check(in.readUTF()), in.readLong(), in.readLong(), LogOptions.parse(in.readUTF()));
             case UPGRADED -> new Request.Upgraded();
+            case RECOVERY -> RecoveryCodec.readRequest(in);
             case UPDATES -> new Request.Updates(readList(in, CatalogCodec::readUpdate));
             case FIND -> new Request.Find(LogNames.check(in.readUTF()), in.readBoolean());
             case PAGE -> new Request.Page(in.readUTF(), in.readUTF());
@@ -249,6 +262,11 @@ final class CatalogCodec
             out.writeByte(LOCATE);
             writeLocate(out, locate);
         }
+        else if (update instanceof Update.OfRecovery ofRecovery)
+        {
+            out.writeByte(OF_RECOVERY);
+            RecoveryCodec.writeUpdate(out, ofRecovery);
+        }
         else if (update instanceof Update.Fail fail)
         {
             out.writeByte(FAIL);
@@ -275,6 +293,7 @@ final class CatalogCodec
             case RESTORED ->
                 new Update.Restored(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), readPlacement(in));
             case LOCATE -> readLocate(in);
+            case OF_RECOVERY -> RecoveryCodec.readUpdate(in);
             case FAIL -> new Update.Fail(in.readInt(), in.readUTF());
             case DRAIN -> new Update.Drain(readNode(in), in.readBoolean(), in.readLong(), in.readInt());
             default -> throw new IOException("unknown update");
@@ -329,19 +348,19 @@ final class CatalogCodec
         return placement;
     }
 
-    private static void writeRoll(final DataOutput out, final Roll roll) throws IOException
+    static void writeRoll(final DataOutput out, final Roll roll) throws IOException
     {
         out.writeInt(roll.epoch());
         out.writeLong(roll.voters());
         out.writeLong(roll.learners());
     }
 
-    private static Roll readRoll(final DataInput in) throws IOException
+    static Roll readRoll(final DataInput in) throws IOException
     {
         return new Roll(in.readInt(), in.readLong(), in.readLong());
     }
 
-    private static int readNode(final DataInput in) throws IOException
+    static int readNode(final DataInput in) throws IOException
     {
         final int node = in.readUnsignedByte();
         if (node > Ballot.MAX_MEMBER_ID)

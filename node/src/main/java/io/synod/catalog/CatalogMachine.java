@@ -52,7 +52,8 @@ public final class CatalogMachine implements ReplicatedStateMachine
     {
         final Request request = decode(query.buffer(), query.offset(), query.length());
         final Answer answer = ask(request);
-        final boolean isEarly = request instanceof Request.Find find && find.awaitsCreation() &&
+        final boolean isEarly = request instanceof Request.Await await ? await.isEarly(answer) :
+            request instanceof Request.Find find && find.awaitsCreation() &&
             answer.status() == Status.OK && answer.entries().get(0).isCreating();
         if (!isEarly || !query.waitForChange())
         {
@@ -68,6 +69,12 @@ public final class CatalogMachine implements ReplicatedStateMachine
             final String failure = catalog.failureOf(find.name());
             return entry != null ? answer(Status.OK, "", List.of(entry)) :
                 failure != null ? answer(Status.FAILED, failure, List.of()) : answer(Status.MISSING, "", List.of());
+        }
+        if (request instanceof Request.Await await)
+        {
+            final CatalogEntry entry = catalog.find(await.name());
+            return entry == null ? answer(Status.MISSING, "", List.of()) :
+                new Answer(Status.OK, catalog.revision(), "", List.of(entry), List.of(), catalog.recovery(entry.id()));
         }
         if (request instanceof Request.Page page)
         {

@@ -62,6 +62,10 @@ final class CatalogRights implements StateLimit
         {
             return toChange(caller, request, drop.name());
         }
+        if (request instanceof Request.OfRecovery recovery)
+        {
+            return toChange(caller, request, recovery.name());
+        }
         if (request instanceof Request.Alter alter)
         {
             return toChange(caller, request, alter.name());

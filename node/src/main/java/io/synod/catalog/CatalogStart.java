@@ -14,15 +14,17 @@ final class CatalogStart
 
     private final int nodeId;
     private final Replicas replicas;
+    private final Repairer repairer;
     private final CatalogEntry entry = new Catalog().entry(Catalog.ID);
     private boolean isKnownToExist;
     private boolean hasOpened;
     private long openedNs;
 
-    CatalogStart(final int nodeId, final Replicas replicas)
+    CatalogStart(final int nodeId, final Replicas replicas, final Repairer repairer)
     {
         this.nodeId = nodeId;
         this.replicas = replicas;
+        this.repairer = repairer;
     }
 
     /** The catalog has responded. */
@@ -36,6 +38,11 @@ final class CatalogStart
     {
         if (!MemberSet.contains(nodes.members(), nodeId) || (local != null && local.isBusy()))
         {
+            return;
+        }
+        if (repairer.isDamaged(entry))
+        {
+            isKnownToExist |= repairer.replace(entry);
             return;
         }
         if (local != null && local.isAdmitted())

@@ -84,4 +84,38 @@ sealed interface Request
     record Refused(String cause) implements Request
     {
     }
+
+    /** A request that concerns the {@link Recovery} of a log. */
+    sealed interface OfRecovery extends Request
+    {
+        String name();
+
+        @Override
+        default boolean needsUpgrade()
+        {
+            return true;
+        }
+    }
+
+    /** A command that begins an inquiry into a log's replicas. */
+    record Examine(String name) implements OfRecovery
+    {
+    }
+
+    /** A command to continue a log from a survivor that an inquiry has found. A repeat with the same token succeeds. */
+    record Recover(String name, long round, int survivor, long token) implements OfRecovery
+    {
+    }
+
+    /** A query for a log's entry and recovery. It is deferred until the order, or else the inquiry, has ended. */
+    record Await(String name, boolean isForOrder) implements OfRecovery
+    {
+        boolean isEarly(final Answer answer)
+        {
+            final Recovery recovery = answer.recovery();
+            return answer.status() == Status.OK && (isForOrder ?
+                recovery.isPending(answer.entries().get(0)) && recovery.order().failure().isEmpty() :
+                recovery.inquiry().isOpen());
+        }
+    }
 }

@@ -58,4 +58,31 @@ sealed interface Update
     record Drain(int node, boolean isDraining, long revision, int epoch) implements Update
     {
     }
+
+    /** An update of the {@link Recovery} of a log. */
+    sealed interface OfRecovery extends Update
+    {
+        int id();
+
+        @Override
+        default boolean needsUpgrade()
+        {
+            return true;
+        }
+    }
+
+    /** A node responds to an inquiry. */
+    record Respond(int id, long round, Finding finding) implements OfRecovery
+    {
+    }
+
+    /** The catalog's leader ends an inquiry. */
+    record Conclude(int id, long round) implements OfRecovery
+    {
+    }
+
+    /** The survivor has failed to carry out the order with this first epoch. */
+    record Stall(int id, int firstEpoch, String cause) implements OfRecovery
+    {
+    }
 }

@@ -6,8 +6,9 @@
  * <pre>
  *   CatalogClient --- create, drop ---&gt; CatalogMachine &lt;--- placements, reports --- CatalogAgent, on each node
  *                                            |                                       Planner  ReplicaKeeper  Mover
+ *                                            |                                       Repairer  Recoverer
  *                                            \--- Catalog, the local copy ----------&gt;            |
- *                                                                                            Replicas
+ *                                                                                        Replicas  Salvage
  * </pre>
  *
  * May import: io.synod's interfaces, transport, and the core.

@@ -112,7 +112,7 @@ public final class HostedLog
             mailbox.limit().use(machine.limit());
             mailbox.limit().share(context.heap());
         }
-        duty = member.newDuty(mailbox);
+        duty = newDuty(config, mailbox);
         syncer.start(member.newSyncer(clock, replica::wake));
         feeder.start(member.newFeeder(machine != null, clock, replica::wake));
         if (machine != null)
@@ -120,6 +120,20 @@ public final class HostedLog
             startApplier(machine, mailbox, clock);
         }
         replica.start(member, duty);
+    }
+
+    /** The members come from the directory, so a refusal means that its journal was lost or exchanged. */
+    private MemberDuty newDuty(final MemberConfig config, final ApplierMailbox mailbox)
+    {
+        try
+        {
+            return member.newDuty(mailbox);
+        }
+        catch (final ConfigException ex)
+        {
+            throw new StorageFault(config.directory().toString(), StorageFault.NO_POSITION,
+                "its journal is missing, or does not belong to its other files", ex).asDamage();
+        }
     }
 
     private void startApplier(final ReplicatedStateMachine machine, final ApplierMailbox mailbox, final NanoClock clock)
@@ -237,7 +251,8 @@ public final class HostedLog
             if (!isRemoved() && !isLate)
             {
                 context.reports().accept(new IllegalStateException("this member's replica of log " + plan.name() +
-                    " has stopped until the member restarts: " + error.getMessage(), error));
+                    (isDamaged() ? " is damaged, and will be replaced once the other replicas have a leader: " :
+                    " has stopped until the member restarts: ") + error.getMessage(), error));
             }
             close();
         }
@@ -354,7 +369,7 @@ public final class HostedLog
         replica.wake();
     }
 
-    /** Stops the replica because of an exception of its state machine on another thread. */
+    /** Stops the replica from another thread, for example because of an exception of its state machine. */
     public void fail(final Throwable error)
     {
         onRunningFault(error);
@@ -375,6 +390,12 @@ public final class HostedLog
     public Throwable fault()
     {
         return fault.get();
+    }
+
+    /** Whether the replica has failed to start because its files are corrupt or missing. */
+    public boolean isDamaged()
+    {
+        return fault() instanceof StorageFault storage && storage.isDamage() && !takesPart();
     }
 
     /** Whether the replica has stopped because the log's membership no longer includes it. */

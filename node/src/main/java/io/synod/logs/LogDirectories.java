@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,18 +35,30 @@ import io.synod.member.SealedText;
  *   options replicas=3
  *   crc 5e1f09aa
  * </pre>
+ * {@code <id>.old} is a directory that was set aside. A recovery works in {@code <id>.scratch}, and its complete result
+ * is {@code <id>.new} until it has taken the old directory's place.
  */
 public final class LogDirectories
 {
     private static final String PLAN = "plan";
     private static final String HEAD = "synod-log 1";
     private static final String DELETED = ".deleted";
+    private static final String ASIDE = ".old";
+    private static final String SCRATCH = ".scratch";
+    private static final String REBUILT = ".new";
     private static final int LINES = 7;
     private static final String ID = "[1-9][0-9]{0,8}";
     private static final int WRITE_AHEAD_LENGTH = 16 << 20;
     private static final int MIN_WRITE_AHEAD_LENGTH = 1 << 20;
 
     private final Path root;
+
+    /** Creates a replica's directory. It may use the scratch file, which does not exist. */
+    @FunctionalInterface
+    interface Builder
+    {
+        void build(Path scratch, Path replica) throws IOException;
+    }
 
     /** Creates nothing on the disk. */
     public LogDirectories(final Path dataDirectory)
@@ -64,6 +77,28 @@ public final class LogDirectories
     {
         return names(ID).stream().map(Integer::valueOf)
             .filter(id -> Files.exists(of(id).resolve(PLAN))).sorted().toList();
+    }
+
+    /** The ids of all directories, with or without a plan. */
+    List<Integer> allIds() throws IOException
+    {
+        return idsWith("");
+    }
+
+    List<Integer> idsSetAside() throws IOException
+    {
+        return idsWith(ASIDE);
+    }
+
+    private List<Integer> idsWith(final String suffix) throws IOException
+    {
+        return names(ID + Pattern.quote(suffix)).stream().map(name -> Integer.valueOf(name.replace(suffix, "")))
+            .toList();
+    }
+
+    Path asideOf(final int id)
+    {
+        return root.resolve(id + ASIDE);
     }
 
     private List<String> names(final String pattern) throws IOException
@@ -97,11 +132,26 @@ public final class LogDirectories
             Boolean.parseBoolean(values.get(4)), LogOptions.parse(values.get(5)));
     }
 
-    /** Creates the directory of a log if needed, and writes its plan durably. */
+    /**
+     * Creates the directory of a log if needed, and writes its plan durably. A damaged plan is replaced.
+     *
+     * @throws StorageFault if the directory has a plan in the format of a newer release.
+     */
     public void write(final LogPlan plan) throws IOException
     {
-        DiskStorage.makeDirectory(of(plan.id()));
-        SealedText.store(of(plan.id()), PLAN, new StringBuilder(HEAD)
+        final Path path = of(plan.id()).resolve(PLAN);
+        final List<String> old = Files.exists(path) ? Files.readAllLines(path, StandardCharsets.ISO_8859_1) : List.of();
+        if (SealedText.isSealed(old) && !HEAD.equals(old.get(0)))
+        {
+            throw new StorageFault(path.toString(), "was written by a newer release. Use that release.");
+        }
+        write(plan, of(plan.id()));
+    }
+
+    private static void write(final LogPlan plan, final Path directory) throws IOException
+    {
+        DiskStorage.makeDirectory(directory);
+        SealedText.store(directory, PLAN, new StringBuilder(HEAD)
             .append("\nid ").append(plan.id())
             .append("\nname ").append(plan.name())
             .append("\nfounders ").append(Long.toHexString(plan.founders()))
@@ -112,16 +162,72 @@ public final class LogDirectories
     /** Deletes the directory of a closed log. It is renamed first, so that a crash cannot leave a part of a replica. */
     void delete(final int id) throws IOException
     {
-        if (Files.exists(of(id)))
+        delete(of(id), id);
+    }
+
+    void deleteSetAside(final int id) throws IOException
+    {
+        delete(asideOf(id), id);
+    }
+
+    private void delete(final Path directory, final int id) throws IOException
+    {
+        if (Files.exists(directory))
         {
             final Path deleted = root.resolve(id + DELETED);
             IoUtil.delete(deleted.toFile(), false);
-            Files.move(of(id), deleted, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel parent = FileChannel.open(root, StandardOpenOption.READ))
-            {
-                parent.force(true);
-            }
+            rename(directory, deleted);
             IoUtil.delete(deleted.toFile(), false);
+        }
+    }
+
+    private void rename(final Path from, final Path to) throws IOException
+    {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel parent = FileChannel.open(root, StandardOpenOption.READ))
+        {
+            parent.force(true);
+        }
+    }
+
+    /** Renames the directory of a closed log. Each log keeps only the last one, which bounds the space. */
+    void setAside(final int id) throws IOException
+    {
+        if (Files.exists(of(id)))
+        {
+            deleteSetAside(id);
+            rename(of(id), asideOf(id));
+        }
+    }
+
+    /** Replaces the directory of a closed log, and sets the old one aside. That stays in place until the build ends. */
+    void rebuild(final LogPlan plan, final Builder builder) throws IOException
+    {
+        final Path scratch = root.resolve(plan.id() + SCRATCH);
+        final Path replica = scratch.resolve("replica");
+        IoUtil.delete(scratch.toFile(), false);
+        try
+        {
+            DiskStorage.makeDirectory(scratch);
+            builder.build(scratch.resolve("backup"), replica);
+            write(plan, replica);
+            rename(replica, root.resolve(plan.id() + REBUILT));
+        }
+        finally
+        {
+            IoUtil.delete(scratch.toFile(), true);
+        }
+        finishRebuild(plan.id());
+    }
+
+    /** Puts the result of a rebuild in its place, if there is one. */
+    void finishRebuild(final int id) throws IOException
+    {
+        final Path rebuilt = root.resolve(id + REBUILT);
+        if (Files.exists(rebuilt))
+        {
+            setAside(id);
+            rename(rebuilt, of(id));
         }
     }
 
@@ -144,9 +250,14 @@ public final class LogDirectories
         return of(id).resolve("journal");
     }
 
-    /** Completes the deletions that a crash has interrupted. */
+    /** Completes the deletions and rebuilds that a crash has interrupted, and deletes incomplete rebuilds. */
     void finishDeletions() throws IOException
     {
-        names("[0-9]+\\" + DELETED).forEach(name -> IoUtil.delete(root.resolve(name).toFile(), false));
+        names("[0-9]+(\\" + DELETED + "|\\" + SCRATCH + ")")
+            .forEach(name -> IoUtil.delete(root.resolve(name).toFile(), false));
+        for (final int id : idsWith(REBUILT))
+        {
+            finishRebuild(id);
+        }
     }
 }

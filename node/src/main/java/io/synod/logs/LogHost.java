@@ -44,6 +44,7 @@ public final class LogHost
     private final HostContext context;
     private final MemberMetrics nodeMetrics;
     private final LogDirectories directories;
+    private final LogSalvage salvage;
     private final LogThreads threads;
     private final ReplicaRouter router;
     private final Map<Integer, HostedLog> logs = new ConcurrentSkipListMap<>();
@@ -56,6 +57,13 @@ public final class LogHost
     private volatile boolean isStarted;
     private volatile boolean hasCaughtUp;
 
+    /** Changes the files of a log that is closed. Runs on a disk thread. */
+    @FunctionalInterface
+    interface FileWork
+    {
+        void run() throws IOException;
+    }
+
     /** Opens nothing yet. The metrics are those of log 0. */
     public LogHost(final HostContext context, final MemberMetrics nodeMetrics, final Sleeper replicaThread)
     {
@@ -65,6 +73,7 @@ public final class LogHost
         nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
+        salvage = new LogSalvage(this, context, directories);
         threads = new LogThreads(context);
         router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread);
     }
@@ -72,6 +81,11 @@ public final class LogHost
     public LogThreads threads()
     {
         return threads;
+    }
+
+    public LogSalvage salvage()
+    {
+        return salvage;
     }
 
     public ReplicaRouter router()
@@ -97,6 +111,7 @@ public final class LogHost
             {
                 startStored(id);
             }
+            salvage.findLeftovers();
             isStarted = true;
         }
         catch (final IOException ex)
@@ -110,7 +125,7 @@ public final class LogHost
     {
         try
         {
-            host(directories.read(id), false);
+            host(directories.read(id), () -> {});
         }
         catch (final IOException | StorageFault | IllegalArgumentException ex)
         {
@@ -122,7 +137,12 @@ public final class LogHost
      * Hosts a replica, and creates its directory if needed. If the log is hosted already, it keeps its plan, also after
      * a fault. The future completes when the files are open, which is before the replica takes part.
      */
-    public synchronized CompletableFuture<Void> open(final LogPlan plan)
+    public CompletableFuture<Void> open(final LogPlan plan)
+    {
+        return open(plan, () -> directories.write(plan));
+    }
+
+    private synchronized CompletableFuture<Void> open(final LogPlan plan, final FileWork preparation)
     {
         if (isClosing)
         {
@@ -131,32 +151,39 @@ public final class LogHost
         final CompletableFuture<Void> deletion = deletions.get(plan.id());
         if (deletion != null)
         {
-            return deletion.thenCompose(done -> open(plan));
+            return deletion.thenCompose(done -> open(plan, preparation));
         }
         final HostedLog known = logs.get(plan.id());
-        return (known == null ? host(plan, true) : known).opened().copy();
+        return (known == null ? host(plan, preparation) : known).opened().copy();
     }
 
     /** Like {@link #open}, but first closes a replica that is hosted. It keeps its files, and takes the new plan. */
-    public synchronized CompletableFuture<Void> reopen(final LogPlan plan)
+    public CompletableFuture<Void> reopen(final LogPlan plan)
+    {
+        return reopen(plan, () -> directories.write(plan));
+    }
+
+    /** The preparation must leave a directory with the plan. Its exception is the fault of the new replica. */
+    synchronized CompletableFuture<Void> reopen(final LogPlan plan, final FileWork preparation)
     {
         final HostedLog old = logs.get(plan.id());
         if (old == null || isClosing)
         {
-            return open(plan);
+            return open(plan, preparation);
         }
         // On a disk thread, so that the log's close actions do not run under this lock.
         threads.disk.execute(old::close);
-        return old.closed().thenCompose(closed -> replace(old, plan));
+        return old.closed().thenCompose(closed -> replace(old, plan, preparation));
     }
 
-    private synchronized CompletableFuture<Void> replace(final HostedLog old, final LogPlan plan)
+    private synchronized CompletableFuture<Void> replace(
+        final HostedLog old, final LogPlan plan, final FileWork preparation)
     {
         final boolean isHosted = !isClosing && !deletions.containsKey(plan.id()) && old.equals(logs.get(plan.id()));
-        return isHosted ? host(plan, true).opened().copy() : open(plan);
+        return isHosted ? host(plan, preparation).opened().copy() : open(plan, preparation);
     }
 
-    private HostedLog host(final LogPlan plan, final boolean isNew)
+    private HostedLog host(final LogPlan plan, final FileWork preparation)
     {
         final Function<HostedLog, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final HostedLog log = new HostedLog(plan, context, threads, router);
@@ -167,10 +194,7 @@ public final class LogHost
             Throwable failure = null;
             try
             {
-                if (isNew)
-                {
-                    directories.write(plan);
-                }
+                preparation.run();
                 log.open(NamedConfig.of(context.node(), plan, directories.of(plan.id())), factory.apply(log));
                 log.member().use(NamedConfig.live(options, plan.options()));
             }
@@ -205,7 +229,13 @@ public final class LogHost
     }
 
     /** Closes a replica, if there is one, and deletes its directory, if there is one. */
-    public synchronized CompletableFuture<Void> delete(final int id)
+    public CompletableFuture<Void> delete(final int id)
+    {
+        return remove(id, () -> directories.delete(id));
+    }
+
+    /** Closes a replica, if there is one, and has its directory taken away. */
+    synchronized CompletableFuture<Void> remove(final int id, final FileWork removal)
     {
         if (isClosing)
         {
@@ -215,28 +245,28 @@ public final class LogHost
         {
             deletions.put(id, new CompletableFuture<>());
             // On a disk thread, so that the log's close actions do not run under this lock.
-            threads.disk.execute(() -> closeAndDelete(id));
+            threads.disk.execute(() -> closeAndDelete(id, removal));
         }
         return deletions.get(id).copy();
     }
 
-    private void closeAndDelete(final int id)
+    private void closeAndDelete(final int id, final FileWork removal)
     {
         final HostedLog log = logs.get(id);
         if (log == null)
         {
-            deleteFiles(id);
+            deleteFiles(id, removal);
             return;
         }
         log.close();
-        log.closed().thenRunAsync(() -> deleteFiles(id), threads.disk).exceptionally(ex -> null);
+        log.closed().thenRunAsync(() -> deleteFiles(id, removal), threads.disk).exceptionally(ex -> null);
     }
 
-    private void deleteFiles(final int id)
+    private void deleteFiles(final int id, final FileWork removal)
     {
         try
         {
-            directories.delete(id);
+            removal.run();
             endDeletion(id).complete(null);
         }
         catch (final Throwable ex)

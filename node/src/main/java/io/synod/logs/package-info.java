@@ -8,6 +8,7 @@
  *      +-------&gt; LogThreads ---&gt; Scheduler      for each thread: visits the tasks that have work
  *      |                     ---&gt; ApplierThreads  runs each ApplierTask, and replaces a thread that is stuck
  *      +-------&gt; ReplicaRouter ---&gt; SleepingReplicas   pulses, and the replica thread's Scheduler; no threads
+ *      +-------&gt; LogSalvage                      sets directories aside, and rebuilds them for a recovery
  *      +-------&gt; LogDirectories                  logs/&lt;id&gt;, each with its LogPlan
  * </pre>
  *

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.LogSurvivors;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
@@ -116,6 +117,27 @@ final class ClusterLogs implements NamedLogs
     public CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
     {
         return catalog.alter(name, change).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<LogSurvivors> findSurvivors(final String name)
+    {
+        return catalog.recoveries().findSurvivors(name);
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> recover(final String name, final int survivor)
+    {
+        final Known before = name == null ? null : known.get(name);
+        return catalog.recoveries().recover(name, survivor).thenApply(entry ->
+        {
+            if (before != null)
+            {
+                // Otherwise the caller's next request would still fail on the old handle.
+                before.route.onReplaced();
+            }
+            return seen(entry);
+        });
     }
 
     @Override

@@ -138,8 +138,13 @@ final class HostedReplicas implements Replicas
         await(id, host.delete(id));
     }
 
+    boolean isBusy(final int id)
+    {
+        return busy.containsKey(id);
+    }
+
     /** The host reports failures, and the replica's state shows them. */
-    private void await(final int id, final CompletableFuture<Void> change)
+    void await(final int id, final CompletableFuture<Void> change)
     {
         busy.put(id, change);
         final CompletableFuture<Void> unused = change.whenComplete((done, failure) ->

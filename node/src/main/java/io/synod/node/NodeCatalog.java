@@ -39,8 +39,9 @@ final class NodeCatalog implements AutoCloseable
         final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
-        agent = new CatalogAgent(
-            memberId, new HostedReplicas(memberId, site, host, wake), logs.connection, wake, System.nanoTime());
+        final HostedReplicas replicas = new HostedReplicas(memberId, site, host, wake);
+        agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.connection,
+            wake, System.nanoTime());
     }
 
     void start()

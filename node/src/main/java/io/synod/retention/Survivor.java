@@ -58,11 +58,22 @@ public final class Survivor implements AutoCloseable
      */
     public static Survivor open(final Path dataDirectory) throws IOException
     {
+        return open(dataDirectory, false);
+    }
+
+    /** Like {@link #open}, for a replica of the node in this process. The result is outdated if the replica runs. */
+    public static Survivor openOwn(final Path dataDirectory) throws IOException
+    {
+        return open(dataDirectory, true);
+    }
+
+    private static Survivor open(final Path dataDirectory, final boolean isOwn) throws IOException
+    {
         final JournalInspection files = JournalInspection.open(dataDirectory.resolve("journal"));
         Survivor opened = null;
         try
         {
-            if (files.process().isPresent())
+            if (!isOwn && files.process().isPresent())
             {
                 throw new ConfigException("dataDirectory=" + dataDirectory + " is in use by process " +
                     files.process().getAsLong() + ": stop that member first");

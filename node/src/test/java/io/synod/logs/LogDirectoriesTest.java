@@ -37,6 +37,32 @@ final class LogDirectoriesTest
     }
 
     @Test
+    void aRebuildLeavesTheOldDirectoryOrTheWholeNewOne() throws IOException
+    {
+        final LogDirectories directories = new LogDirectories(data);
+        directories.write(PLAN);
+        Files.writeString(directories.of(7).resolve("data"), "old");
+        assertThrows(IOException.class, () -> directories.rebuild(PLAN, (scratch, replica) ->
+        {
+            Files.createDirectory(replica);
+            throw new IOException("the disk is full");
+        }));
+        assertEquals("old", Files.readString(directories.of(7).resolve("data")));
+
+        directories.rebuild(PLAN,
+            (scratch, replica) -> Files.writeString(Files.createDirectory(replica).resolve("data"), "new"));
+        // A crash between the two renames, and the remains of another attempt.
+        Files.move(directories.of(7), data.resolve("logs/7.new"));
+        Files.createDirectory(data.resolve("logs/7.scratch"));
+        directories.finishDeletions();
+
+        assertEquals(PLAN, directories.read(7));
+        assertEquals("new", Files.readString(directories.of(7).resolve("data")));
+        assertEquals("old", Files.readString(directories.asideOf(7).resolve("data")));
+        assertFalse(Files.exists(data.resolve("logs/7.scratch")));
+    }
+
+    @Test
     void aPlanIsReadAsItWasWrittenAndAnyDamageIsNoticed() throws IOException
     {
         final LogDirectories directories = new LogDirectories(data);

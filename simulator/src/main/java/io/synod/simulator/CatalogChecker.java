@@ -25,6 +25,8 @@ final class CatalogChecker
         long acknowledged;
         /** The fewest voters that the catalog has ever wanted. */
         int fewestWanted = Integer.MAX_VALUE;
+        /** The epoch with which the last recovery has continued the log; 0 if there was none. */
+        int firstEpoch;
     }
 
     private final Map<Integer, Truth> logs = new TreeMap<>();
@@ -64,6 +66,44 @@ final class CatalogChecker
         Violation.check(!hasCommands || dropped.contains(id), "C1", "a log with commands is formed again", id);
         truth.formation = formation;
         truth.group = group;
+    }
+
+    /** A survivor continues a log. Returns false if it acts on an order that a later one has replaced. */
+    boolean onContinued(final int id, final SimCluster formation, final Group group)
+    {
+        final Truth truth = truthOf(id);
+        if (group.epoch() < truth.firstEpoch)
+        {
+            return false;
+        }
+        Violation.check(group.epoch() > truth.group.epoch(), "C8",
+            "a log is continued with an epoch that old replicas have", id, group.epoch());
+        truth.firstEpoch = group.epoch();
+        truth.formation = formation;
+        truth.group = group;
+        truth.acknowledged = Math.min(truth.acknowledged, formation.order.commandCount());
+        return true;
+    }
+
+    int firstEpoch(final int id)
+    {
+        return truthOf(id).firstEpoch;
+    }
+
+    void onSetAside(final int id, final int node, final CatalogReplica replica, final boolean hasLeader)
+    {
+        final CatalogEntry entry = entries.get(id);
+        if (replica.isDamaged())
+        {
+            Violation.check(hasLeader, "C6", "a damaged replica is replaced in a log without a leader", id, node);
+            Violation.check(id == Catalog.ID || entry == null || !entry.isSettled() ||
+                !MemberSet.contains(entry.nodes(), node), "C6", "a log with a damaged replica is live", id, node);
+        }
+        else
+        {
+            Violation.check(entry == null || (firstEpoch(id) > 0 && replica.roll().epoch() < entry.actual().epoch()),
+                "C9", "a replica is retired before the log has been continued", id, node);
+        }
     }
 
     void onAcknowledged(final int id, final long sequence, final long acknowledgedBefore)
@@ -107,6 +147,9 @@ final class CatalogChecker
             final CatalogEntry before = entries.get(entry.id());
             Violation.check(before == null || before.actual().epoch() <= entry.actual().epoch(), "C3",
                 "the catalog returns to an older membership", entry.id(), entry.actual().epoch());
+            Violation.check(before == null || before.actual().epoch() == entry.actual().epoch() ||
+                entry.actual().epoch() >= firstEpoch(entry.id()), "C8",
+                "the catalog records a membership of old replicas", entry.id(), entry.actual().epoch());
         }
         entries.clear();
         for (final CatalogEntry entry : catalog.entries())

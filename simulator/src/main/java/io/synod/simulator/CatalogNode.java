@@ -28,6 +28,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     final int id;
     /** By log id, including the main log. Empty if the machine is not in use. */
     final NavigableMap<Integer, CatalogReplica> directories = new TreeMap<>();
+    final CatalogSalvage salvage;
 
     /** Null if the node reports no zone and no priority. */
     Site site;
@@ -54,6 +55,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         this.whole = whole;
         this.node = node;
         id = node.memberId;
+        salvage = new CatalogSalvage(whole, this);
         node.shutDown();
         node.host(this);
     }
@@ -79,6 +81,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         node.shutDown();
         directories.values().forEach(CatalogReplica::delete);
         directories.clear();
+        salvage.erase();
         node.disk.erase();
     }
 
@@ -87,6 +90,14 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     {
         node.shutDown();
         logIds.forEach(logId -> directories.remove(logId).delete());
+        node.start();
+    }
+
+    /** Restarts the node with damaged directories of some named logs. */
+    void damage(final Collection<Integer> logIds)
+    {
+        logIds.forEach(logId -> directories.get(logId).damage(whole.random.chance(0.5)));
+        node.shutDown();
         node.start();
     }
 
@@ -124,7 +135,8 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     {
         formedAtStart = whole.logs().stream().map(LogInfo::id).toList();
         client = new LogClient(whole, Catalog.ID, id, node);
-        agent = new CatalogAgent(id, this, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
+        agent = new CatalogAgent(
+            id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
         dueNs = 0;
         later(0, this::tick);
     }
@@ -269,7 +281,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         });
     }
 
-    private void onDisk(final int logId, final Runnable change)
+    void onDisk(final int logId, final Runnable change)
     {
         busy.add(logId);
         later(whole.random.exponential(DISK_NS), () ->

@@ -2,6 +2,7 @@
 package io.synod.simulator;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -101,13 +102,51 @@ final class CatalogOperator
         }
     }
 
-    /** Deletes some directories of a running node. */
+    /** Deletes or damages some directories of a running node. */
     private void damage(final CatalogNode node)
     {
         if (!isBusy && !whole.isHealed && node.isRunning() && mayLoseDisk(node))
         {
-            node.lose(node.ids().stream().filter(id -> whole.random.chance(0.5)).toList());
-            onLoss(node);
+            spoil(node, node.ids().stream().filter(id -> whole.random.chance(0.5)).toList());
+        }
+    }
+
+    private void spoil(final CatalogNode node, final List<Integer> logIds)
+    {
+        if (whole.hasRepairs && whole.random.chance(0.7))
+        {
+            node.damage(logIds);
+        }
+        else
+        {
+            node.lose(logIds);
+        }
+        onLoss(node);
+    }
+
+    /** Takes most replicas of one log. Some are spoiled, and others return when their nodes restart. */
+    void wreck()
+    {
+        final List<CatalogEntry> logs = whole.checker.entries.values().stream()
+            .filter(entry -> entry.id() != Catalog.ID && entry.isSettled()).toList();
+        if (logs.isEmpty() || whole.isHealed)
+        {
+            return;
+        }
+        final int id = logs.get(whole.random.between(0, logs.size() - 1)).id();
+        for (final CatalogNode node : whole.machines)
+        {
+            if (node.isRunning() && node.directories.containsKey(id) && whole.random.chance(0.6))
+            {
+                if (whole.random.chance(0.4))
+                {
+                    whole.faults().crash(node.id, whole.random.between(3, 8) * WholeNodes.SECOND_NS);
+                }
+                else
+                {
+                    spoil(node, List.of(id));
+                }
+            }
         }
     }
 
@@ -147,7 +186,7 @@ final class CatalogOperator
         {
             final CatalogReplica replica = node.directories.get(id);
             if (replica != null && group != null && group.isVoter(node.id) && group.digest(node.id) == replica.digest &&
-                replica.roll().epoch() == group.epoch())
+                replica.roll().epoch() == group.epoch() && !replica.hasFailed())
             {
                 intact = MemberSet.with(intact, node.id);
             }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import org.agrona.DirectBuffer;
+
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Replicas;
 import io.synod.catalog.Roll;
+import io.synod.catalog.Salvage;
 import io.synod.memory.Memberships;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
@@ -38,6 +41,16 @@ final class CatalogReplica
     private SimCluster log;
     /** The newest membership that the replica would still know after a crash. */
     private Roll roll = Roll.NONE;
+    /** Why the replica has stopped for good; null if it has not. */
+    private String failure;
+    private boolean isDamaged;
+    /** What the files of a failed replica hold; null if they cannot be read. */
+    private Remains remains;
+
+    /** The decided commands of a replica. Unlike real files, they leave out the entries that are only accepted. */
+    record Remains(Salvage.Contents contents, DirectBuffer backup, long lastSlot, SimCluster log)
+    {
+    }
 
     CatalogReplica(final WholeNodes whole, final int nodeId, final int id)
     {
@@ -68,6 +81,67 @@ final class CatalogReplica
             member().dieForGood();
             log.replace(SimBirth.absent(nodeId));
         }
+    }
+
+    /** Returns null if nothing can be read. */
+    Remains remains()
+    {
+        if (!isRunning())
+        {
+            return remains;
+        }
+        final Replica replica = member().replica();
+        final Salvage.Contents contents =
+            new Salvage.Contents(replica.view().chainBallot(), replica.decidedSequence(), replica.decidedSequence());
+        final long lastSlot = replica.decidedThrough();
+        final DirectBuffer backup = member().isPaused() ? null : member().backUp();
+        return backup == null ? null : new Remains(contents, backup, lastSlot, log);
+    }
+
+    /** Stops the replica, and keeps its directory. */
+    void stop(final String cause)
+    {
+        remains = remains();
+        failure = cause;
+        if (log != null)
+        {
+            member().dieForGood();
+        }
+    }
+
+    /** The replica cannot start any more. */
+    void damage(final boolean isReadable)
+    {
+        stop("damaged");
+        isDamaged = true;
+        roll = Roll.NONE;
+        remains = isReadable ? remains : null;
+    }
+
+    boolean isDamaged()
+    {
+        return isDamaged;
+    }
+
+    boolean hasFailed()
+    {
+        return failure != null;
+    }
+
+    /** Makes this new directory the only voter of a log that continues from another directory's remains. */
+    void continueAlone(final CatalogEntry newEntry, final Remains old, final int epoch)
+    {
+        entry = newEntry;
+        founders = MemberSet.of(nodeId);
+        final long[] digests = new long[Long.SIZE];
+        digests[nodeId] = digest;
+        final Group group = new Group(Memberships.describe(membership(epoch, founders, 0), digests), Slot.NONE);
+        begin(whole.continueLog(entry, old.log(), old.lastSlot(), group), group, old.backup());
+    }
+
+    boolean runsIn(final SimCluster formation)
+    {
+        return isRunning() && log.equals(formation);
     }
 
     /** The node has crashed. After its restart, a founder that was refused tries again. */
@@ -109,7 +183,7 @@ final class CatalogReplica
 
     private boolean isWaiting()
     {
-        return log == null && !isRefused;
+        return log == null && !isRefused && failure == null;
     }
 
     Replicas.Local local()
@@ -119,8 +193,9 @@ final class CatalogReplica
         {
             heard |= peer != nodeId && member().replica().view().isHeard(peer) ? MemberSet.of(peer) : MemberSet.EMPTY;
         }
-        final boolean isRemoved = log != null && member().isDeadForGood();
-        final String fault = isRemoved ? "removed" : isRefused ? "the log was formed with another directory" : null;
+        final boolean isRemoved = failure == null && log != null && member().isDeadForGood();
+        final String fault =
+            isRemoved ? "removed" : isRefused ? "the log was formed with another directory" : failure;
         return new Replicas.Local(false, isJoining(), founders, roll, leads(), heard, fault, isRemoved);
     }
 
@@ -146,7 +221,7 @@ final class CatalogReplica
         if (isWaiting() && !isJoining() && waiting == founders && MemberSet.first(founders) == nodeId)
         {
             final Group group = new Group(Memberships.describe(membership(1, founders, 0), digests), Slot.NONE);
-            begin(whole.form(id, entry, group), group);
+            begin(whole.form(id, entry, group), group, null);
         }
     }
 
@@ -155,7 +230,7 @@ final class CatalogReplica
         final Group group = other.member().replica().view().group();
         if (group.membership().isMember(nodeId) && group.digest(nodeId) == digest)
         {
-            begin(other.log, group);
+            begin(other.log, group, null);
         }
         else
         {
@@ -163,11 +238,11 @@ final class CatalogReplica
         }
     }
 
-    private void begin(final SimCluster formed, final Group group)
+    private void begin(final SimCluster formed, final Group group, final DirectBuffer backup)
     {
         log = formed;
         roll = rollOf(group);
-        log.replace(new SimBirth(nodeId, incarnation, group.description(), group.fromSlot(), null));
+        log.replace(new SimBirth(nodeId, incarnation, group.description(), group.fromSlot(), backup));
         final SimMember member = member();
         if (whole.isHealed)
         {

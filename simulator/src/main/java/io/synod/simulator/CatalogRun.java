@@ -9,7 +9,7 @@ import io.synod.annotation.Internal;
 
 /**
  * The catalog's view of {@link WholeNodes}: clients create and drop logs all the time, on one to six nodes, and lost
- * disks may destroy logs.
+ * disks may destroy logs. In one run of four, replicas are also damaged, and the clients recover their logs.
  */
 @Internal
 public final class CatalogRun
@@ -54,8 +54,18 @@ public final class CatalogRun
         {
             whole.events.after(random.between(0, FAULTS_NS - 1), whole.operator::act);
         }
+        whole.hasRepairs = seed % 4 == 2;
+        for (int i = whole.hasRepairs ? random.between(1, 5) : 0; i > 0; i--)
+        {
+            whole.events.after(random.between(FAULTS_NS / 8, FAULTS_NS - 1), whole.operator::wreck);
+        }
         whole.pass(FAULTS_NS);
         whole.settle(() -> users.stream().filter(user -> !user.isServed()).findFirst()
             .map(user -> user.name + " is not served: " + whole.checker.entries.values()).orElse(null));
+        if (whole.hasRepairs)
+        {
+            users.forEach(CatalogUser::examineHealthyLog);
+            whole.settle(() -> users.stream().allMatch(CatalogUser::isServed) ? null : "an inquiry does not end");
+        }
     }
 }

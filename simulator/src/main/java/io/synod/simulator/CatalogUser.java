@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.synod.LogOptions;
+import io.synod.LogSurvivors;
 import io.synod.SynodException;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogClient;
@@ -28,6 +29,7 @@ final class CatalogUser
     private boolean isWaiting;
     private boolean isAppending;
     private boolean isServed;
+    private int recoveries;
 
     CatalogUser(final WholeNodes whole, final String name)
     {
@@ -46,10 +48,10 @@ final class CatalogUser
     /** Whether the log exists, and has acknowledged a command since the nodes were healed. */
     boolean isServed()
     {
-        return isServed && !isWaiting && id != 0 && !isDoomed();
+        return isServed && !isWaiting && recoveries == 0 && id != 0 && !isDoomed();
     }
 
-    /** The log may have lost its majority, so all that can be done is to drop it. */
+    /** The log may have lost its majority, so it must be dropped or recovered. */
     private boolean isDoomed()
     {
         return whole.operator.doomed.contains(name);
@@ -75,20 +77,103 @@ final class CatalogUser
                 append();
             });
         }
-        else if (whole.random.chance(isDoomed() ? 0.1 : whole.isHealed ? 0 : dropChance))
+        else if (whole.hasRepairs && whole.isHealed && isDoomed())
         {
-            whole.onDropping(name);
-            await(catalog.drop(name), entry ->
-            {
-                id = 0;
-                whole.operator.doomed.remove(name);
-            });
+            rescue();
+        }
+        else if (whole.random.chance(isDoomed() && !whole.hasRepairs ? 0.1 : whole.isHealed ? 0 : dropChance))
+        {
+            drop();
         }
         else
         {
+            if (whole.hasRepairs && !whole.isHealed && recoveries == 0 && whole.random.chance(0.3))
+            {
+                tryRecovery();
+            }
             append();
             next();
         }
+    }
+
+    private void drop()
+    {
+        whole.onDropping(name);
+        await(catalog.drop(name), entry ->
+        {
+            id = 0;
+            whole.operator.doomed.remove(name);
+        });
+    }
+
+    /** Does not wait: the survivor may be lost too, and then only another recovery or a drop helps. */
+    private void tryRecovery()
+    {
+        recoveries++;
+        final CompletableFuture<?> unused = catalog.recoveries().findSurvivors(name).thenCompose(this::recover)
+            .whenComplete((found, failure) -> whole.events.after(0, () ->
+            {
+                recoveries--;
+                if (reasonOf(failure) == Reason.FAULTED && id != 0)
+                {
+                    whole.operator.doomed.add(name);
+                }
+            }));
+    }
+
+    /** Continues the log from its best survivor, if it has one and no majority. */
+    private CompletableFuture<LogSurvivors> recover(final LogSurvivors found)
+    {
+        final LogSurvivors.Replica best = found.best().orElse(null);
+        if (best == null)
+        {
+            return CompletableFuture.completedFuture(found);
+        }
+        whole.events.after(0, () -> Violation.check(
+            found.replicas().stream().allMatch(other -> other.certainSequence() <= best.lastSequence()),
+            "C7", "the chosen survivor lacks commands that another has: " + found));
+        return catalog.recoveries().recover(name, best.member()).thenApply(entry -> found);
+    }
+
+    /** After the faults, a log that has a survivor must work again. Only one without any is dropped. */
+    private void rescue()
+    {
+        isWaiting = true;
+        final CompletableFuture<?> unused = catalog.recoveries().findSurvivors(name).thenCompose(this::recover)
+            .whenComplete((found, failure) -> whole.events.after(0, () ->
+            {
+                if (failure == null && !found.hasMajority() && found.best().isEmpty())
+                {
+                    drop();
+                    return;
+                }
+                if (failure == null && whole.checker.entries.get(id).isSettled())
+                {
+                    isServed = false;
+                    whole.operator.doomed.remove(name);
+                }
+                next();
+            }));
+    }
+
+    /** Call this when the nodes have settled. */
+    void examineHealthyLog()
+    {
+        recoveries++;
+        final int leader = whole.checker.entries.get(id).wanted().leader();
+        final CompletableFuture<?> unused = catalog.recoveries().findSurvivors(name)
+            .thenCombine(catalog.recoveries().recover(name, leader).handle((entry, failure) -> reasonOf(failure)),
+            (found, reason) -> found.hasMajority() && reason == Reason.MISUSE)
+            .whenComplete((isRefused, failure) -> whole.events.after(0, () ->
+            {
+                Violation.check(failure == null && isRefused, "C7", "a log with a majority is recovered", id);
+                recoveries--;
+            }));
+    }
+
+    private static Reason reasonOf(final Throwable failure)
+    {
+        return SynodException.failureOf(failure).map(SynodFailure::reason).orElse(null);
     }
 
     private <T> void await(final CompletableFuture<T> request, final Consumer<T> onSuccess)
@@ -97,7 +182,7 @@ final class CatalogUser
         final CompletableFuture<T> unused = request.whenComplete((result, failure) -> whole.events.after(0, () ->
         {
             // A creation fails if a founder loses its directory in the middle of it.
-            final Reason reason = SynodException.failureOf(failure).map(SynodFailure::reason).orElse(null);
+            final Reason reason = reasonOf(failure);
             Violation.check(failure == null || (id == 0 && reason == Reason.NO_SUCH_LOG && whole.operator.hasLostDisks),
                 "C5", "a request of the only user of a name fails: " + failure, id);
             if (failure == null)
@@ -117,12 +202,13 @@ final class CatalogUser
         isAppending = true;
         final int logId = id;
         final long before = whole.checker.acknowledged(logId);
+        final int firstEpoch = whole.checker.firstEpoch(logId);
         final LogClient.Call call = new LogClient.Call(new byte[1], null);
         log.sendAfter(0, call);
         final CompletableFuture<?> unused = call.result.whenComplete((reply, failure) -> whole.events.after(0, () ->
         {
             isAppending &= logId != id;
-            if (failure == null)
+            if (failure == null && firstEpoch == whole.checker.firstEpoch(logId))
             {
                 whole.checker.onAcknowledged(logId, call.sequence, before);
                 isServed = whole.isHealed;

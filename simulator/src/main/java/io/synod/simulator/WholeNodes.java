@@ -45,6 +45,8 @@ public final class WholeNodes
     final List<CatalogNode> machines = new ArrayList<>();
     final CatalogOperator operator = new CatalogOperator(this);
     boolean isHealed;
+    /** Whether replicas are damaged, and logs that have lost their majority are recovered. */
+    boolean hasRepairs;
 
     private final SimOptions options;
     private final Function<LogInfo, MachineSource> sources;
@@ -85,12 +87,34 @@ public final class WholeNodes
     /** Begins a log whose founders have met. It has no members yet. The entry is null for the main log. */
     SimCluster form(final int logId, final CatalogEntry entry, final Group founders)
     {
+        final SimCluster log = addLog(logId, entry);
+        log.chosen.restore(Slot.NONE, founders);
+        logs.put(logId, log);
+        checker.onFormed(logId, log, founders);
+        return log;
+    }
+
+    /** Begins a log that continues another after a slot. The old one keeps running until its replicas are retired. */
+    SimCluster continueLog(final CatalogEntry entry, final SimCluster old, final long lastSlot, final Group founder)
+    {
+        final SimCluster log = addLog(entry.id(), entry);
+        log.chosen.copy(old.chosen);
+        log.chosen.restore(lastSlot, founder);
+        log.order.copy(old.order);
+        log.order.restore(lastSlot);
+        if (checker.onContinued(entry.id(), log, founder))
+        {
+            logs.put(entry.id(), log);
+        }
+        return log;
+    }
+
+    private SimCluster addLog(final int logId, final CatalogEntry entry)
+    {
         final MachineSource source =
             logId == MAIN_LOG ? null : logId == Catalog.ID ? new CatalogMachines() : sources.apply(entry.info());
         final SimCluster log = nodes.addLog(logId, NodeSettings.ofLog(options, logId, entry), source,
             member -> machines.get(member.memberId).afterStep(logId), lines);
-        log.chosen.restore(Slot.NONE, founders);
-        logs.put(logId, log);
         if (isHealed)
         {
             calm(log);
@@ -100,7 +124,6 @@ public final class WholeNodes
             // Saved positions that change all the time would keep the log awake.
             log.clients.finish();
         }
-        checker.onFormed(logId, log, founders);
         return log;
     }
 
@@ -242,9 +265,10 @@ public final class WholeNodes
         for (final CatalogNode node : machines)
         {
             if (node.ids().size() != replicas[node.id] || node.ids().stream()
-                .anyMatch(id -> !node.directories.get(id).isRunning() || !checker.entries.containsKey(id)))
+                .anyMatch(id -> !node.directories.get(id).runsIn(log(id)) || !checker.entries.containsKey(id)) ||
+                !checker.entries.keySet().containsAll(node.salvage.leftovers()))
             {
-                return "node " + node.id + " has the directories " + node.ids();
+                return "node " + node.id + " has the directories " + node.ids() + " and " + node.salvage.leftovers();
             }
             // Zones come before an even load.
             if (node.site == null && MemberSet.contains(voters, node.id) && replicas[node.id] < most - 1)

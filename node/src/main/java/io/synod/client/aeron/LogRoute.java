@@ -151,8 +151,8 @@ public final class LogRoute
     {
         if (!outlivesCluster && failure == null)
         {
-            fail(Reason.CLUSTER_REPLACED, "the members now belong to a new cluster, perhaps restored from a backup: " +
-                "call log(\"" + name + "\") again to use its log of that name");
+            fail(Reason.CLUSTER_REPLACED, "the members now belong to a new cluster, perhaps restored from a backup, " +
+                "or the log was recovered: call log(\"" + name + "\") again to use the log that has this name now");
         }
     }
 

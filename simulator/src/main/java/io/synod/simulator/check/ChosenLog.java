@@ -249,6 +249,15 @@ public final class ChosenLog
             chosenOrigin.get(slot));
     }
 
+    /** Begins with what another log has chosen, before a {@link #restore}. The other log continues separately. */
+    public void copy(final ChosenLog other)
+    {
+        chosenOrigin.putAll(other.chosenOrigin);
+        chosenBallot.putAll(other.chosenBallot);
+        chosenThrough = other.chosenThrough;
+        decidedThrough = other.decidedThrough;
+    }
+
     /** New members go on from a backup that ends with {@code throughSlot}: whatever was proposed after it is gone. */
     public void restore(final long throughSlot, final Group members)
     {

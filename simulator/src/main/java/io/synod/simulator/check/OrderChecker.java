@@ -87,6 +87,13 @@ public final class OrderChecker
         }
     }
 
+    /** Begins with what another log has decided, before a {@link #restore}. The other log continues separately. */
+    public void copy(final OrderChecker other)
+    {
+        decided.addAll(other.decided);
+        restored.addAll(other.restored);
+    }
+
     /** New members go on from a backup that ends with {@code throughSlot}: what was decided after it is gone. */
     public void restore(final long throughSlot)
     {

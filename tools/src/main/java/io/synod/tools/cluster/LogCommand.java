@@ -27,7 +27,8 @@ import io.synod.node.SynodClient;
         "Creates, alters, lists and drops named logs.",
         "Each named log has its own order, leader, replicas and retention. The members must run with namedLogs=true."
     },
-    subcommands = {LogCommand.Create.class, LogAlterCommand.class, LogCommand.ListAll.class, LogCommand.Drop.class},
+    subcommands = {LogCommand.Create.class, LogAlterCommand.class, LogCommand.ListAll.class, LogCommand.Drop.class,
+        LogRecoverCommand.class},
     footer = {
         "",
         "Example:",

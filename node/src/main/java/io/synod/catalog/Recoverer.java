@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import io.synod.LogSurvivors.State;
+import io.synod.protocol.MemberSet;
+
+/** This node's part in each {@link Recovery}: responds to inquiries, carries out orders, and retires old replicas. */
+final class Recoverer
+{
+    private static final int MAX_CAUSE_LENGTH = 300;
+
+    /** The reading of a replica's files for one inquiry. */
+    private record Inspection(long round, CompletableFuture<Salvage.Contents> contents)
+    {
+    }
+
+    private final int nodeId;
+    private final Salvage salvage;
+    private final Map<Integer, Inspection> inspections = new HashMap<>();
+    /** For each log, the first epoch of the last order that this process has tried to carry out. */
+    private final Map<Integer, Integer> attempts = new HashMap<>();
+
+    Recoverer(final int nodeId, final Salvage salvage)
+    {
+        this.nodeId = nodeId;
+        this.salvage = salvage;
+    }
+
+    /** On the catalog's leader: ends an inquiry when further responses cannot arrive, or cannot matter. */
+    static void conclude(
+        final CatalogEntry entry, final Recovery recovery, final long running, final List<Update> updates)
+    {
+        final long awaited = entry.actual().members() & running & ~recovery.inquiry().responders();
+        if (recovery.inquiry().isOpen() && (awaited == MemberSet.EMPTY || recovery.hasMajority(entry)))
+        {
+            updates.add(new Update.Conclude(entry.id(), recovery.inquiry().round()));
+        }
+    }
+
+    /**
+     * Takes the next step for one log.
+     *
+     * @param local null if the log has no replica here; not busy.
+     * @return whether the recovery has charge of the replica, so that nothing else may open, move or delete it.
+     */
+    boolean recover(
+        final CatalogEntry entry, final Recovery recovery, final Replicas.Local local, final List<Update> updates)
+    {
+        final boolean isObsolete = local != null && recovery.isObsolete(local.roll());
+        if (!recovery.isPending(entry))
+        {
+            if (isObsolete)
+            {
+                salvage.setAside(entry.id(), "is obsolete, because the log was recovered from another replica");
+                return true;
+            }
+            respond(entry, recovery.inquiry(), local, updates);
+            return false;
+        }
+        final Recovery.Order order = recovery.order();
+        final boolean isContinued = local != null && local.isAdmitted() && !isObsolete;
+        if (order.survivor() == nodeId && !isContinued && attempts.getOrDefault(entry.id(), 0) != order.firstEpoch())
+        {
+            attempts.put(entry.id(), order.firstEpoch());
+            salvage.continueAlone(entry, order.firstEpoch());
+            return true;
+        }
+        if (isObsolete && local.fault() == null)
+        {
+            // The old replicas must not decide more, but one of them is needed if the survivor fails too.
+            salvage.stop(entry.id(), "the log is being recovered from member " + order.survivor() + ". If that " +
+                "member is lost too, run 'synod log recover " + entry.name() + "' again");
+        }
+        if (order.survivor() == nodeId && local != null && local.fault() != null && order.failure().isEmpty())
+        {
+            updates.add(new Update.Stall(entry.id(), order.firstEpoch(), printable(local.fault())));
+        }
+        respond(entry, recovery.inquiry(), local, updates);
+        return !isContinued;
+    }
+
+    private void respond(
+        final CatalogEntry entry,
+        final Recovery.Inquiry inquiry,
+        final Replicas.Local local,
+        final List<Update> updates)
+    {
+        if (!inquiry.isOpen() || !MemberSet.contains(entry.actual().members() & ~inquiry.responders(), nodeId))
+        {
+            inspections.remove(entry.id());
+            return;
+        }
+        final CompletableFuture<Salvage.Contents> contents = inspections.compute(entry.id(), (id, last) ->
+            last != null && last.round() == inquiry.round() ? last :
+            new Inspection(inquiry.round(), inspect(id, local))).contents();
+        if (contents.isDone())
+        {
+            updates.add(new Update.Respond(entry.id(), inquiry.round(), findingOf(entry, local, contents)));
+        }
+    }
+
+    /** Reading a whole journal takes long, and is of no use while the replica is empty or hears a majority. */
+    private CompletableFuture<Salvage.Contents> inspect(final int id, final Replicas.Local local)
+    {
+        final boolean isNeedless = local != null && local.fault() == null && (!local.isAdmitted() ||
+            2 * MemberSet.size(local.heard() & local.roll().voters()) > MemberSet.size(local.roll().voters()));
+        return isNeedless ? CompletableFuture.completedFuture(Salvage.Contents.UNKNOWN) : salvage.inspect(id);
+    }
+
+    private Finding findingOf(
+        final CatalogEntry entry, final Replicas.Local local, final CompletableFuture<Salvage.Contents> inspected)
+    {
+        final Salvage.Contents contents = inspected.exceptionally(ex -> Salvage.Contents.UNKNOWN).join();
+        if (local == null)
+        {
+            // A directory whose plan is damaged has no replica until the plan is written again.
+            return new Finding(nodeId, inspected.isCompletedExceptionally() ? State.EMPTY : State.STOPPED, Roll.NONE,
+                MemberSet.EMPTY, contents, "");
+        }
+        if (local.fault() != null)
+        {
+            return new Finding(nodeId, salvage.isDamaged(entry.id()) ? State.DAMAGED : State.STOPPED, local.roll(),
+                MemberSet.EMPTY, contents, printable(local.fault()));
+        }
+        final String problem = inspected.handle((done, ex) ->
+            ex == null ? "" : printable(String.valueOf(ex instanceof CompletionException ? ex.getCause() : ex))).join();
+        return local.isAdmitted() ? new Finding(nodeId, State.RUNNING, local.roll(), local.heard(), contents, problem) :
+            new Finding(nodeId, State.EMPTY, Roll.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
+    }
+
+    private static String printable(final String cause)
+    {
+        return LogNames.printable(cause, MAX_CAUSE_LENGTH);
+    }
+}

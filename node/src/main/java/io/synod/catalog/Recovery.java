@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.synod.LogSurvivors;
+import io.synod.protocol.MemberSet;
+
+/**
+ * What the catalog records about the recovery of one log: the last inquiry into its replicas, and the last order to
+ * continue it. The state machine calls these methods, so their results must never change.
+ *
+ * @param inquiry {@link Inquiry#NONE} before the first inquiry, and after an order.
+ */
+record Recovery(Inquiry inquiry, Order order)
+{
+    static final Recovery NONE = new Recovery(Inquiry.NONE, Order.NONE);
+
+    /**
+     * @param round  the revision at which the inquiry began.
+     * @param epoch  the log's recorded membership at that time.
+     * @param isOpen whether a running node has yet to respond.
+     */
+    record Inquiry(long round, int epoch, boolean isOpen, List<Finding> findings)
+    {
+        static final Inquiry NONE = new Inquiry(0, 0, false, List.of());
+
+        long responders()
+        {
+            return findings.stream().mapToLong(finding -> MemberSet.of(finding.node()))
+                .reduce(MemberSet.EMPTY, (some, others) -> some | others);
+        }
+    }
+
+    /**
+     * @param token      drawn by the client, so that a repeated request has no second effect.
+     * @param firstEpoch of the continued log. Every replica with a lower epoch is obsolete.
+     * @param failure    why the survivor could not continue the log; otherwise empty.
+     */
+    record Order(long token, int survivor, int firstEpoch, String failure)
+    {
+        static final Order NONE = new Order(0, MemberSet.NOBODY, 0, "");
+    }
+
+    /** Returns whether the log is to be continued, and the survivor has not reported that yet. */
+    boolean isPending(final CatalogEntry entry)
+    {
+        return entry.actual().epoch() < order.firstEpoch();
+    }
+
+    /** Returns whether a replica that knows this membership is from before the order. */
+    boolean isObsolete(final Roll roll)
+    {
+        return roll.epoch() > 0 && roll.epoch() < order.firstEpoch();
+    }
+
+    /** A stopped replica counts, because a restart brings its vote back without any loss. */
+    boolean hasMajority(final CatalogEntry entry)
+    {
+        Roll newest = isPending(entry) ? Roll.NONE : entry.actual();
+        long votes = MemberSet.EMPTY;
+        for (final Finding finding : inquiry.findings())
+        {
+            if (!isObsolete(finding.roll()))
+            {
+                newest = finding.roll().epoch() > newest.epoch() ? finding.roll() : newest;
+                votes |= finding.state() == LogSurvivors.State.STOPPED ?
+                    MemberSet.of(finding.node()) & ~entry.absent() : finding.heard();
+            }
+        }
+        return 2 * MemberSet.size(votes & newest.voters()) > MemberSet.size(newest.voters());
+    }
+
+    Recovery asked(final long round, final CatalogEntry entry)
+    {
+        return new Recovery(new Inquiry(round, entry.actual().epoch(), true, List.of()), order);
+    }
+
+    /** Returns this object if the update is repeated or out of date. */
+    Recovery with(final Update.OfRecovery update)
+    {
+        if (update instanceof Update.Respond respond && isOpenIn(respond.round()) &&
+            !MemberSet.contains(inquiry.responders(), respond.finding().node()))
+        {
+            return new Recovery(new Inquiry(inquiry.round(), inquiry.epoch(), true,
+                Stream.concat(inquiry.findings().stream(), Stream.of(respond.finding())).toList()), order);
+        }
+        if (update instanceof Update.Conclude conclude && isOpenIn(conclude.round()))
+        {
+            return new Recovery(new Inquiry(inquiry.round(), inquiry.epoch(), false, inquiry.findings()), order);
+        }
+        return update instanceof Update.Stall stall && stall.firstEpoch() == order.firstEpoch() ?
+            new Recovery(inquiry, new Order(order.token(), order.survivor(), order.firstEpoch(), stall.cause())) : this;
+    }
+
+    private boolean isOpenIn(final long round)
+    {
+        return inquiry.isOpen() && inquiry.round() == round;
+    }
+
+    /** Returns whether the request rests on the last inquiry, which has found its survivor and no majority. */
+    boolean allows(final Request.Recover request, final CatalogEntry entry)
+    {
+        return !inquiry.isOpen() && inquiry.round() == request.round() && inquiry.epoch() == entry.actual().epoch() &&
+            !hasMajority(entry) && inquiry.findings().stream()
+            .anyMatch(finding -> finding.node() == request.survivor() && finding.replica().isUsable());
+    }
+
+    /** A leader changes only the recorded membership, so no old replica gets more than one epoch beyond it. */
+    Recovery ordered(final Request.Recover request, final CatalogEntry entry)
+    {
+        final int highest = inquiry.findings().stream().mapToInt(finding -> finding.roll().epoch())
+            .reduce(Math.max(entry.actual().epoch(), order.firstEpoch()), Math::max);
+        return new Recovery(Inquiry.NONE, new Order(request.token(), request.survivor(), highest + 2, ""));
+    }
+
+    /**
+     * Ranks the replicas. One that lacks a command which another knows to be decided comes last, whichever leader it
+     * has followed: it was still catching up, or is damaged.
+     */
+    LogSurvivors survivors(final CatalogEntry entry)
+    {
+        final long certain = inquiry.findings().stream().mapToLong(finding -> finding.contents().certainSequence())
+            .reduce(0, Math::max);
+        final Comparator<Finding> recency = Comparator
+            .comparing((Finding finding) -> finding.contents().lastSequence() >= certain)
+            .thenComparing(finding -> finding.roll().epoch() >= order.firstEpoch() && isPending(entry))
+            .thenComparingLong(finding -> finding.contents().chainBallot())
+            .thenComparingLong(finding -> finding.contents().lastSequence())
+            .thenComparing(finding -> finding.state() == LogSurvivors.State.RUNNING);
+        final List<LogSurvivors.Replica> replicas = new ArrayList<>(inquiry.findings().stream()
+            .sorted(recency.reversed().thenComparingInt(Finding::node)).map(Finding::replica).toList());
+        final boolean hasMajority = hasMajority(entry);
+        final long silent = hasMajority ? MemberSet.EMPTY : entry.actual().members() & ~inquiry.responders();
+        for (int node = MemberSet.first(silent); node != MemberSet.NOBODY; node = MemberSet.next(silent, node))
+        {
+            replicas.add(new LogSurvivors.Replica(
+                node, LogSurvivors.State.UNREACHABLE, LogSurvivors.UNKNOWN, LogSurvivors.UNKNOWN, ""));
+        }
+        return new LogSurvivors(entry.info(), hasMajority, replicas);
+    }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+import io.synod.LogSurvivors;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/** An operator's requests for the {@link Recovery} of a log. Thread-safe; never blocks. */
+public final class RecoveryClient
+{
+    private final CatalogClient catalog;
+    private final LongSupplier tokens;
+
+    RecoveryClient(final CatalogClient catalog, final LongSupplier tokens)
+    {
+        this.catalog = catalog;
+        this.tokens = tokens;
+    }
+
+    /** Asks the running nodes what they have of a log. */
+    public CompletableFuture<LogSurvivors> findSurvivors(final String name)
+    {
+        return examine(name).thenApply(found -> found.recovery().survivors(found.entries().get(0)));
+    }
+
+    /** Continues a log from a node's replica, and completes when it has a leader. */
+    public CompletableFuture<CatalogEntry> recover(final String name, final int survivor)
+    {
+        return examine(name).thenCompose(found ->
+        {
+            check(found.recovery().survivors(found.entries().get(0)), survivor);
+            final Request.Recover request =
+                new Request.Recover(name, found.recovery().inquiry().round(), survivor, tokens.getAsLong());
+            return catalog.submit(request).thenCompose(answer -> switch (answer.status())
+            {
+                case OK -> await(new Request.Await(name, true)).thenApply(ended -> outcomeOf(ended, request));
+                // Another inquiry has begun, or the log has changed its members.
+                case CONFLICT -> recover(name, survivor);
+                default -> throw CatalogClient.failure(answer, name);
+            });
+        });
+    }
+
+    private static void check(final LogSurvivors survivors, final int survivor)
+    {
+        final String name = survivors.log().name();
+        if (survivors.hasMajority())
+        {
+            throw new SynodException(Reason.MISUSE, "the log '" + name + "' still has a majority, and is not " +
+                "recovered: if it does not work, run 'synod doctor'");
+        }
+        if (survivors.replicas().stream().noneMatch(replica -> replica.isUsable() && replica.member() == survivor))
+        {
+            throw new SynodException(Reason.MISUSE, "member " + survivor + " is not running, or has no readable " +
+                "replica of the log '" + name + "': run 'synod log recover " + name + " --dry-run' to find one");
+        }
+    }
+
+    private static CatalogEntry outcomeOf(final Answer answer, final Request.Recover request)
+    {
+        final Recovery.Order order = answer.recovery().order();
+        if (order.token() != request.token())
+        {
+            throw new SynodException(Reason.UNKNOWN_OUTCOME, "another client has recovered or dropped the log '" +
+                request.name() + "' meanwhile: run 'synod log list' to see its state");
+        }
+        if (answer.recovery().isPending(answer.entries().get(0)))
+        {
+            throw new SynodException(Reason.FAULTED, "member " + order.survivor() + " could not continue the log '" +
+                request.name() + "': " + order.failure() + ". The log stays unavailable, and all its replicas are " +
+                "kept: remove the cause and recover it again, or recover it from another member");
+        }
+        return answer.entries().get(0);
+    }
+
+    /** If another client's order has used up the inquiry, this starts a new one. */
+    private CompletableFuture<Answer> examine(final String name)
+    {
+        return catalog.submit(new Request.Examine(LogNames.check(name)))
+            .thenCompose(answer -> answer.status() == Status.OK ? await(new Request.Await(name, false)) :
+            CompletableFuture.failedFuture(CatalogClient.failure(answer, name)))
+            .thenCompose(found ->
+            found.recovery().inquiry().round() == 0 ? examine(name) : CompletableFuture.completedFuture(found));
+    }
+
+    private CompletableFuture<Answer> await(final Request.Await query)
+    {
+        final CompletableFuture<Answer> result = new CompletableFuture<>();
+        ask(query, result);
+        return result;
+    }
+
+    private void ask(final Request.Await query, final CompletableFuture<Answer> result)
+    {
+        final CompletableFuture<Answer> unused = catalog.ask(query).whenComplete((answer, failure) ->
+        {
+            if (failure != null || answer.status() != Status.OK)
+            {
+                result.completeExceptionally(failure != null ? failure : CatalogClient.failure(answer, query.name()));
+            }
+            else if (query.isEarly(answer))
+            {
+                ask(query, result);
+            }
+            else
+            {
+                result.complete(answer);
+            }
+        });
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.protocol.MemberSet;
+
+/**
+ * Sets this node's damaged replicas aside, so that they are replaced like lost directories. It also deletes what was
+ * set aside.
+ */
+final class Repairer
+{
+    /** How long a log must have had all its replicas before a directory that was set aside is deleted. */
+    static final long KEEP_NS = TimeUnit.DAYS.toNanos(1);
+
+    private final int nodeId;
+    private final Salvage salvage;
+    /** A disk that damages the replacement too must not make the node copy the log again and again. */
+    private final Set<Integer> replaced = new HashSet<>();
+    private final Map<Integer, Long> settledNs = new HashMap<>();
+
+    Repairer(final int nodeId, final Salvage salvage)
+    {
+        this.nodeId = nodeId;
+        this.salvage = salvage;
+    }
+
+    /** Takes the next step for a named log. Returns false if it has no damaged replica here that it still needs. */
+    boolean repair(final CatalogEntry entry, final List<Update> updates)
+    {
+        if (entry.isCreating() || !MemberSet.contains(entry.nodes(), nodeId) || !isDamaged(entry))
+        {
+            return false;
+        }
+        if (!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId))
+        {
+            updates.add(new Update.Apply(entry.id(), nodeId, true, false));
+        }
+        else if (MemberSet.contains(entry.wanted().members(), nodeId))
+        {
+            replace(entry);
+        }
+        return true;
+    }
+
+    boolean isDamaged(final CatalogEntry entry)
+    {
+        return salvage.isDamaged(entry.id());
+    }
+
+    /** Unless the log works without it, a damaged replica may be the best copy that is left, and stays in place. */
+    boolean replace(final CatalogEntry entry)
+    {
+        final boolean isDue = !replaced.contains(entry.id()) && salvage.isServing(entry);
+        if (isDue)
+        {
+            replaced.add(entry.id());
+            salvage.setAside(entry.id(), "is damaged, and is being replaced from the other replicas");
+        }
+        return isDue;
+    }
+
+    /** Call this about once a second. */
+    void discardLeftovers(final Catalog catalog, final long nowNs)
+    {
+        final Collection<Integer> leftovers = salvage.leftovers();
+        settledNs.keySet().retainAll(leftovers);
+        for (final int id : leftovers)
+        {
+            final CatalogEntry entry = catalog.entry(id);
+            if (entry == null || !entry.isSettled() || !settledNs.containsKey(id))
+            {
+                settledNs.put(id, nowNs);
+            }
+            if (catalog.isDropped(id) || nowNs - settledNs.get(id) >= KEEP_NS)
+            {
+                salvage.discardLeftovers(id);
+            }
+        }
+    }
+}

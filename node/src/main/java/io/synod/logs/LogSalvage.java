@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+
+import io.synod.backup.BackupWriter;
+import io.synod.backup.Restore;
+import io.synod.backup.RestoreMark;
+import io.synod.journal.StorageFault;
+import io.synod.member.MemberConfig;
+import io.synod.retention.Survivor;
+
+/**
+ * Sets the directories of a {@link LogHost} aside, and rebuilds them for a recovery. The caller must not open or delete
+ * a log while one of its futures is incomplete.
+ */
+public final class LogSalvage
+{
+    private final LogHost host;
+    private final HostContext context;
+    private final LogDirectories directories;
+    private final Set<Integer> leftovers = new ConcurrentSkipListSet<>();
+
+    LogSalvage(final LogHost host, final HostContext context, final LogDirectories directories)
+    {
+        this.host = host;
+        this.context = context;
+        this.directories = directories;
+    }
+
+    /** Call this once the stored logs are hosted. */
+    void findLeftovers() throws IOException
+    {
+        leftovers.addAll(directories.idsSetAside());
+        directories.allIds().stream().filter(id -> host.log(id) == null).forEach(leftovers::add);
+    }
+
+    /** The logs that have a directory which was set aside, or whose plan could not be read at startup. */
+    public Collection<Integer> leftovers()
+    {
+        return List.copyOf(leftovers);
+    }
+
+    /** Closes a hosted replica, and renames its directory. */
+    public CompletableFuture<Void> setAside(final int id, final String cause)
+    {
+        final String name = host.log(id).plan().name();
+        return host.remove(id, () ->
+        {
+            directories.setAside(id);
+            leftovers.add(id);
+            report(name, id, cause);
+        });
+    }
+
+    private void report(final String name, final int id, final String what)
+    {
+        context.reports().accept(new IllegalStateException("this member's replica of log " + name + " " + what +
+            ". Its old files are in " + directories.asideOf(id) + ", which you may delete; the member does so when " +
+            "the log has had all its replicas for a day"));
+    }
+
+    /** Deletes the directory that was set aside, and the log's own if no replica uses it. */
+    public CompletableFuture<Void> discardLeftovers(final int id)
+    {
+        leftovers.remove(id);
+        return CompletableFuture.runAsync(() ->
+        {
+            try
+            {
+                directories.deleteSetAside(id);
+                if (host.log(id) == null)
+                {
+                    directories.delete(id);
+                }
+            }
+            catch (final IOException | RuntimeException ex)
+            {
+                context.reports().accept(ex);
+            }
+        }, host.threads().disk);
+    }
+
+    /** Reads a replica's files on a disk thread, also while it runs. */
+    public <T> CompletableFuture<T> inspect(final int id, final Function<Survivor, T> reader)
+    {
+        return CompletableFuture.supplyAsync(() ->
+        {
+            try (Survivor survivor = Survivor.openOwn(directories.of(id)))
+            {
+                return reader.apply(survivor);
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+        }, host.threads().disk);
+    }
+
+    /**
+     * Restores a replica from its own files, and opens it with a plan that has no other founder. This needs free space
+     * for two copies. After a failure or a crash, the log's directory is either the old one or the complete new one.
+     *
+     * @param epoch the least that the log begins with. A directory that was restored with it is only opened.
+     */
+    public CompletableFuture<Void> continueAlone(final LogPlan plan, final int epoch)
+    {
+        return host.reopen(plan, () ->
+        {
+            directories.finishRebuild(plan.id());
+            if (!isRestoredWith(plan.id(), epoch))
+            {
+                directories.rebuild(plan, (scratch, replica) -> restore(plan.id(), scratch, replica, epoch));
+                leftovers.add(plan.id());
+                report(plan.name(), plan.id(), "continues the log alone, as an operator has requested");
+            }
+        });
+    }
+
+    private boolean isRestoredWith(final int id, final int epoch)
+    {
+        try
+        {
+            return RestoreMark.read(directories.of(id)).epoch() >= epoch;
+        }
+        catch (final StorageFault ex)
+        {
+            // The commands can be read without this file.
+            return false;
+        }
+    }
+
+    private void restore(final int id, final Path file, final Path replica, final int epoch) throws IOException
+    {
+        try (Survivor survivor = Survivor.openOwn(directories.of(id));
+            BackupWriter writer = BackupWriter.create(file, false))
+        {
+            survivor.copy(writer);
+            writer.finish();
+        }
+        final MemberConfig node = context.node();
+        Restore.restore(file, replica, NamedConfig.journal(node.journal(), node.replica().limits(), id), Restore.ALL);
+        Files.delete(file);
+        RestoreMark.raiseEpoch(replica, epoch);
+    }
+}
