@@ -17,6 +17,9 @@ final class CatalogMutants
     private static final String KEEPER = "catalog/ReplicaKeeper.java";
     private static final String MOVER = "catalog/Mover.java";
     private static final String PLANNER = "catalog/Planner.java";
+    private static final String RECOVERER = "catalog/Recoverer.java";
+    private static final String RECOVERY = "catalog/Recovery.java";
+    private static final String REPAIRER = "catalog/Repairer.java";
     private static final String REMOVALS = "catalog/Removals.java";
     private static final String START = "catalog/CatalogStart.java";
 
@@ -68,6 +71,27 @@ final class CatalogMutants
         Mutant.of("A repeated creation finds its own log in the way", "C5", CATALOG,
             "existing.token() == create.token() ? Status.OK : Status.EXISTS",
             "Status.EXISTS"),
+        Mutant.of("A damaged replica is set aside although it may be the best copy", "C6", REPAIRER,
+            " && salvage.isServing(entry);",
+            ";"),
+        Mutant.of("A log with a damaged replica stays live", "C6", REPAIRER,
+            "!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId)",
+            "entry.id() < 0"),
+        Mutant.of("A log that has a majority is recovered", "C7", RECOVERY,
+            "return 2 * MemberSet.size(votes & newest.voters()) > MemberSet.size(newest.voters());",
+            "return false;"),
+        Mutant.of("The least recent survivor is chosen", "C7", RECOVERY,
+            "recency.reversed()",
+            "recency"),
+        Mutant.of("A continued log begins with an epoch that old replicas have", "C8", RECOVERY,
+            "highest + 2",
+            "highest"),
+        Mutant.of("Old replicas are retired as soon as a recovery is ordered", "C9", RECOVERER,
+            "        if (!recovery.isPending(entry))\n",
+            "        if (!recovery.isPending(entry) || (isObsolete && recovery.order().survivor() != nodeId))\n"),
+        Mutant.of("A dropped log keeps what was set aside", "V2", REPAIRER,
+            "catalog.isDropped(id) || ",
+            ""),
         Mutant.of("A dropped log keeps its directories", "V2", AGENT,
             "                replicas.delete(id);\n",
             ""),
