@@ -45,6 +45,12 @@ public final class Disk
         Files.delete(path.resolve("ballast"));
     }
 
+    /** The directory of a named log's replica, which need not exist. */
+    public Path replica(final int logId)
+    {
+        return data().resolve("logs").resolve(Integer.toString(logId));
+    }
+
     Path data()
     {
         return path.resolve("data");

@@ -261,6 +261,21 @@ public final class Rig
         losses++;
     }
 
+    /** Recovers a log whose survivor has every acknowledged record. Clients may stop, but no loss is excused. */
+    public void recoverLog(final String name) throws IOException
+    {
+        shell.say("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
+        losses++;
+    }
+
+    /** The id of a named log. */
+    public int idOf(final String log) throws IOException
+    {
+        return Pattern.compile("\"name\":\"" + Pattern.quote(log) + "\",\"id\":(\\d+)")
+            .matcher(synod("log list --json " + log)).results().map(match -> Integer.valueOf(match.group(1)))
+            .findFirst().orElseThrow();
+    }
+
     int losses()
     {
         return losses;

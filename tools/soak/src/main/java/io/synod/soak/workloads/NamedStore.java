@@ -13,9 +13,11 @@ import io.synod.store.ReadResult;
 import io.synod.store.Store;
 
 /** Puts keys into a store that is the state machine of a named log, and watches them. */
-final class NamedStore implements Workload
+public final class NamedStore implements Workload
 {
-    private static final String LOG = "settings";
+    /** The name of its log. */
+    public static final String LOG = "settings";
+
     private static final String WATCH = "settings-watch";
     private static final Grant GRANT = new Grant(LOG, "--may append,read --logs " + LOG);
 

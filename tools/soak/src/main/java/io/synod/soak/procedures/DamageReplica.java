@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+import io.synod.soak.cluster.Member;
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.NamedStore;
+import io.synod.soak.workloads.Orders;
+
+/** A member restarts with a damaged replica of a named log or of the catalog. No operator does anything about it. */
+final class DamageReplica implements Procedure
+{
+    private static final int CATALOG = 1;
+
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        rig.awaitNoMoves();
+        final int id = rig.random().nextInt(4) == 0 ? CATALOG : rig.idOf(anyLog(rig));
+        final Member member = rig.anyMember();
+        final Path replica = member.disk().replica(id);
+        member.kill();
+        if (rig.random().nextBoolean())
+        {
+            overwrite(replica.resolve("plan"));
+        }
+        damage(replica);
+        member.start();
+        rig.await(() -> isRepaired(replica) ? List.of() : List.of(replica + " is not replaced"));
+        rig.awaitHealthy();
+        rig.awaitNoMoves();
+    }
+
+    /** A log that has a replica on each of the three members. */
+    static String anyLog(final Rig rig)
+    {
+        return rig.random().nextBoolean() ? NamedStore.LOG : Orders.logOf(rig.random().nextInt(Orders.PARTITIONS));
+    }
+
+    /** Makes the journal of a stopped member's replica unreadable. */
+    static void damage(final Path replica) throws IOException
+    {
+        overwrite(replica.resolve("journal/identity"));
+    }
+
+    private static void overwrite(final Path file) throws IOException
+    {
+        Files.writeString(file, "not the original", StandardOpenOption.WRITE);
+    }
+
+    private static boolean isRepaired(final Path replica)
+    {
+        try
+        {
+            return Files.readAllBytes(replica.resolve("journal/identity"))[0] != 'n';
+        }
+        catch (final IOException ex)
+        {
+            // The old directory is gone, and the new one is not complete yet.
+            return false;
+        }
+    }
+}

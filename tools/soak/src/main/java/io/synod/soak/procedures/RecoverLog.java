@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+import io.synod.soak.cluster.Member;
+import io.synod.soak.rig.Rig;
+
+/**
+ * Two replicas of one log are damaged, and the operator continues it from the third, as docs/operating/membership.md
+ * says. The survivor is needed for the last acknowledgements, so no record may be lost.
+ */
+final class RecoverLog implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        rig.awaitNoMoves();
+        final String log = DamageReplica.anyLog(rig);
+        final int id = rig.idOf(log);
+        final List<Member> members = new ArrayList<>(rig.cluster().members());
+        Collections.shuffle(members, rig.random());
+        members.get(0).kill();
+        final long killedNs = System.nanoTime();
+        rig.await(() -> rig.ledger().silentSince(killedNs).stream().filter(line -> line.contains(log)).toList());
+        members.get(1).kill();
+        for (final Member member : members.subList(0, 2))
+        {
+            DamageReplica.damage(member.disk().replica(id));
+            member.start();
+        }
+        rig.expectUnhealthySoon(log + " has lost its majority");
+        rig.await(() ->
+        {
+            final String plan = rig.cluster().synod("log recover " + log + " --dry-run").output();
+            return plan.contains("It continues from") && !plan.contains("unreachable") ? List.of() : List.of(plan);
+        });
+        rig.recoverLog(log);
+        rig.awaitHealthy();
+        rig.awaitNoMoves();
+    }
+}
