@@ -208,8 +208,8 @@ public final class LogHost
     }
 
     /**
-     * Gives a hosted replica other options, and then stores them in its plan: with a full disk, a shorter retention must
-     * come first. The caller must not open or delete the log until the future completes.
+     * Gives a hosted replica other options, and then stores them in its plan: with a full disk, a shorter retention
+     * must come first. The caller must not open or delete the log until the future completes.
      */
     public synchronized CompletableFuture<Void> alter(final HostedLog log, final LogOptions newOptions)
     {

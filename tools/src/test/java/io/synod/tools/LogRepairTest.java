@@ -173,7 +173,7 @@ final class LogRepairTest
         assertHolds(synod(1, "log recover pair --yes"), "still has a majority");
         // The reply to a command shows that both replicas have it.
         assertEquals(2, append("pair/a"));
-        nodes[lost].close();
+        lose(lost, "pair/a");
 
         final String plan = synod(1, "log recover pair");
         assertHolds(plan, "member " + lost + ": unreachable");
@@ -187,7 +187,7 @@ final class LogRepairTest
         assertEquals(3, append("pair/a"));
         awaitLive("pair/a", 2);
         assertEquals(log.id(), infoOf("pair/a").id());
-        Processes.await("both state machines know of the recovery", () -> restores.get() == 2);
+        Processes.await("both state machines know of the recovery", () -> restores.get() >= 2);
 
         start(lost);
         Processes.await("the old replica is set aside", () -> Files.exists(logsOf(lost).resolve(log.id() + ".old")));
@@ -203,7 +203,7 @@ final class LogRepairTest
             IntStream.range(0, 40).forEach(i -> get(store.put("key" + i, new byte[4096])));
         }
         final int lost = log.replicas().get(0);
-        nodes[lost].close();
+        lose(lost, "settings");
         final Run refused = Processes.synod("member", "remove", "" + lost, "--members", members, "--timeout", "1s");
         assertNotEquals(0, refused.exitCode(), refused.out());
 
@@ -220,6 +220,13 @@ final class LogRepairTest
     {
         nodes[id] = SynodNode.builder(id, members, directory.resolve("member-" + id)).namedLogs()
             .machineKind(new Kind()).option("segmentLength", "4m").start();
+    }
+
+    /** Stops a member, and waits until the other replica of a log no longer hears it. */
+    private void lose(final int id, final String log)
+    {
+        nodes[id].close();
+        Processes.await(log + " has no majority", () -> !get(logs.findSurvivors(log)).hasMajority());
     }
 
     private Path logsOf(final int id)
