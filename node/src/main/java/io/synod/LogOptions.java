@@ -235,6 +235,16 @@ public final class LogOptions
         return with(PROPERTY + word("the key of a property", key), value);
     }
 
+    /**
+     * Removes a property, if it is set.
+     *
+     * @param key the key that was passed to {@link #withProperty}.
+     */
+    public LogOptions withoutProperty(final String key)
+    {
+        return without(PROPERTY + key);
+    }
+
     /** Returns the number of replicas that the log should have. */
     public int replicas()
     {

@@ -426,7 +426,9 @@ public final class Catalog
     {
         final long stillAbsent = absent & (wanted.members() | actual.members());
         digest -= digestOf(entry);
-        put(new CatalogEntry(entry.id(), entry.name(), entry.options(), entry.token(), revision, wanted, actual,
+        final LogOptions options =
+            entry.isCreating() && actual.epoch() > 0 ? ImportSource.removeFrom(entry.options()) : entry.options();
+        put(new CatalogEntry(entry.id(), entry.name(), options, entry.token(), revision, wanted, actual,
             stillAbsent, applicants & stillAbsent));
     }
 

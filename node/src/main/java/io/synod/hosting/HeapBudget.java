@@ -51,6 +51,12 @@ public final class HeapBudget
         return (int)Math.min(Integer.MAX_VALUE, (long)(heapBytes * MAX_REPLICAS) / REPLICA_BYTES);
     }
 
+    /** The bytes that the state of a new log may take. */
+    public long freeForNewLogs()
+    {
+        return Math.max(0, (long)(heapBytes * MAX_FOR_NEW_LOGS) - replicas * REPLICA_BYTES - total.get());
+    }
+
     /** Says why the node cannot host one more replica, of a new log or of an existing one; null if it can. */
     public String refusalOfReplica(final boolean isNewLog)
     {

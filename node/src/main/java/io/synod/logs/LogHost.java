@@ -78,6 +78,11 @@ public final class LogHost
         router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread);
     }
 
+    public HostContext context()
+    {
+        return context;
+    }
+
     public LogThreads threads()
     {
         return threads;

@@ -27,6 +27,7 @@ final class HostedReplicas implements Replicas
     private final int memberId;
     private final Site site;
     private final LogHost host;
+    private final ReplicaImports imports;
     private final Runnable wake;
     /** The logs that are being opened or deleted. */
     private final Map<Integer, CompletableFuture<Void>> busy = new ConcurrentHashMap<>();
@@ -34,11 +35,13 @@ final class HostedReplicas implements Replicas
     private final Map<Integer, Long> unstored = new ConcurrentHashMap<>();
 
     /** {@code site} has the node's options. */
-    HostedReplicas(final int memberId, final Site site, final LogHost host, final Runnable wake)
+    HostedReplicas(
+        final int memberId, final Site site, final LogHost host, final ReplicaImports imports, final Runnable wake)
     {
         this.memberId = memberId;
         this.site = site;
         this.host = host;
+        this.imports = imports;
         this.wake = wake;
     }
 
@@ -96,10 +99,11 @@ final class HostedReplicas implements Replicas
         final HostedLog log = host.log(id);
         if (log == null)
         {
-            return null;
+            return imports.failed(id);
         }
         final Throwable fault = log.fault();
-        if (fault == null && log.isRecovering())
+        // A restored founder waits for the others, which never come if the log was dropped.
+        if (fault == null && log.isRecovering() && !imports.isDropped(id))
         {
             return Local.BUSY;
         }
@@ -117,7 +121,8 @@ final class HostedReplicas implements Replicas
     @Override
     public void found(final CatalogEntry entry, final long founders)
     {
-        await(entry.id(), host.reopen(new LogPlan(entry.id(), entry.name(), founders, false, entry.options())));
+        await(entry.id(), imports.prepare(new LogPlan(entry.id(), entry.name(), founders, false, entry.options()))
+            .thenCompose(host::reopen));
         final HostedLog log = host.log(entry.id());
         if (log != null && entry.wanted().leader() == memberId)
         {
@@ -135,6 +140,7 @@ final class HostedReplicas implements Replicas
     public void delete(final int id)
     {
         unstored.remove(id);
+        imports.forget(id);
         await(id, host.delete(id));
     }
 

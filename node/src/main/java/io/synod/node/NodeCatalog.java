@@ -22,6 +22,7 @@ final class NodeCatalog implements AutoCloseable
     private final int memberId;
     private final LogHost host;
     private final NamedMachines machines;
+    private final ReplicaImports imports;
     private final CatalogAgent agent;
     private final Thread thread;
     private volatile boolean isClosed;
@@ -39,7 +40,8 @@ final class NodeCatalog implements AutoCloseable
         final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
-        final HostedReplicas replicas = new HostedReplicas(memberId, site, host, wake);
+        imports = new ReplicaImports(host.context().node(), host.heap(), logs, id -> catalog().isDropped(id));
+        final HostedReplicas replicas = new HostedReplicas(memberId, site, host, imports, wake);
         agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.connection,
             wake, System.nanoTime());
     }
@@ -47,6 +49,7 @@ final class NodeCatalog implements AutoCloseable
     void start()
     {
         host.nodes().control().removeOnlyIf(agent::mayRemove);
+        imports.deleteIncomplete();
         host.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
         thread.start();
     }
@@ -103,5 +106,6 @@ final class NodeCatalog implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
+        imports.close();
     }
 }
