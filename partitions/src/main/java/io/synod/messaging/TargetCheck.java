@@ -43,6 +43,7 @@ final class TargetCheck
     static boolean accepts(final LogOptions target, final String appender)
     {
         return target.machine().equals(Optional.of(TargetMachine.KIND)) &&
+            target.property(TargetMachine.DETACHED).isEmpty() &&
             target.property(TargetMachine.APPENDER).equals(Optional.of(appender));
     }
 

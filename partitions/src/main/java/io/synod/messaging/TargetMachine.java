@@ -22,6 +22,8 @@ final class TargetMachine implements ReplicatedStateMachine
     static final String KIND = "atomic-target";
     /** The log's property that names the only appender that may write to it. */
     static final String APPENDER = "atomic.appender";
+    /** Marks a restored copy, to which no appender may write. It still needs the appender's name to replay its log. */
+    static final String DETACHED = "atomic.detached";
 
     private static final int FORMAT = 1;
 

@@ -140,6 +140,11 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
             {
                 throw noSuchTopic();
             }
+            if (parts.isBeingRestored())
+            {
+                throw new SynodException(Reason.REJECTED, "the topic '" + names.topic() + "' is being restored: wait " +
+                    "for 'synod topic restore', or repeat it if it was interrupted");
+            }
             if (parts.template().isEmpty())
             {
                 throw new SynodException(Reason.NO_SUCH_LOG, "no partition of the topic '" + names.topic() +

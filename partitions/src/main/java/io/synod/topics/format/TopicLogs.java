@@ -110,6 +110,18 @@ public record TopicLogs(String topic)
             options.withSnapshotInterval(shared.snapshotInterval().getAsLong()) : options;
     }
 
+    /** The options of a log that is restored into the topic with this id. */
+    public static LogOptions withTopicId(final LogOptions options, final int topicId)
+    {
+        return options.withProperty(TOPIC_ID, Integer.toString(topicId));
+    }
+
+    /** The options of a copy of a log, which belongs to no topic. */
+    public static LogOptions withoutTopic(final LogOptions options)
+    {
+        return options.withoutProperty(TOPIC_ID).withoutProperty(PARTITIONS);
+    }
+
     /** The options of the log for the groups of the topic that this partition belongs to. */
     public static LogOptions groupsOptions(final LogInfo partition)
     {

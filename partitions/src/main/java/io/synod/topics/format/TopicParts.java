@@ -20,6 +20,7 @@ public final class TopicParts
     private final Map<String, LogInfo> parts = new HashMap<>();
     /** Partition 0, or else the oldest partition; null if none remains. */
     private final LogInfo template;
+    private final boolean hasUpload;
 
     /** Ignores the logs that do not belong to the topic. */
     public TopicParts(final TopicLogs names, final List<LogInfo> listed)
@@ -27,6 +28,7 @@ public final class TopicParts
         this.names = names;
         final List<LogInfo> own =
             listed.stream().filter(log -> TopicLogs.owning(log).equals(Optional.of(names))).toList();
+        hasUpload = own.stream().anyMatch(log -> log.name().equals(names.partition(0) + ".restoring"));
         template = own.stream().filter(log -> TopicLogs.partitionsOf(log) > 0)
             .min(Comparator.comparing((LogInfo log) -> !log.name().equals(names.partition(0)))
             .thenComparingInt(LogInfo::id)).orElse(null);
@@ -47,6 +49,12 @@ public final class TopicParts
     public TopicLogs names()
     {
         return names;
+    }
+
+    /** Whether {@code synod topic restore} is creating the topic, or was interrupted. */
+    public boolean isBeingRestored()
+    {
+        return hasUpload && partition(0).isEmpty();
     }
 
     public boolean isAbsent()

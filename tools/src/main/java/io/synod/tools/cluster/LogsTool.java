@@ -34,6 +34,8 @@ abstract class LogsTool extends ToolCommand implements Callable<Integer>
         description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
+    private SynodClient connected;
+
     /** Returns the exit code. An {@link IllegalArgumentException} is reported as a usage error. */
     abstract int run(NamedLogs logs) throws InterruptedException;
 
@@ -43,6 +45,7 @@ abstract class LogsTool extends ToolCommand implements Callable<Integer>
         final ClientConfig config = cluster.toConfig();
         try (SynodClient client = SynodClient.connect(config))
         {
+            connected = client;
             return run(client.logs());
         }
         catch (final IllegalArgumentException ex)
@@ -63,6 +66,12 @@ abstract class LogsTool extends ToolCommand implements Callable<Integer>
         {
             out().flush();
         }
+    }
+
+    /** Valid during {@link #run}. */
+    final SynodClient client()
+    {
+        return connected;
     }
 
     final long timeoutNs()

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Orders;
+
+/**
+ * Backs up the topic under load, and restores it under another name, as docs/operating/restore-one-log.md says. The
+ * copy's records and offsets must lie between the original's before and after the backup.
+ */
+final class RestoreTopic implements Procedure
+{
+    private static final String TIMEOUT = " --timeout 120s";
+    private static final Pattern NEXT = Pattern.compile("\"next\":(\\d+|null)");
+    private static final Pattern COMMAND = Pattern.compile("\\s*\\d+ .*");
+
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        if (rig.cluster().installation().isRelease())
+        {
+            rig.shell().say("  skipped: release 0.1.0 cannot restore a topic");
+            return;
+        }
+        final String backup = rig.newName("backup");
+        final String copy = rig.newName("copy");
+        final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
+        final List<Long> offsetsBefore = offsets(rig, Orders.TOPIC, group);
+        final List<List<String>> before = records(rig, Orders.TOPIC);
+        rig.insist("backup " + backup + " --log " + Orders.TOPIC);
+        rig.synod("topic restore " + backup + " " + Orders.TOPIC + " --as " + copy + TIMEOUT);
+
+        final List<Long> offsets = offsets(rig, copy, group);
+        final List<List<String>> restored = records(rig, copy);
+        final List<List<String>> after = records(rig, Orders.TOPIC);
+        for (int partition = 0; partition < Orders.PARTITIONS; partition++)
+        {
+            if (!startsWith(restored.get(partition), before.get(partition)) ||
+                !startsWith(after.get(partition), restored.get(partition)))
+            {
+                rig.ledger().violate("a restored partition differs from its original", copy + "/" + partition);
+            }
+            if (offsets.get(partition) < offsetsBefore.get(partition))
+            {
+                rig.ledger().violate("a restored group is behind its backup", group + " in " + copy + "/" + partition);
+            }
+        }
+        // This fails if an offset does not fit the restored partition.
+        rig.synod("topic consume " + copy + " --group " + group + " --idle 3s" + TIMEOUT);
+        rig.synod("topic drop " + copy + TIMEOUT);
+    }
+
+    /** The lines that {@code synod tail} prints for the commands of each partition. */
+    private static List<List<String>> records(final Rig rig, final String topic) throws IOException
+    {
+        final List<List<String>> partitions = new ArrayList<>();
+        for (int partition = 0; partition < Orders.PARTITIONS; partition++)
+        {
+            partitions.add(rig.synod("tail --log " + topic + "/" + partition + TIMEOUT).lines()
+                .filter(COMMAND.asMatchPredicate()).toList());
+        }
+        return partitions;
+    }
+
+    private static List<Long> offsets(final Rig rig, final String topic, final String group) throws IOException
+    {
+        return NEXT.matcher(rig.synod("group show " + topic + " " + group + " --json" + TIMEOUT)).results()
+            .map(next -> "null".equals(next.group(1)) ? 0 : Long.parseLong(next.group(1))).toList();
+    }
+
+    private static boolean startsWith(final List<String> all, final List<String> start)
+    {
+        return all.size() >= start.size() && all.subList(0, start.size()).equals(start);
+    }
+}
