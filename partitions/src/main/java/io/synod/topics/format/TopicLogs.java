@@ -119,7 +119,12 @@ public record TopicLogs(String topic)
     /** The options of a copy of a log, which belongs to no topic. */
     public static LogOptions withoutTopic(final LogOptions options)
     {
-        return options.withoutProperty(TOPIC_ID).withoutProperty(PARTITIONS);
+        LogOptions plain = options;
+        for (final String key : options.properties().keySet())
+        {
+            plain = key.startsWith("topic.") ? plain.withoutProperty(key) : plain;
+        }
+        return plain;
     }
 
     /** The options of the log for the groups of the topic that this partition belongs to. */

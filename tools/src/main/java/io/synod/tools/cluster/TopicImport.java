@@ -3,7 +3,6 @@ package io.synod.tools.cluster;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 import io.synod.Consistency;
 import io.synod.LogInfo;
@@ -173,8 +172,7 @@ final class TopicImport
             tool.await(store.commit(
                 Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)), Op.delete(KeyRange.prefix(GroupKeys.HOLDS)))));
             final List<Op> puts = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE)).offsets().stream()
-                .map(entry -> entry.keys().putOffset(
-                entry.partition(), moved(entry.offset(), original.partition(entry.partition())))).toList();
+                .map(this::rewritten).toList();
             for (int from = 0; from < puts.size(); from += OFFSETS_PER_COMMIT)
             {
                 tool.await(store.commit(Txn.of(
@@ -183,14 +181,23 @@ final class TopicImport
         }
     }
 
+    /** The topic may have gained partitions during the backup. The copy lacks them, and may gain others. */
+    private Op rewritten(final StoredGroups.Entry entry)
+    {
+        final GroupKeys keys = entry.keys();
+        final int partition = entry.partition();
+        return partition < original.partitions() ?
+            keys.putOffset(partition, moved(entry.offset(), original.partition(partition).orElseThrow().id())) :
+            Txn.of(Op.delete(keys.offset(partition)), Op.delete(keys.position(partition)));
+    }
+
     /**
      * Partition 0 has no id yet, so the new offsets name no log; consumers still check their time. An offset that did
      * not fit the original partition must not fit the copy either.
      */
-    static GroupOffset moved(final GroupOffset offset, final Optional<LogInfo> partition)
+    static GroupOffset moved(final GroupOffset offset, final int originalLogId)
     {
-        final boolean fits = partition.filter(log -> !offset.isForeignTo(log.id())).isPresent();
-        return new GroupOffset(fits ? LogPosition.UNKNOWN_LOG : GroupOffset.LOST_LOG, offset.sequence(),
-            offset.timeNs(), offset.mayBeAhead());
+        return new GroupOffset(offset.isForeignTo(originalLogId) ? GroupOffset.LOST_LOG : LogPosition.UNKNOWN_LOG,
+            offset.sequence(), offset.timeNs(), offset.mayBeAhead());
     }
 }

@@ -31,14 +31,19 @@ final class RestoreTopic implements Procedure
         final String copy = rig.newName("copy");
         final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
         final List<Long> offsetsBefore = offsets(rig, Orders.TOPIC, group);
-        final List<List<String>> before = records(rig, Orders.TOPIC);
+        final int partitions = offsetsBefore.size();
+        if (partitions == 0)
+        {
+            throw new IllegalStateException("'group show' lists no partition of the group " + group);
+        }
+        final List<List<String>> before = records(rig, Orders.TOPIC, partitions);
         rig.insist("backup " + backup + " --log " + Orders.TOPIC);
         rig.synod("topic restore " + backup + " " + Orders.TOPIC + " --as " + copy + TIMEOUT);
 
         final List<Long> offsets = offsets(rig, copy, group);
-        final List<List<String>> restored = records(rig, copy);
-        final List<List<String>> after = records(rig, Orders.TOPIC);
-        for (int partition = 0; partition < Orders.PARTITIONS; partition++)
+        final List<List<String>> restored = records(rig, copy, partitions);
+        final List<List<String>> after = records(rig, Orders.TOPIC, partitions);
+        for (int partition = 0; partition < partitions; partition++)
         {
             if (!startsWith(restored.get(partition), before.get(partition)) ||
                 !startsWith(after.get(partition), restored.get(partition)))
@@ -56,10 +61,10 @@ final class RestoreTopic implements Procedure
     }
 
     /** The lines that {@code synod tail} prints for the commands of each partition. */
-    private static List<List<String>> records(final Rig rig, final String topic) throws IOException
+    private static List<List<String>> records(final Rig rig, final String topic, final int count) throws IOException
     {
         final List<List<String>> partitions = new ArrayList<>();
-        for (int partition = 0; partition < Orders.PARTITIONS; partition++)
+        for (int partition = 0; partition < count; partition++)
         {
             partitions.add(rig.synod("tail --log " + topic + "/" + partition + TIMEOUT).lines()
                 .filter(COMMAND.asMatchPredicate()).toList());
