@@ -6,6 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
+import org.agrona.concurrent.NanoClock;
+
+import io.synod.annotation.Internal;
+
 /**
  * Creates, finds, alters and drops the named logs of a cluster whose members run with {@code namedLogs=true}. Each
  * has its own order, leader, replicas, retention and state machine.
@@ -145,4 +149,11 @@ public interface NamedLogs
      * @return a future with an unmodifiable list.
      */
     CompletableFuture<List<LogInfo>> list(String prefix);
+
+    /** Returns the virtual time if these are the logs of a simulation, where no call may block; otherwise empty. */
+    @Internal
+    default Optional<NanoClock> simulatedClock()
+    {
+        return Optional.empty();
+    }
 }

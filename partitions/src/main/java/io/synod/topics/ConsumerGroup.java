@@ -3,7 +3,6 @@ package io.synod.topics;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,9 +114,11 @@ public final class ConsumerGroup
     public List<Integer> resetToUnread() throws InterruptedException
     {
         final List<Integer> moved = new ArrayList<>();
+        final int partitions = topic.allPartitions().length;
         for (final StoredGroups.Entry entry : storedOffsets("reset"))
         {
-            final Optional<Start> unread = unreadFrom(entry);
+            // An unfinished growth leaves offsets for partitions that are not in use yet.
+            final Optional<Start> unread = entry.partition() < partitions ? unreadFrom(entry) : Optional.empty();
             if (unread.isPresent())
             {
                 reset(entry.partition(), unread.get());
@@ -199,21 +200,35 @@ public final class ConsumerGroup
         return Condition.of(range, Condition.Property.VERSION, Condition.Relation.EQUAL, 0);
     }
 
-    /** Stores the start for all partitions at once, so that it does not depend on when a consumer claims them. */
+    /**
+     * Stores the start for all partitions at once, so that it does not depend on when a consumer claims them. In a
+     * group that has begun, the start does not apply to added partitions.
+     */
     void createIfAbsent(final Start start) throws InterruptedException
     {
         final Set<Integer> stored =
             storedOffsets("join").stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());
-        final int[] missing = IntStream.of(topic.allPartitions()).filter(each -> !stored.contains(each)).toArray();
+        final int initial = topic.initialPartitions();
+        final int[] missing = stored.isEmpty() ?
+            topic.allPartitions() : IntStream.range(0, initial).filter(each -> !stored.contains(each)).toArray();
         if (missing.length > 0)
         {
             final List<GroupOffset> offsets = topic.offsetsOf(missing, start);
-            final Op[] steps = new Op[missing.length];
-            Arrays.setAll(steps, index -> Txn.when(Condition.isMissing(keys.offset(missing[index])))
-                .then(keys.putOffset(missing[index], offsets.get(index))));
+            final List<Op> added = new ArrayList<>();
+            final List<Op> steps = new ArrayList<>();
+            for (int index = 0; index < missing.length; index++)
+            {
+                final Op put = keys.putOffsetIfAbsent(missing[index], offsets.get(index));
+                (missing[index] < initial ? steps : added).add(put);
+            }
+            if (!added.isEmpty())
+            {
+                // Another consumer may have begun the group meanwhile, before these partitions were added.
+                steps.add(0, Txn.when(keys.hasNoOffsets()).then(added.toArray(Op[]::new)));
+            }
             try (Store store = Store.on(topic.groupsLog()))
             {
-                topic.await(() -> store.commit(Txn.of(steps)), "join " + this);
+                topic.await(() -> store.commit(Txn.of(steps.toArray(Op[]::new))), "join " + this);
             }
         }
     }

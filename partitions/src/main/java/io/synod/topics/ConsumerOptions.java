@@ -68,7 +68,8 @@ public final class ConsumerOptions
 
     /**
      * Sets where a new group starts in each partition. An existing group resumes at its offsets. The default is
-     * {@link Start#beginning}. A time in the future is the same as {@link Start#now}.
+     * {@link Start#beginning}. A time in the future is the same as {@link Start#now}. Partitions that are added later
+     * always start at their first record.
      */
     public ConsumerOptions withStart(final Start newStart)
     {

@@ -8,11 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 
@@ -60,6 +62,8 @@ final class GroupMember
     /** Completes with what the polling thread does next; null if no request is in flight. */
     private CompletableFuture<Runnable> request;
     private long notBeforeNs;
+    /** The number of partitions that the member divides. */
+    private int partitionCount;
 
     // These belong to the store's thread.
     private CompletableFuture<Void> periodicCommit = CompletableFuture.completedFuture(null);
@@ -106,6 +110,11 @@ final class GroupMember
         if (lease != null && !lease.isHeld())
         {
             abandonLease();
+        }
+        if (partitionCount < topic.known().logs().size())
+        {
+            partitionCount = topic.known().logs().size();
+            isRebalanceDue = true;
         }
         if (request != null && request.isDone())
         {
@@ -162,7 +171,7 @@ final class GroupMember
     {
         lease = granted;
         granted.addListener(readers::wake);
-        send(store.put(keys.consumerPrefix() + granted.id(), name(), granted), revision -> isRebalanceDue = true);
+        send(store.put(keys.consumer(granted.id()), name(), granted), revision -> isRebalanceDue = true);
     }
 
     private byte[] name()
@@ -181,7 +190,7 @@ final class GroupMember
             return;
         }
 
-        final long[] owners = new long[topic.partitions()];
+        final long[] owners = new long[partitionCount];
         Arrays.setAll(owners, partition -> Optional.ofNullable(view.get(keys.owner(partition))).map(KeyValue::lease)
             .filter(owner -> owner != self).orElse(Shares.NOBODY));
         // The view may lag behind this member's own requests.
@@ -198,9 +207,19 @@ final class GroupMember
         }
         else if (!free.isEmpty())
         {
-            send(store.commit(Txn.of(free.stream().map(this::claim).toArray(Op[]::new))),
-                result -> onClaimed(free, result));
+            send(store.commit(Txn.of(Stream.concat(startAdded(free), free.stream().map(this::claim))
+                .toArray(Op[]::new))), result -> onClaimed(free, result));
         }
+    }
+
+    /** The group may have begun while these partitions were being added, and then has no offsets for them. */
+    private Stream<Op> startAdded(final List<Integer> partitions)
+    {
+        final int initial = topic.initialPartitions();
+        final SortedMap<Integer, Integer> logIds = new TreeMap<>();
+        partitions.stream().filter(each -> each >= initial)
+            .forEach(each -> logIds.put(each, topic.partitionLog(each).logId()));
+        return logIds.isEmpty() ? Stream.empty() : Stream.of(keys.startAdded(logIds));
     }
 
     private Op claim(final int partition)
@@ -213,11 +232,12 @@ final class GroupMember
     private void onClaimed(final List<Integer> partitions, final TxnResult result)
     {
         final List<Assignment> gained = new ArrayList<>();
+        final int firstClaim = result.results().size() - partitions.size();
         try
         {
             for (int index = 0; index < partitions.size(); index++)
             {
-                final OpResult claim = result.results().get(index);
+                final OpResult claim = result.results().get(firstClaim + index);
                 if (claim.succeeded())
                 {
                     final KeyValue stored = claim.results().get(1).key().orElseThrow(() ->

@@ -18,7 +18,8 @@ import io.synod.topics.format.RecordFormat;
  * for their futures.
  * <p>
  * <b>Order.</b> Records with the same key go to the same partition, in the order of the calls. Records without a key
- * go to the partitions in turn. A record is stored once, even if a failover makes the client resend it.
+ * go to the partitions in turn. A record is stored once, even if a failover makes the client resend it. When
+ * {@linkplain Topics#increasePartitions partitions are added}, most keys move to another partition.
  * <p>
  * <b>Failures, timeouts and callbacks</b> are as for {@link OrderedLog#append(byte[])}. A failed record does not
  * cancel later ones. If the codec fails, nothing is sent, and the future fails with {@link IllegalArgumentException}.
@@ -82,6 +83,10 @@ public final class Producer<T>
             }
             return CompletableFuture.failedFuture(ex);
         }
+        catch (final SynodException ex)
+        {
+            return CompletableFuture.failedFuture(topic.explained(ex));
+        }
         final int partition = record.partition();
         try
         {
@@ -109,6 +114,7 @@ public final class Producer<T>
      *
      * @param key selects the partition; null for none.
      * @throws IllegalArgumentException if the codec fails, or the key or a header is not valid Unicode.
+     * @throws SynodException if partitions were added that cannot be opened.
      */
     public EncodedRecord encode(final String key, final T value, final Map<String, String> headers)
     {
@@ -123,6 +129,7 @@ public final class Producer<T>
         final byte[] command = RecordFormat.encode(key, headers, bytesOf(value));
         final int partition =
             key == null ? Math.floorMod(turn.getAndIncrement(), topic.partitions()) : topic.partitionOf(key);
+        topic.known().requireComplete();
         return new EncodedRecord(topic.name(), partition, command);
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
@@ -78,6 +79,17 @@ final class Readers<T>
         unannounced.addAll(gained);
         assignments = Stream.concat(assignments.stream(), gained.stream())
             .sorted(Comparator.comparingInt(Assignment::partition)).toList();
+    }
+
+    /** For a consumer without a group: starts the partitions that were added since it was opened. */
+    void assignAdded()
+    {
+        final List<OrderedLog> logs = topic.known().logs();
+        if (logs.size() > assignments.size())
+        {
+            assign(IntStream.range(assignments.size(), logs.size()).mapToObj(each -> new Assignment(
+                each, logs.get(each).logId(), GroupOffset.first(logs.get(each).logId()), null, null, 0)).toList());
+        }
     }
 
     void revoke(final List<Assignment> lost)
@@ -255,7 +267,7 @@ final class Readers<T>
         {
             unsubscribe();
             final OrderedLog log = topic.partitionLog(assignment.partition());
-            final boolean isTarget = AtomicAppender.isTarget(topic.info().options());
+            final boolean isTarget = AtomicAppender.isTarget(topic.known().info().options());
             final CommandHandler handler = isTarget ? AtomicAppender.unwrap(log, this) : this;
             subscription =
                 isChecked ? log.subscribe(offset.position(), handler) : log.subscribe(offset.sequence(), handler);

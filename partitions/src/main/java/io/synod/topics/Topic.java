@@ -23,47 +23,63 @@ import io.synod.annotation.Internal;
 import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.TopicLogs;
 import io.synod.topics.lag.PartitionEnd;
 
 /**
  * An open topic, from {@link Topics}. It is thread-safe and need not be closed. It is usable until its client or node
  * is closed, one of its logs is dropped, or the cluster is restored from a backup. Then open it again.
+ * <p>
+ * It notices {@linkplain Topics#increasePartitions added partitions} within 5 seconds, as long as the catalog is
+ * available. If it was not used for that long, the next call that depends on their number waits up to a second for a
+ * lookup.
  */
 public final class Topic
 {
-    private final TopicInfo info;
-    private final List<OrderedLog> partitions;
+    private final KnownPartitions known;
     private final OrderedLog groups;
 
-    Topic(final TopicInfo info, final List<OrderedLog> partitions, final OrderedLog groups)
+    Topic(final KnownPartitions known, final OrderedLog groups)
     {
-        this.info = info;
-        this.partitions = partitions;
+        this.known = known;
         this.groups = groups;
     }
 
     /** Returns the topic's name. */
     public String name()
     {
-        return info.name();
+        return known.info().name();
     }
 
-    /** Returns the number of partitions. They are numbered from 0. */
+    /** Returns the number of partitions, which may grow between two calls. They are numbered from 0. */
     public int partitions()
     {
-        return info.partitions();
+        return info().partitions();
     }
 
     /** Returns the topic's id and options. */
     public TopicInfo info()
     {
-        return info;
+        known.followClosely();
+        return known.info();
     }
 
     /** Returns the partition of a key: its murmur2 hash modulo the number of partitions, as in Kafka's Java client. */
     public int partitionOf(final byte[] key)
     {
         return Murmur2.partitionOf(Objects.requireNonNull(key, "key must not be null"), partitions());
+    }
+
+    /** The partitions as they were last looked up. */
+    KnownPartitions known()
+    {
+        return known;
+    }
+
+    /** The number of partitions with which the topic was created. */
+    int initialPartitions()
+    {
+        return TopicLogs.initialPartitionsOf(known.info().options());
     }
 
     /**
@@ -132,10 +148,11 @@ public final class Topic
         {
             // The beginning needs no lookup, so a partition without a leader can be read.
             final List<GroupOffset> offsets = options.start().kind() == Start.Kind.BEGINNING ?
-                partitions.stream().map(log -> GroupOffset.of(log.logId(), GroupKeys.BEGINNING)).toList() :
+                IntStream.range(0, partitions())
+                .mapToObj(each -> GroupOffset.of(partitionLog(each).logId(), GroupKeys.BEGINNING)).toList() :
                 offsetsOf(allPartitions(), options.start());
-            readers.assign(IntStream.range(0, partitions()).mapToObj(each ->
-                new Assignment(each, partitions.get(each).logId(), offsets.get(each), null, null, 0)).toList());
+            readers.assign(IntStream.range(0, offsets.size()).mapToObj(each ->
+                new Assignment(each, partitionLog(each).logId(), offsets.get(each), null, null, 0)).toList());
             return new TopicConsumer(this, readers, null);
         }
         group(options.group().get()).createIfAbsent(options.start());
@@ -178,7 +195,8 @@ public final class Topic
 
     List<GroupStatus> groupsWithPrefix(final String prefix) throws InterruptedException
     {
-        return await(() -> GroupStatuses.read(name(), groups, prefix, partitions(),
+        final int partitions = allPartitions().length;
+        return await(() -> GroupStatuses.read(name(), groups, prefix, partitions,
             partition -> endOf(partition).thenApply(Optional::of)), "read the groups of " + this);
     }
 
@@ -225,7 +243,8 @@ public final class Topic
      */
     public OrderedLog partitionLog(final int partition)
     {
-        return partitions.get(checked(partition));
+        checked(partition);
+        return known.logs().get(partition);
     }
 
     /** Returns the log of the {@link Store} that contains the offsets of all groups. See {@link Assignment#fence}. */
@@ -236,10 +255,12 @@ public final class Topic
 
     int checked(final int partition)
     {
-        if (partition < 0 || partition >= partitions())
+        known.lookFor(partition);
+        final int partitions = known.logs().size();
+        if (partition < 0 || partition >= partitions)
         {
             throw new IllegalArgumentException("the topic '" + name() + "' has no partition " + partition +
-                ": use 0 to " + (partitions() - 1));
+                ": use 0 to " + (partitions - 1));
         }
         return partition;
     }
@@ -267,9 +288,11 @@ public final class Topic
         return offsets;
     }
 
-    int[] allPartitions()
+    /** Asks the catalog, so that the result has every partition that was added before the call. */
+    int[] allPartitions() throws InterruptedException
     {
-        return IntStream.range(0, partitions()).toArray();
+        await(known::refresh, "look up the partitions of " + this);
+        return IntStream.range(0, known.logs().size()).toArray();
     }
 
     long offsetAt(final int partition, final Start time)

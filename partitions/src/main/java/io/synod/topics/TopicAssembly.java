@@ -41,8 +41,8 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
 
     SynodException droppedMeanwhile()
     {
-        return new SynodException(Reason.NO_SUCH_LOG, "the topic '" + names.topic() + "' was dropped while it was " +
-            "being altered: see 'synod topic list'");
+        return new SynodException(Reason.NO_SUCH_LOG, "the topic '" + names.topic() + "' or one of its logs was " +
+            "dropped while it was being altered: see 'synod topic list'");
     }
 
     SynodException nameTaken(final LogInfo log)
@@ -103,7 +103,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     CompletableFuture<?> createMissing(final TopicParts parts)
     {
         final LogInfo template = parts.template().orElseThrow();
-        final LogOptions options = TopicLogs.partitionOptions(template);
+        final LogOptions options = TopicLogs.grownTo(TopicLogs.partitionOptions(template), parts.partitions());
         return Futures.all(IntStream.range(0, parts.partitions())
             .filter(each -> parts.partition(each).filter(log -> log.state() != LogInfo.State.CREATING).isEmpty())
             .mapToObj(each -> create(names.partition(each), options, template)).toList())
@@ -119,7 +119,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
             "incomplete: try again then, or run 'synod topic drop " + names.topic() + "'", cause));
     }
 
-    private CompletableFuture<LogInfo> create(final String name, final LogOptions options, final LogInfo template)
+    CompletableFuture<LogInfo> create(final String name, final LogOptions options, final LogInfo template)
     {
         return logs.createIfAbsent(name, options).thenApply(log ->
         {

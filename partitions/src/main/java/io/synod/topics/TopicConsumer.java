@@ -30,6 +30,8 @@ import io.synod.failure.Reason;
  * records since the last commit. If a consumer joins or closes, no record is repeated. A consumer that was paused for
  * longer than its lease finishes the record that it was handling, and the cluster rejects its commits.
  * <p>
+ * <b>Added partitions</b> are assigned within 5 seconds, and start at their first record.
+ * <p>
  * <b>Threads.</b> One thread at a time polls, and runs the handler. Any thread may call the other methods.
  */
 public final class TopicConsumer implements AutoCloseable
@@ -111,7 +113,13 @@ public final class TopicConsumer implements AutoCloseable
         }
         try
         {
-            if (member != null)
+            topic.known().follow();
+            topic.known().requireComplete();
+            if (member == null)
+            {
+                readers.assignAdded();
+            }
+            else
             {
                 member.work();
             }

@@ -69,7 +69,8 @@ public final class Topics
      * safe to repeat after any failure.
      *
      * @param name       the topic's name.
-     * @param partitions from 1 to {@link #MAX_PARTITIONS}. A group can use at most this many consumers.
+     * @param partitions from 1 to {@link #MAX_PARTITIONS}. A group can use at most this many consumers. A topic that
+     *                   has {@linkplain #increasePartitions grown} from this number is opened as it is.
      * @param options    the replicas and the retention of each partition. A topic that exists keeps its own, which
      *                   {@link Topic#info} returns; a warning is logged if they differ from options that were set here.
      * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of
@@ -79,10 +80,7 @@ public final class Topics
     public CompletableFuture<Topic> create(final String name, final int partitions, final LogOptions options)
     {
         final TopicLogs names = new TopicLogs(name);
-        if (partitions < 1 || partitions > MAX_PARTITIONS)
-        {
-            throw new IllegalArgumentException("partitions=" + partitions + " must be from 1 to " + MAX_PARTITIONS);
-        }
+        checkCount(partitions);
         if (!options.equals(options.withoutLeader()))
         {
             throw new IllegalArgumentException(
@@ -106,6 +104,14 @@ public final class Topics
         }).thenCompose(first -> open(name));
     }
 
+    private static void checkCount(final int partitions)
+    {
+        if (partitions < 1 || partitions > MAX_PARTITIONS)
+        {
+            throw new IllegalArgumentException("partitions=" + partitions + " must be from 1 to " + MAX_PARTITIONS);
+        }
+    }
+
     private static void refuseIfNamesAreTaken(
         final TopicAssembly assembly, final int partitions, final List<LogInfo> existing)
     {
@@ -126,10 +132,11 @@ public final class Topics
     {
         final int actual = TopicLogs.partitionsOf(first);
         final String exists = "the topic '" + assembly.names().topic() + "' exists with ";
-        if (actual != partitions)
+        if (partitions > actual || partitions < TopicLogs.initialPartitionsOf(first.options()))
         {
-            throw actual == 0 ? assembly.nameTaken(first) : new SynodException(
-                Reason.LOG_EXISTS, exists + actual + " partitions, not " + partitions + ", and that cannot change");
+            throw actual == 0 ? assembly.nameTaken(first) : new SynodException(Reason.LOG_EXISTS,
+                exists + actual + " partitions, not " + partitions +
+                (partitions > actual ? ": use 'synod topic alter' to add partitions" : ", and cannot have fewer"));
         }
         final List<String> unmet = wanted.unmetBy(first.options());
         if (AtomicAppender.isTarget(wanted) && !(AtomicAppender.isTarget(first.options()) &&
@@ -155,16 +162,18 @@ public final class Topics
     public CompletableFuture<Topic> open(final String name)
     {
         final TopicLogs names = new TopicLogs(name);
+        final long askedNs = KnownPartitions.clockOf(logs).nanoTime();
         return new TopicAssembly(logs, names).whole().thenCompose(parts ->
         {
             final TopicInfo info = infoOf(names, parts.template().orElseThrow());
             return Futures.all(
                 IntStream.range(0, info.partitions()).mapToObj(each -> logs.logAsync(names.partition(each))).toList())
-                .thenCombine(logs.logAsync(names.groups()), (all, groups) -> new Topic(info, all, groups));
+                .thenCombine(logs.logAsync(names.groups()),
+                    (all, groups) -> new Topic(new KnownPartitions(logs, info, all, askedNs), groups));
         });
     }
 
-    private static TopicInfo infoOf(final TopicLogs names, final LogInfo first)
+    static TopicInfo infoOf(final TopicLogs names, final LogInfo first)
     {
         return new TopicInfo(names.topic(), Integer.parseInt(TopicLogs.topicIdOf(first)),
             TopicLogs.partitionsOf(first), first.options().withoutLeader());
@@ -190,6 +199,30 @@ public final class Topics
         Objects.requireNonNull(change, "change must not be null");
         final TopicLogs names = new TopicLogs(name);
         return new TopicSettings(new TopicAssembly(logs, names)).alter(change)
+            .thenApply(parts -> infoOf(names, parts.template().orElseThrow()));
+    }
+
+    /**
+     * Adds partitions to a topic. Open producers and consumers use them within 5 seconds. Every group that exists, and
+     * every open consumer without a group, starts them at their first record.
+     * <p>
+     * <b>Most keys then belong to another partition,</b> and their earlier records stay where they are. So a consumer
+     * may receive a key's new records before its old ones. If that matters, stop the producers, wait until no group
+     * lags, add the partitions, and start the producers again.
+     * <p>
+     * It is safe to repeat this call after any failure, and to call it from several clients at once. It needs the
+     * rights {@code administer}, {@code read} and {@code append}.
+     *
+     * @param name       the topic's name.
+     * @param partitions the new total, up to {@link #MAX_PARTITIONS}.
+     * @return a future that fails with {@link Reason#REJECTED} if the topic has more partitions, or a group has a
+     *         consumer of release 0.1.0. It fails like {@link #open} if the topic is damaged.
+     */
+    public CompletableFuture<TopicInfo> increasePartitions(final String name, final int partitions)
+    {
+        final TopicLogs names = new TopicLogs(name);
+        checkCount(partitions);
+        return new TopicGrowth(new TopicAssembly(logs, names), partitions).run()
             .thenApply(parts -> infoOf(names, parts.template().orElseThrow()));
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Topics and consumer groups. A topic is a fixed number of named logs, its partitions. The key of a record selects
+ * Topics and consumer groups. A topic is a set of named logs, its partitions. The key of a record selects
  * the partition, so records with the same key keep their order. The consumers of a group share the partitions, and
  * the cluster stores how far the group has got.
  *

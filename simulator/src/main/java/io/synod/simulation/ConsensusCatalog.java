@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.synod.Consistency;
 import io.synod.LogInfo;
@@ -142,6 +143,12 @@ final class ConsensusCatalog extends SimulatedCatalog
         public CompletableFuture<SimulatedLog> open(final String name)
         {
             return call(() -> client.awaitCreation(name).thenApply(entry -> logOf(entry.info())));
+        }
+
+        @Override
+        public CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
+        {
+            return call(() -> client.alter(name, change).thenApply(CatalogEntry::info));
         }
 
         @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -25,6 +26,8 @@ abstract class SimulatedCatalog
 
         /** Completes when the log can be used. */
         CompletableFuture<SimulatedLog> open(String name);
+
+        CompletableFuture<LogInfo> alter(String name, UnaryOperator<LogOptions> change);
 
         CompletableFuture<Void> drop(String name);
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import io.synod.LogInfo;
@@ -113,6 +114,13 @@ final class VirtualCatalog extends SimulatedCatalog
         public CompletableFuture<SimulatedLog> open(final String name)
         {
             return call(() -> catalog.get(name));
+        }
+
+        @Override
+        public CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
+        {
+            return CompletableFuture.failedFuture(
+                new SynodException(Reason.UNSUPPORTED, "logs can be altered only in a simulation with consensus"));
         }
 
         @Override

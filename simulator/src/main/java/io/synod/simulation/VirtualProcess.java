@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+import org.agrona.concurrent.NanoClock;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -140,6 +143,12 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     }
 
     @Override
+    public CompletableFuture<LogInfo> alter(final String logName, final UnaryOperator<LogOptions> change)
+    {
+        return catalogClient.alter(logName, change);
+    }
+
+    @Override
     public CompletableFuture<Void> drop(final String logName)
     {
         return catalogClient.drop(logName);
@@ -155,6 +164,12 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     public CompletableFuture<List<LogInfo>> list(final String prefix)
     {
         return catalogClient.list(prefix);
+    }
+
+    @Override
+    public Optional<NanoClock> simulatedClock()
+    {
+        return Optional.of(world::nowNs);
     }
 
     @Override

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.jdbc;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.IntStream;
 
 import io.synod.OrderedLog;
 import io.synod.SynodException;
@@ -19,7 +20,7 @@ final class Confirmations
     private static final long SAME_CLUSTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Source<?> source;
-    private final LastCheck[] checks;
+    private final Map<Integer, LastCheck> checks = new ConcurrentHashMap<>();
 
     /** Callers that wait for the lock at the same time share a check, which bounds the open subscriptions. */
     private static final class LastCheck
@@ -32,7 +33,12 @@ final class Confirmations
     Confirmations(final Source<?> source)
     {
         this.source = source;
-        checks = IntStream.range(0, source.partitions()).mapToObj(each -> new LastCheck()).toArray(LastCheck[]::new);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the source has no such partition. */
+    void requirePartition(final int partition)
+    {
+        source.requirePartition(partition);
     }
 
     /** Returns false if the offset is invalid, or the log cannot be read now. The sink's thread reports why. */
@@ -41,7 +47,7 @@ final class Confirmations
     {
         final long askedNs = System.nanoTime();
         final long limitNs = Math.max(MIN_CHECK_NS, Math.min(timeoutNs, Positions.TIMEOUT.toNanos()));
-        final LastCheck last = checks[partition];
+        final LastCheck last = checks.computeIfAbsent(partition, each -> new LastCheck());
         if (!last.lock.tryLock(limitNs, TimeUnit.NANOSECONDS))
         {
             return false;

@@ -100,7 +100,8 @@ public final class JdbcSink implements AutoCloseable
     }
 
     /**
-     * Returns a builder for a sink that reads a topic as a member of a consumer group.
+     * Returns a builder for a sink that reads a topic as a member of a consumer group. Partitions that are added after
+     * the sink's first start are written from their first record.
      *
      * @param group the group's name. The sink's name is {@code topic:group}.
      * @param topic the topic.
@@ -171,6 +172,7 @@ public final class JdbcSink implements AutoCloseable
     public boolean awaitWritten(final int partition, final long sequence, final Duration timeout)
         throws InterruptedException
     {
+        confirmations.requirePartition(partition);
         final boolean isHandler = Thread.currentThread() == thread;
         final long timeoutNs = isHandler ? 0 : Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         final long startNs = System.nanoTime();

@@ -9,6 +9,7 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-
 import javax.sql.DataSource;
 
 import io.synod.jdbc.Dialect.Row;
@@ -61,8 +61,13 @@ final class OffsetTable
         this.settings = settings;
     }
 
-    /** Creates the table and the rows that are missing. Other instances may be doing the same. */
-    void create(final int partitions, final IntFunction<Offset> firstOffsets) throws SQLException
+    /**
+     * Creates the table and the rows that are missing. Other instances may be doing the same. A new sink inserts its
+     * highest partition first, so a partition above all rows was added later, and is left to {@link #add}.
+     *
+     * @return the number of partitions, from 0 on, that have a row.
+     */
+    int create(final int partitions, final IntFunction<Offset> firstOffsets) throws SQLException
     {
         connect().setAutoCommit(true);
         if (settings.skipHandler() != null)
@@ -78,7 +83,8 @@ final class OffsetTable
         {
             stored = createTable(missing);
         }
-        for (int partition = 0; partition < partitions; partition++)
+        final int covered = stored.isEmpty() ? partitions : Math.min(partitions, Collections.max(stored.keySet()) + 1);
+        for (int partition = covered - 1; partition >= 0; partition--)
         {
             if (!stored.containsKey(partition))
             {
@@ -89,6 +95,16 @@ final class OffsetTable
         {
             SinkLoop.LOGGER.log(Level.INFO, settings + " recognizes its log only by the time of the last record. To " +
                 "store the log's id too, run: alter table " + table + " add " + Dialect.POSITION_COLUMN);
+        }
+        return covered;
+    }
+
+    /** Creates the row of an added partition, unless another instance has. Call it in ascending order. */
+    void add(final int partition, final Offset first) throws SQLException
+    {
+        if (select(row(partition).where()).isEmpty())
+        {
+            insert(partition, first);
         }
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.jdbc;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** What the parts of a sink share, and what its thread shares with other threads. */
@@ -10,19 +12,14 @@ final class Progress
     volatile Throwable obstacle;
     /** The records skipped since the last one written, in any partition. Only the sink's thread uses it. */
     int consecutiveSkips;
-    /** As last seen in the database, and not checked against the log; null before that. */
-    private final Offset[] offsets;
+    /** As last seen in the database, and not checked against the log; absent before that. */
+    private final Map<Integer, Offset> offsets = new HashMap<>();
     private boolean isStopped;
-
-    Progress(final int partitions)
-    {
-        offsets = new Offset[partitions];
-    }
 
     /** The offset is null if its row is missing. */
     synchronized void onOffset(final int partition, final Offset offset)
     {
-        offsets[partition] = offset;
+        offsets.put(partition, offset);
         notifyAll();
     }
 
@@ -36,11 +33,6 @@ final class Progress
     synchronized Offset await(final int partition, final long sequence, final long timeoutNs)
         throws InterruptedException
     {
-        if (partition < 0 || partition >= offsets.length)
-        {
-            throw new IllegalArgumentException(
-                "there is no partition " + partition + ": use 0 to " + (offsets.length - 1));
-        }
         final long startNs = System.nanoTime();
         long leftNs = timeoutNs;
         while (!isPast(partition, sequence) && !isStopped && leftNs > 0)
@@ -48,11 +40,12 @@ final class Progress
             TimeUnit.NANOSECONDS.timedWait(this, leftNs);
             leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
-        return isPast(partition, sequence) ? offsets[partition] : null;
+        return isPast(partition, sequence) ? offsets.get(partition) : null;
     }
 
     private boolean isPast(final int partition, final long sequence)
     {
-        return offsets[partition] != null && offsets[partition].nextSequence() > sequence;
+        final Offset offset = offsets.get(partition);
+        return offset != null && offset.nextSequence() > sequence;
     }
 }

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
-
 import javax.sql.DataSource;
 
 import io.synod.NamedLogs;
@@ -174,7 +173,7 @@ public final class SinkBuilder<R>
         final SinkSettings<R> settings = new SinkSettings<>(
             name, start, batchSize, attempts, maxConsecutiveSkips, stallTimeout.toNanos(), handler, skipHandler, logs);
         final Source<R> source = sources.get();
-        final Progress progress = new Progress(source.partitions());
+        final Progress progress = new Progress();
         final OffsetTable offsets = new OffsetTable(dataSource, table, settings);
         final SinkLoop<R> loop = new SinkLoop<>(settings, source, offsets, progress);
         JdbcSink sink = null;

@@ -36,6 +36,8 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     private final Map<Integer, PartitionWriter<R>> writers = new LinkedHashMap<>();
     private final Backoff backoff = new Backoff();
     private final Backoff untilRefresh = new Backoff();
+    /** The number of partitions whose rows have been created. */
+    private int rows;
     /** The most records that one partition has received in this round. */
     private int fullest;
     /** A handler may have waited for the rows of a stalled instance. Then ending its session comes first. */
@@ -53,8 +55,19 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
 
     void open() throws SQLException, InterruptedException
     {
-        offsets.create(source.partitions(), partition -> Positions.of(source.log(partition), settings.start()));
+        rows = offsets.create(source.partitions(), partition -> Positions.of(source.log(partition), settings.start()));
+        addRows();
         source.open(this);
+    }
+
+    /** A partition that is newer than the sink starts at its first record, whatever the sink's start is. */
+    private void addRows() throws SQLException
+    {
+        while (rows < source.partitions())
+        {
+            offsets.add(rows, Positions.before(source.log(rows), 1));
+            rows++;
+        }
     }
 
     void run() throws SQLException
@@ -169,6 +182,7 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     {
         try
         {
+            addRows();
             if (untilRefresh.isOver())
             {
                 refresh();

@@ -40,7 +40,18 @@ abstract class Source<R>
 
     private long bytesRead;
 
+    /** The number may grow, but never shrinks. */
     abstract int partitions();
+
+    /** Throws {@link IllegalArgumentException} if there is no such partition. Any thread may call this. */
+    void requirePartition(final int partition)
+    {
+        if (partition < 0 || partition >= partitions())
+        {
+            throw new IllegalArgumentException(
+                "there is no partition " + partition + ": use 0 to " + (partitions() - 1));
+        }
+    }
 
     /** Any thread may call this. */
     abstract OrderedLog log(int partition);

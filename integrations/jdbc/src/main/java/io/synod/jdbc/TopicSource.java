@@ -53,6 +53,13 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         return topic.partitions();
     }
 
+    /** The topic also finds a partition that has just been added. */
+    @Override
+    void requirePartition(final int partition)
+    {
+        topic.partitionLog(partition);
+    }
+
     @Override
     OrderedLog log(final int partition)
     {
@@ -74,7 +81,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     void reopen(final NamedLogs logs) throws InterruptedException
     {
         final Topic restored = await(Topics.on(logs).open(topic.name()));
-        if (restored.partitions() != topic.partitions())
+        if (restored.partitions() < topic.partitions())
         {
             throw new SynodException(Reason.NO_SUCH_LOG, "the " + topic + " of the new cluster has " +
                 restored.partitions() + " partitions instead of " + topic.partitions());

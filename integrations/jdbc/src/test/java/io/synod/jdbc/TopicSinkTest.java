@@ -81,6 +81,30 @@ class TopicSinkTest extends SinkFixture
         }
     }
 
+    @Test
+    void writesAddedPartitionsFromTheirFirstRecordWhateverItsStart() throws Exception
+    {
+        final Topics topics = Topics.on(client.logs());
+        topic = topics.create("growing", 1).get();
+        try (JdbcSink sink = ofTopic().from(Start.now()).start(dataSource, Ledger::writeRecords))
+        {
+            topics.increasePartitions("growing", 2).get();
+            topic = topics.open("growing").get();
+            final RecordId last = send(30);
+            assertTrue(sink.awaitWritten(last.partition(), last.sequence(), Ledger.LONG));
+            assertTrue(sink.awaitWritten(1, 1, Ledger.LONG));
+            Ledger.await("all records", () -> Ledger.total(database) == 30);
+        }
+        topics.increasePartitions("growing", PARTITIONS).get();
+        topic = topics.open("growing").get();
+        send(30);
+        try (JdbcSink sink = ofTopic().from(Start.now()).start(dataSource, Ledger::writeRecords))
+        {
+            assertTrue(sink.awaitWritten(PARTITIONS - 1, 1, Ledger.LONG));
+            Ledger.await("all records", () -> Ledger.total(database) == 60);
+        }
+    }
+
     /** The paused process holds the total, so the successor's other partitions wait for a lock too. */
     @Test
     void takesOverFromAPausedProcessThatBlocksAllPartitions(@TempDir final Path directory) throws Exception
@@ -290,7 +314,7 @@ class TopicSinkTest extends SinkFixture
         {
             final String text = i % PARTITIONS + ":" + texts.size();
             texts.add(text);
-            sent.add(topic.producer(Codec.utf8()).send(keyOf(i % PARTITIONS), text));
+            sent.add(topic.producer(Codec.utf8()).send(keyOf(i % PARTITIONS % topic.partitions()), text));
         }
         return sent.stream().map(CompletableFuture::join).toList().get(count - 1);
     }

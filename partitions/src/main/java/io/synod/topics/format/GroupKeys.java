@@ -3,11 +3,13 @@ package io.synod.topics.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 import io.synod.LogPosition;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.store.Condition;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
@@ -18,7 +20,7 @@ import io.synod.store.Txn;
  * <pre>
  * offsets/GROUP/PARTITION       the next sequence to process, in decimal; 0 for the oldest retained record
  * offsets/GROUP/PARTITION/at    the offset as a LogPosition, followed by "+" if it may be ahead of the partition
- * live/GROUP/consumers/LEASE    a consumer's name; has its lease
+ * live/GROUP/consumers/LEASE+   a consumer's name; has its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
  * holds/GROUP/PARTITION         any value. While it exists, no consumer can claim the partition
  * </pre>
@@ -34,6 +36,7 @@ public record GroupKeys(String group)
     public static final long BEGINNING = 0;
 
     private static final String AHEAD = "+";
+    private static final String FOLLOWS_GROWTH = "+";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     /** Throws {@link IllegalArgumentException} for an invalid name. */
@@ -77,6 +80,17 @@ public record GroupKeys(String group)
         return LIVE + group + "/consumers/";
     }
 
+    public String consumer(final long lease)
+    {
+        return consumerPrefix() + lease + FOLLOWS_GROWTH;
+    }
+
+    /** Whether the key announces a consumer of release 0.1.0, which never notices added partitions. */
+    public boolean isOutdatedConsumer(final String key)
+    {
+        return key.startsWith(consumerPrefix()) && !key.endsWith(FOLLOWS_GROWTH);
+    }
+
     public String owner(final int partition)
     {
         return LIVE + group + "/owners/" + partition;
@@ -97,6 +111,30 @@ public record GroupKeys(String group)
     {
         return Txn.of(Op.put(offset(partition), ascii(offset.sequence())),
             Op.put(position(partition), ascii(offset.position() + (offset.mayBeAhead() ? AHEAD : ""))));
+    }
+
+    /** The step that stores an offset, unless the partition has one. */
+    public Op putOffsetIfAbsent(final int partition, final GroupOffset offset)
+    {
+        return Txn.when(Condition.isMissing(offset(partition))).then(putOffset(partition, offset));
+    }
+
+    /** Holds if the group has no offset: it has not begun, or was deleted. */
+    public Condition hasNoOffsets()
+    {
+        return Condition.of(offsets(), Condition.Property.VERSION, Condition.Relation.EQUAL, 0);
+    }
+
+    /**
+     * The step that starts added partitions at their first record. A group stores the offsets of all partitions when
+     * it begins, so an added partition without an offset is newer than the group.
+     *
+     * @param logIds the ids of the partitions' logs, by partition.
+     */
+    public Op startAdded(final SortedMap<Integer, Integer> logIds)
+    {
+        return Txn.when(hasNoOffsets()).otherwise(logIds.entrySet().stream()
+            .map(each -> putOffsetIfAbsent(each.getKey(), GroupOffset.first(each.getValue()))).toArray(Op[]::new));
     }
 
     private static byte[] ascii(final Object value)

@@ -30,6 +30,12 @@ public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAh
         return new GroupOffset(logId, sequence, LogPosition.UNKNOWN_TIME, false);
     }
 
+    /** The first record of a log. Unlike {@link GroupKeys#BEGINNING}, it shows if retention has deleted any. */
+    public static GroupOffset first(final int logId)
+    {
+        return of(logId, 1);
+    }
+
     public static GroupOffset of(final LogPosition position)
     {
         return new GroupOffset(position.logId(), position.nextSequence(), position.timeNs(), false);

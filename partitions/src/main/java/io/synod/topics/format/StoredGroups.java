@@ -63,6 +63,18 @@ public final class StoredGroups
             keys, partition, GroupKeys.offsetOf(offset, stored.get(keys.position(partition))), offset.revision()));
     }
 
+    /** The groups that have an offset, in the order of their names. */
+    public List<GroupKeys> groups()
+    {
+        return offsets().stream().map(Entry::keys).distinct().toList();
+    }
+
+    /** Whether a group has a consumer that would not notice added partitions. */
+    public boolean hasOutdatedConsumer(final GroupKeys keys)
+    {
+        return stored.keySet().stream().anyMatch(keys::isOutdatedConsumer);
+    }
+
     /** The names of a group's consumers, oldest first. */
     public List<String> consumers(final GroupKeys keys)
     {

@@ -15,7 +15,8 @@ import io.synod.NamedLogs;
  * {@code t/0} is created first and dropped first. It has the number of partitions as a property, and its options are
  * the template for the others. The others have the topic's id as a property, which tells them from the remains of an
  * earlier topic with the same name. That id is the id of the original {@code t/0}; a replacement has the property too.
- * {@code t/groups} is created last, so it records that the creation is complete.
+ * {@code t/groups} is created last, so it records that the creation is complete. A topic that has grown also has its
+ * initial number of partitions as a property.
  */
 public record TopicLogs(String topic)
 {
@@ -23,6 +24,7 @@ public record TopicLogs(String topic)
     public static final String GROUPS_KIND = "consumer-groups";
 
     private static final String PARTITIONS = "topic.partitions";
+    private static final String INITIAL_PARTITIONS = "topic.initialPartitions";
     private static final String TOPIC_ID = "topic.id";
     private static final String GROUPS = "/groups";
     private static final String FIRST = "/0";
@@ -60,8 +62,32 @@ public record TopicLogs(String topic)
     /** The number of partitions of the log's topic; 0 if the log is not a partition. */
     public static int partitionsOf(final LogInfo log)
     {
-        return log.options().property(PARTITIONS).filter(COUNT.asMatchPredicate()).map(Integer::parseInt)
-            .filter(count -> count <= MAX_PARTITIONS).orElse(0);
+        return count(log.options(), PARTITIONS).orElse(0);
+    }
+
+    /** The number of partitions with which a topic was created, from the options of a partition. */
+    public static int initialPartitionsOf(final LogOptions options)
+    {
+        return count(options, INITIAL_PARTITIONS).or(() -> count(options, PARTITIONS)).orElse(0);
+    }
+
+    private static Optional<Integer> count(final LogOptions options, final String property)
+    {
+        return options.property(property).filter(COUNT.asMatchPredicate()).map(Integer::parseInt)
+            .filter(count -> count <= MAX_PARTITIONS);
+    }
+
+    /** The options of a partition, with the initial number recorded, so that the current number can change. */
+    public static LogOptions readyToGrow(final LogOptions options)
+    {
+        return options.withProperty(INITIAL_PARTITIONS, Integer.toString(initialPartitionsOf(options)));
+    }
+
+    /** The options of a partition whose topic has at least this many partitions. */
+    public static LogOptions grownTo(final LogOptions options, final int partitions)
+    {
+        return partitions <= count(options, PARTITIONS).orElse(0) ?
+            options : readyToGrow(options).withProperty(PARTITIONS, Integer.toString(partitions));
     }
 
     public String prefix()
@@ -81,7 +107,10 @@ public record TopicLogs(String topic)
 
     public static LogOptions firstOptions(final LogOptions options, final int partitions)
     {
-        return options.withProperty(PARTITIONS, Integer.toString(partitions));
+        final String count = Integer.toString(partitions);
+        final LogOptions first = options.withProperty(PARTITIONS, count);
+        // The options may have been copied from a topic that has grown.
+        return first.property(INITIAL_PARTITIONS).isPresent() ? first.withProperty(INITIAL_PARTITIONS, count) : first;
     }
 
     /** The id of the topic that a log belongs to. */

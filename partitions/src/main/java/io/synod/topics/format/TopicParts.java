@@ -68,10 +68,14 @@ public final class TopicParts
         return Optional.ofNullable(template);
     }
 
-    /** The number of partitions that the topic should have; 0 if none remains to tell. */
+    /**
+     * The number of partitions that the topic should have; 0 if none remains to tell. Partition 0 gets a higher number
+     * last, so without it the highest number of the others applies.
+     */
     public int partitions()
     {
-        return template == null ? 0 : TopicLogs.partitionsOf(template);
+        return partition(0).map(TopicLogs::partitionsOf)
+            .orElseGet(() -> parts.values().stream().mapToInt(TopicLogs::partitionsOf).max().orElse(0));
     }
 
     public Optional<LogInfo> partition(final int partition)

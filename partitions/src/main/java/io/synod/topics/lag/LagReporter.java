@@ -3,6 +3,7 @@ package io.synod.topics.lag;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.Consistency;
+import io.synod.LogPosition;
 import io.synod.MachineContext;
 import io.synod.OrderedLog;
 import io.synod.store.Store;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
@@ -35,6 +40,9 @@ final class LagReporter
     // These belong to the executor.
     private Set<String> reported = Set.of();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> lookup = CompletableFuture.completedFuture(null);
+    /** The number of partitions; 0 until the catalog has responded. */
+    private int partitions;
 
     LagReporter(final MachineContext context, final TopicLogs topic)
     {
@@ -62,7 +70,7 @@ final class LagReporter
             final CompletableFuture<Map<String, OptionalLong>> found = CompletableFuture.completedFuture(topic.groups())
                 .thenCompose(context.logs()::logAsync)
                 .thenComposeAsync(this::readOffsets, context.executor())
-                .thenComposeAsync(this::findLags, context.executor());
+                .thenComposeAsync(offsets -> findLags(forAllPartitions(offsets)), context.executor());
             // On the context's executor, so that it follows the time of a simulation.
             final Future<?> unused = context.executor().schedule(
                 () -> found.cancel(false), INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -75,6 +83,30 @@ final class LagReporter
     {
         return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL)
             .thenApply(StoredGroups::offsets);
+    }
+
+    /**
+     * Gives each group an offset for exactly the partitions in use. A group may lack one for an added partition, or
+     * have one from an unfinished growth. The number is looked up in the background, so lag does not need the catalog.
+     */
+    private List<StoredGroups.Entry> forAllPartitions(final List<StoredGroups.Entry> offsets)
+    {
+        if (!offsets.isEmpty() && lookup.isDone())
+        {
+            lookup = context.logs().find(topic.partition(0)).thenAcceptAsync(
+                first -> first.ifPresent(log -> partitions = TopicLogs.partitionsOf(log)), context.executor());
+        }
+        if (partitions == 0)
+        {
+            return offsets;
+        }
+        final Map<GroupKeys, Map<Integer, StoredGroups.Entry>> groups = new LinkedHashMap<>();
+        offsets.forEach(
+            entry -> groups.computeIfAbsent(entry.keys(), keys -> new HashMap<>()).put(entry.partition(), entry));
+        final GroupOffset unset = GroupOffset.first(LogPosition.UNKNOWN_LOG);
+        return groups.entrySet().stream().flatMap(group -> IntStream.range(0, partitions).mapToObj(partition ->
+            group.getValue().getOrDefault(partition, new StoredGroups.Entry(group.getKey(), partition, unset, 0))))
+            .toList();
     }
 
     /** A group's lag is unknown if that of any of its partitions is. */

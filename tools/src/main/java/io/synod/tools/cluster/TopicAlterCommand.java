@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.LogInfo;
@@ -19,7 +20,7 @@ import io.synod.topics.format.TopicParts;
 @Command(
     name = "alter",
     description = {
-        "Changes the retention or the replicas of a topic, and prints what has changed.",
+        "Changes the retention or the replicas of a topic, or adds partitions, and prints what has changed.",
         "Options that are not given stay as they are. Sizes apply to each partition. The members apply the change in " +
             "the background. If the command is interrupted, run it again."
     })
@@ -28,22 +29,43 @@ final class TopicAlterCommand extends TopicsTool
     @Parameters(paramLabel = "TOPIC", description = TOPIC)
     private String name;
 
+    @Option(names = "--partitions", paramLabel = "N", description = "Adds partitions up to this total, at most " +
+        "1024. Most keys then go to another partition, so their new records may be consumed before their old ones.")
+    private Integer partitions;
+
     @Mixin
     private final LogSettings settings = new LogSettings();
 
     @Override
     int run(final Topics topics) throws InterruptedException
     {
-        if (settings.isEmpty())
+        if (settings.isEmpty() && partitions == null)
         {
-            throw mistake("give an option to change, such as --retention-age or --replicas");
+            throw mistake("give an option to change, such as --retention-age, --replicas or --partitions");
+        }
+        if (partitions != null && (partitions < 1 || partitions > Topics.MAX_PARTITIONS))
+        {
+            throw mistake("--partitions " + partitions + " must be from 1 to " + Topics.MAX_PARTITIONS);
         }
         // Rejects invalid values before anything changes.
         settings.applyTo(LogOptions.defaults());
 
         final TopicParts before = parts();
-        await(topics.alter(name, settings::applyTo));
-        report(before);
+        if (partitions != null && partitions < before.partitions())
+        {
+            return complain("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
+                "fewer, so nothing was changed");
+        }
+        // The options come first, because they need only the catalog.
+        if (!settings.isEmpty())
+        {
+            await(topics.alter(name, settings::applyTo));
+            report(before);
+        }
+        if (partitions != null)
+        {
+            reportGrowth(before.partitions(), await(topics.increasePartitions(name, partitions)).partitions());
+        }
         return Exit.OK;
     }
 
@@ -61,5 +83,18 @@ final class TopicAlterCommand extends TopicsTool
         final List<String> changes = parts().all().stream().filter(log -> old.containsKey(log.name()))
             .flatMap(log -> LogSettings.changes(old.get(log.name()), log.options()).stream()).distinct().toList();
         out().println("topic " + name + ": " + (changes.isEmpty() ? "no change" : String.join(", ", changes)));
+        out().flush();
+    }
+
+    private void reportGrowth(final int before, final int after)
+    {
+        if (after == before)
+        {
+            out().println("topic " + name + ": already has " + after + " partitions");
+            return;
+        }
+        out().println("topic " + name + ": partitions " + before + " -> " + after);
+        out().println("Open producers and consumers use them within 5 seconds; restart clients of release 0.1.0. " +
+            "Most keys now go to another partition, so their new records may be consumed before their old ones.");
     }
 }

@@ -39,7 +39,7 @@ public final class TopicCommand extends CommandGroup
         private String name;
 
         @Option(names = "--partitions", paramLabel = "N", required = true, description = "From 1 to 1024. It " +
-            "cannot change later, and limits the number of consumers in a group.")
+            "limits the number of consumers in a group. 'synod topic alter' can add more, which moves keys.")
         private int partitions;
 
         @Mixin

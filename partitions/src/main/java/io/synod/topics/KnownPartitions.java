@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.LogInfo;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.topics.format.TopicLogs;
+
+/**
+ * The partitions of an open topic. While the topic is in use, its callers look partition 0 up in the catalog every few
+ * seconds, and so learn of added partitions. That needs no thread, and does not wake the topic's logs. Thread-safe.
+ */
+final class KnownPartitions
+{
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** For each lookup, so that an unavailable catalog delays a producer only once. */
+    private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** What the catalog said at or after a time. The list only grows from one state to the next. */
+    private record State(TopicInfo info, List<OrderedLog> logs, long askedNs)
+    {
+    }
+
+    /** The future never fails. */
+    private record Lookup(long startNs, CompletableFuture<Void> end)
+    {
+    }
+
+    private final NamedLogs logs;
+    private final TopicLogs names;
+    private final NanoClock clock;
+    private final boolean mayBlock;
+    private final AtomicReference<State> state;
+    private final AtomicReference<Lookup> lookup;
+    /** Why the last lookup has failed, if waiting does not help; otherwise null. */
+    private volatile Throwable failure;
+
+    KnownPartitions(final NamedLogs logs, final TopicInfo info, final List<OrderedLog> partitions, final long askedNs)
+    {
+        this.logs = logs;
+        names = new TopicLogs(info.name());
+        clock = clockOf(logs);
+        mayBlock = logs.simulatedClock().isEmpty();
+        state = new AtomicReference<>(new State(info, partitions, askedNs));
+        lookup = new AtomicReference<>(new Lookup(askedNs, CompletableFuture.completedFuture(null)));
+    }
+
+    static NanoClock clockOf(final NamedLogs logs)
+    {
+        return logs.simulatedClock().orElse(SystemNanoClock.INSTANCE);
+    }
+
+    TopicInfo info()
+    {
+        return state.get().info;
+    }
+
+    List<OrderedLog> logs()
+    {
+        return state.get().logs;
+    }
+
+    /** Starts a lookup if one is due. It never blocks. */
+    void follow()
+    {
+        follow(clock.nanoTime());
+    }
+
+    private void follow(final long nowNs)
+    {
+        final Lookup last = lookup.get();
+        if (nowNs - last.startNs >= INTERVAL_NS && last.end.isDone())
+        {
+            final Lookup next = new Lookup(nowNs, new CompletableFuture<>());
+            if (lookup.compareAndSet(last, next))
+            {
+                final Future<?> unused = refresh().whenComplete((done, ex) -> next.end.complete(null));
+            }
+        }
+    }
+
+    /** Like {@link #follow}, but waits briefly for the lookup if the topic has not been used for a while. */
+    void followClosely()
+    {
+        final long nowNs = clock.nanoTime();
+        follow(nowNs);
+        if (nowNs - state.get().askedNs > MAX_AGE_NS)
+        {
+            final Lookup current = lookup.get();
+            await(current.end, MAX_WAIT_NS - (nowNs - current.startNs));
+        }
+    }
+
+    /** Looks for a partition that the caller may have learned of elsewhere. */
+    void lookFor(final int partition)
+    {
+        if (partition >= logs().size() && partition < TopicLogs.MAX_PARTITIONS)
+        {
+            await(refresh(), MAX_AGE_NS);
+        }
+    }
+
+    private void await(final CompletableFuture<?> end, final long timeoutNs)
+    {
+        if (!mayBlock || timeoutNs <= 0)
+        {
+            return;
+        }
+        try
+        {
+            end.get(timeoutNs, TimeUnit.NANOSECONDS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        catch (final ExecutionException | TimeoutException ignored)
+        {
+            // The known partitions work without the catalog.
+        }
+    }
+
+    /** Throws if the topic may have partitions that this client cannot open. */
+    void requireComplete()
+    {
+        final Throwable cause = failure;
+        if (cause != null)
+        {
+            throw Futures.failure("look up the partitions of the topic '" + names.topic() + "'", cause);
+        }
+    }
+
+    /** Asks the catalog now. If the topic was dropped, nothing changes: its logs report that. */
+    CompletableFuture<Void> refresh()
+    {
+        final long askedNs = clock.nanoTime();
+        return CompletableFuture.completedFuture(names.partition(0)).thenCompose(logs::find)
+            .thenCompose(found -> open(found.filter(this::isOfThisTopic).map(first -> Topics.infoOf(names, first))
+                .orElse(info()), askedNs))
+            .whenComplete((done, ex) -> failure = ex != null && isLasting(ex) ? ex : null);
+    }
+
+    private boolean isOfThisTopic(final LogInfo first)
+    {
+        return TopicLogs.partitionsOf(first) > 0 && TopicLogs.topicIdOf(first).equals(Integer.toString(info().id()));
+    }
+
+    /** The topic's logs report a closed client and a restored cluster themselves. */
+    private static boolean isLasting(final Throwable thrown)
+    {
+        return SynodException.failureOf(thrown).map(SynodFailure::reason)
+            .filter(reason -> !reason.isTransient() && reason != Reason.CLOSED && reason != Reason.CLUSTER_REPLACED)
+            .isPresent();
+    }
+
+    private CompletableFuture<Void> open(final TopicInfo info, final long askedNs)
+    {
+        final List<OrderedLog> known = logs();
+        return Futures.all(IntStream.range(known.size(), info.partitions())
+            .mapToObj(each -> logs.logAsync(names.partition(each))).toList()).thenAccept(added ->
+            {
+                final List<OrderedLog> all =
+                    added.isEmpty() ? known : Stream.concat(known.stream(), added.stream()).toList();
+                state.accumulateAndGet(new State(info, all, askedNs), KnownPartitions::newer);
+            });
+    }
+
+    /** Lookups may overtake each other. */
+    private static State newer(final State old, final State found)
+    {
+        final int growth = found.info.partitions() - old.info.partitions();
+        return growth > 0 || (growth == 0 && found.askedNs - old.askedNs >= 0) ? found : old;
+    }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+import io.synod.Consistency;
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+
+/**
+ * Adds partitions to a topic. The number in partition 0 is raised last, and clients use only that many logs. So an
+ * interrupted growth leaves unused logs, but no gap. Each step can be repeated, and the number only rises, so
+ * concurrent growths end at the higher one.
+ */
+record TopicGrowth(TopicAssembly assembly, int wanted)
+{
+    /** Returns the topic's logs afterwards. */
+    CompletableFuture<TopicParts> run()
+    {
+        return assembly.whole().thenCompose(parts ->
+        {
+            if (wanted < parts.partitions())
+            {
+                throw new SynodException(Reason.REJECTED, "the topic '" + assembly.names().topic() + "' has " +
+                    parts.partitions() + " partitions, and cannot have fewer: copy its records to a new topic");
+            }
+            final CompletableFuture<?> grown =
+                wanted == parts.partitions() ? CompletableFuture.completedFuture(null) : grow(parts);
+            // Again, for the groups that have begun meanwhile.
+            return grown.thenCompose(done -> startGroups(parts));
+        }).thenCompose(started -> settings().align());
+    }
+
+    private TopicSettings settings()
+    {
+        return new TopicSettings(assembly);
+    }
+
+    private CompletableFuture<?> grow(final TopicParts parts)
+    {
+        final LogInfo first = parts.template().orElseThrow();
+        return withGroups((store, stored) -> CompletableFuture.completedFuture(stored))
+            .thenAccept(this::refuseOutdatedConsumers)
+            // This also fails before any log is created if a member is too old to alter logs.
+            .thenCompose(checked -> settings().alter(first, TopicLogs::readyToGrow))
+            .thenCompose(this::createPartitions)
+            .thenCompose(created -> startGroups(parts))
+            .thenCompose(started -> assembly.list())
+            .thenCompose(listed -> raiseInOthers(listed, first))
+            .thenCompose(raised -> raiseNumber(first));
+    }
+
+    /** Such a consumer would be given a share of the new partitions, and never read them. */
+    private void refuseOutdatedConsumers(final StoredGroups stored)
+    {
+        final List<String> groups =
+            stored.groups().stream().filter(stored::hasOutdatedConsumer).map(GroupKeys::group).toList();
+        if (!groups.isEmpty())
+        {
+            throw new SynodException(Reason.REJECTED, "the topic '" + assembly.names().topic() + "' cannot grow " +
+                "while consumers of release 0.1.0 are in the groups " + groups + ", because they would not read " +
+                "the new partitions: upgrade or stop them, and try again");
+        }
+    }
+
+    private CompletableFuture<List<LogInfo>> createPartitions(final LogInfo first)
+    {
+        final LogOptions options = TopicLogs.partitionOptions(first);
+        return Futures.all(IntStream.range(TopicLogs.partitionsOf(first), wanted)
+            .mapToObj(each -> assembly.create(assembly.names().partition(each), options, first)).toList());
+    }
+
+    /** The other partitions keep the number in case partition 0 is lost. */
+    private CompletableFuture<?> raiseInOthers(final TopicParts listed, final LogInfo first)
+    {
+        final List<LogInfo> others = IntStream.range(1, wanted).mapToObj(each -> listed.partition(each)
+            .filter(log -> TopicLogs.belongsTo(log, first)).orElseThrow(assembly::droppedMeanwhile)).toList();
+        return Futures.all(others.stream().map(this::raiseNumber).toList());
+    }
+
+    private CompletableFuture<LogInfo> raiseNumber(final LogInfo partition)
+    {
+        return settings().alter(partition, options -> TopicLogs.grownTo(options, wanted));
+    }
+
+    /** Consumers do this too when they claim a partition, but consumers of release 0.1.0 would use their start. */
+    private CompletableFuture<?> startGroups(final TopicParts parts)
+    {
+        final int initial = TopicLogs.initialPartitionsOf(parts.template().orElseThrow().options());
+        if (wanted == initial)
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        return Futures.all(IntStream.range(initial, wanted)
+            .mapToObj(each -> assembly.logs().logAsync(assembly.names().partition(each))).toList()).thenCompose(added ->
+            {
+                final SortedMap<Integer, Integer> logIds = new TreeMap<>();
+                added.forEach(log -> logIds.put(initial + logIds.size(), log.logId()));
+                return withGroups((store, stored) -> Futures.all(stored.groups().stream()
+                    .map(keys -> store.commit(Txn.of(keys.startAdded(logIds)))).toList()));
+            });
+    }
+
+    private <R> CompletableFuture<R> withGroups(final BiFunction<Store, StoredGroups, CompletableFuture<R>> action)
+    {
+        return assembly.logs().logAsync(assembly.names().groups()).thenCompose(log ->
+        {
+            final Store store = Store.on(log);
+            return StoredGroups.read(store, "", Consistency.LINEARIZABLE)
+                .thenCompose(stored -> action.apply(store, stored)).whenComplete((result, ex) -> store.close());
+        });
+    }
+}
