@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 import io.synod.Codec;
 import io.synod.Consistency;
 import io.synod.LogOptions;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.simulation.LogsHost;
@@ -32,17 +34,20 @@ import io.synod.topics.lag.GroupsKind;
 
 /**
  * Producers write to a topic while the consumers of a group join, leave and fail. When the faults are over, consumers
- * hand the partitions over to each other a few more times, and then read the rest.
+ * hand the partitions over to each other a few more times, and then read the rest. Unless the appends are atomic, two
+ * operators add partitions meanwhile.
  */
 final class TopicWorkload
 {
     private static final String APPENDER = "appender";
     private static final String OFFSET = "steps";
     private static final int CALM_HANDOVERS = 2;
+    private static final int MOST_ADDED = 2;
     private static final GroupKeys KEYS = new GroupKeys(CheckedConsumer.GROUP);
 
     private final String name;
     private final int partitions;
+    private final int finalPartitions;
     private final boolean isAtomic;
 
     /** The ledgers of one run, by topic. */
@@ -60,11 +65,13 @@ final class TopicWorkload
         this.name = name;
         this.partitions = partitions;
         this.isAtomic = isAtomic;
+        finalPartitions = isAtomic ? partitions : partitions + MOST_ADDED;
     }
 
     LogsSimulation simulation()
     {
-        return Simulation.ofLogs(new GroupsKind(), new AtomicAppender.AppenderKind(), new AtomicAppender.TargetKind())
+        final LogsSimulation simulation = Simulation
+            .ofLogs(new GroupsKind(), new AtomicAppender.AppenderKind(), new AtomicAppender.TargetKind())
             .atStart(this::create)
             .programs(isAtomic ? 2 : 1,
                 host -> open(host).thenCompose(topic -> produce(host, topic, host::isFaultPeriod)))
@@ -72,12 +79,28 @@ final class TopicWorkload
                 Loops.repeat(host, 200, host::isFaultPeriod, () -> consume(host, topic, false, 8_000))))
             .programs(1, host -> open(host).thenCompose(topic -> audit(host, topic, host::isFaultPeriod)))
             .atEnd(host -> open(host).thenCompose(topic -> finish(host, topic)));
+        return isAtomic ? simulation : simulation.programs(2, host -> Loops.repeat(host, 5_000, host::isFaultPeriod,
+            () -> grow(host, partitions + 1 + host.random().nextInt(MOST_ADDED))));
+    }
+
+    /** The topic may already have more partitions. */
+    private CompletableFuture<?> grow(final LogsHost host, final int total)
+    {
+        host.tell("increases the partitions of " + name + " to " + total);
+        return Loops.untilDone(() -> Topics.on(host.logs()).increasePartitions(name, total))
+            .exceptionallyCompose(thrown -> total < finalPartitions && isRejected(thrown) ?
+                CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown));
+    }
+
+    private static boolean isRejected(final Throwable thrown)
+    {
+        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == Reason.REJECTED).isPresent();
     }
 
     private GroupLedger ledger(final LogsHost host)
     {
         return host.shared(Ledgers.class, Ledgers::new).byTopic
-            .computeIfAbsent(name, topic -> new GroupLedger("topic " + topic, partitions));
+            .computeIfAbsent(name, topic -> new GroupLedger("topic " + topic, finalPartitions));
     }
 
     private CompletableFuture<Topic> open(final LogsHost host)
@@ -90,13 +113,18 @@ final class TopicWorkload
         return Loops.untilDone(() -> AtomicAppender.open(host.logs(), APPENDER));
     }
 
-    /** Stores the group's first offsets itself, because {@link Topic#consumer} blocks to do that. */
+    /**
+     * Stores the group's first offsets itself, because {@link Topic#consumer} blocks to do that. Sometimes a whole
+     * growth overtakes them, so that the group lacks an offset for the new partition.
+     */
     private CompletableFuture<?> create(final LogsHost host)
     {
         final CompletableFuture<LogOptions> options = isAtomic ?
             appender(host).thenApply(appender -> appender.targetOptions(LogOptions.defaults())) :
             CompletableFuture.completedFuture(LogOptions.defaults());
         return options.thenCompose(ofTopic -> Topics.on(host.logs()).create(name, partitions, ofTopic))
+            .thenCompose(topic -> !isAtomic && host.random().nextInt(3) == 0 ?
+                grow(host, partitions + 1).thenApply(grown -> topic) : CompletableFuture.completedFuture(topic))
             .thenCompose(topic -> Loops.untilDone(() -> storeOf(host, topic).commit(Txn.of(IntStream
                 .range(0, partitions).mapToObj(each -> KEYS.putOffset(each,
                     GroupOffset.of(topic.partitionLog(each).logId(), 1))).toArray(Op[]::new)))));
@@ -167,12 +195,25 @@ final class TopicWorkload
         final AtomicInteger handovers = new AtomicInteger();
         final CompletableFuture<Void> visits = Loops.repeat(host, 200,
             () -> handovers.incrementAndGet() <= CALM_HANDOVERS, () -> consume(host, topic, true, 1_200));
-        final CompletableFuture<List<Long>> counts =
-            produce(host, topic, () -> !visits.isDone()).thenCompose(produced -> countRecords(host, topic));
+        final CompletableFuture<List<Long>> counts = produce(host, topic, () -> !visits.isDone())
+            .thenCombine(isAtomic ? CompletableFuture.completedFuture(topic) : growAndFill(host), (done, all) -> all)
+            .thenCompose(grown -> countRecords(host, grown));
         final BooleanSupplier isBehind = () -> !counts.isDone() ||
-            IntStream.range(0, partitions).anyMatch(each -> !ledger.hasProcessed(each, counts.join().get(each)));
+            IntStream.range(0, finalPartitions).anyMatch(each -> !ledger.hasProcessed(each, counts.join().get(each)));
         return consumer(host, topic, true).runWhile(isBehind).thenCompose(closed -> visits)
             .thenRun(ledger::checkAcknowledged);
+    }
+
+    /** Appends to each added partition, usually before the open consumers know of the last one. */
+    private CompletableFuture<Topic> growAndFill(final LogsHost host)
+    {
+        return grow(host, finalPartitions).thenCompose(grown -> open(host)).thenCompose(topic ->
+        {
+            final byte[] record = topic.producer(Codec.utf8()).encode("key", "added", Map.of()).command();
+            return CompletableFuture.allOf(IntStream.range(partitions, finalPartitions)
+                .mapToObj(each -> Loops.untilDone(() -> topic.partitionLog(each).appendAsync(record)))
+                .toArray(CompletableFuture<?>[]::new)).thenApply(appended -> topic);
+        });
     }
 
     private CompletableFuture<List<Long>> countRecords(final LogsHost host, final Topic topic)
@@ -183,7 +224,7 @@ final class TopicWorkload
                 .thenApply(last -> Collections.nCopies(partitions, last));
         }
         final List<CompletableFuture<Long>> ends =
-            IntStream.range(0, partitions).mapToObj(each -> topic.partitionLog(each).endSequence()).toList();
+            IntStream.range(0, finalPartitions).mapToObj(each -> topic.partitionLog(each).endSequence()).toList();
         return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
             .thenApply(found -> ends.stream().map(end -> end.join() - 1).toList());
     }

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 class GroupMutantTest
 {
+    private static final String GROWTH = "topics/TopicGrowth.java";
     private static final String MEMBER = "topics/GroupMember.java";
     private static final String OFFSETS = "topics/Offsets.java";
     private static final String READERS = "topics/Readers.java";
@@ -46,7 +47,21 @@ class GroupMutantTest
         Mutant.of("A release keeps the owner's key", "progress", MEMBER,
             "Op.delete(keys.owner(each.partition()))", "Op.get(keys.owner(each.partition()))"),
         Mutant.of("A consumer does not notice that others come and go", "progress", MEMBER,
-            "            isRebalanceDue = true;\n            readers.wake();\n", "            readers.wake();\n"));
+            "            isRebalanceDue = true;\n            readers.wake();\n", "            readers.wake();\n"),
+        Mutant.of("A group starts an added partition after its first record", "G1", "topics/format/GroupOffset.java",
+            "return of(logId, 1);", "return of(logId, 2);"),
+        Mutant.of("A repeated growth moves the offsets of added partitions to their ends", "G2", GROWTH,
+            "store.commit(Txn.of(keys.startAdded(logIds)))", "added.get(0).endSequence().thenCompose(end -> " +
+                "store.commit(Txn.of(keys.putOffset(initial, " +
+                "io.synod.topics.format.GroupOffset.of(logIds.get(initial), end)))))"),
+        Mutant.of("A claim relies on the growth to have stored the offset", "progress", MEMBER,
+            "filter(each -> each >= initial)", "filter(each -> each < 0)"),
+        Mutant.of("An open consumer does not look for added partitions", "progress", "topics/TopicConsumer.java",
+            "topic.known().follow();", "")
+            .and("topics/Topic.java", "known.followClosely();", ""),
+        Mutant.of("The number of partitions rises before their logs exist", "progress", GROWTH,
+            ".thenCompose(this::createPartitions)",
+            ".thenCompose(ready -> raiseNumber(first).thenCompose(raised -> createPartitions(ready)))"));
 
     private final MutantRunner runner = new MutantRunner(NodeSeeds.Groups.class, Topics.class, Store.class);
 
