@@ -152,6 +152,12 @@ public final class Ledger
         return violations.entrySet().stream().map(each -> each.getKey() + ": " + some(each.getValue())).toList();
     }
 
+    /** Whether a log has acknowledged any record of a stream. */
+    public synchronized boolean hasAcknowledged(final String stream, final String log)
+    {
+        return entriesOf(stream).values().stream().anyMatch(entry -> entry.isAcknowledged && entry.log.equals(log));
+    }
+
     /** Names each log of each stream that has acknowledged no record that was sent after a time. */
     public synchronized List<String> silentSince(final long timeNs)
     {

@@ -10,7 +10,7 @@ final class DropPart implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        final String partition = Orders.logOf(rig.random().nextInt(Orders.PARTITIONS));
+        final String partition = Orders.logOf(rig.random().nextInt(AddPartitions.partitionsOfOrders(rig)));
         rig.drop("log", partition);
         rig.expectUnhealthySoon(partition + " is missing");
         // Deployment scripts repeat this command. Whether it succeeds or not, no consumer may skip a record.

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import io.synod.Codec;
 import io.synod.node.SynodClient;
 import io.synod.topics.ConsumerOptions;
+import io.synod.topics.EncodedRecord;
 import io.synod.topics.Producer;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
@@ -26,7 +28,7 @@ public final class Orders implements Workload
     /** The topic's name. */
     public static final String TOPIC = "orders";
 
-    /** The topic's number of partitions. */
+    /** The topic's initial number of partitions. */
     public static final int PARTITIONS = 3;
 
     /** The command that creates the topic. */
@@ -63,8 +65,14 @@ public final class Orders implements Workload
             while (true)
             {
                 final String id = application.newId();
-                Application.write(TOPIC, id, logOf(topic.partitionOf(id.getBytes(UTF_8))),
-                    () -> Application.await(producer.send(id, id)));
+                final EncodedRecord record = producer.encode(id, id, Map.of());
+                Application.write(TOPIC, id, logOf(record.partition()), () ->
+                {
+                    // The ledger has noted the partition, so the record must go there even if the topic has grown.
+                    final Future<?> sent = topic.partitionOf(id.getBytes(UTF_8)) == record.partition() ?
+                        producer.send(id, id) : topic.partitionLog(record.partition()).append(record.command());
+                    Application.await(sent);
+                });
             }
         });
         GROUPS.forEach(group -> application.consume(group, TOPIC, () ->
@@ -99,8 +107,8 @@ public final class Orders implements Workload
             topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> values.add(record.value())))
         {
             Application.pollUntil(() -> ends.length == all.assignments().stream()
-                .filter(each -> each.nextSequence() >= ends[each.partition()]).count(),
-                () -> all.poll(1000, Duration.ofMillis(100)));
+                .filter(each -> each.partition() < ends.length && each.nextSequence() >= ends[each.partition()])
+                .count(), () -> all.poll(1000, Duration.ofMillis(100)));
         }
         return values;
     }

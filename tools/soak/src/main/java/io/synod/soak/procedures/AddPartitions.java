@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Orders;
+
+/** Adds a partition to the topic, under open clients or while none runs. No consumer may skip its first records. */
+final class AddPartitions implements Procedure
+{
+    /** Each check waits for a record in every partition, so more would slow the run down. */
+    private static final int MOST_PARTITIONS = 8;
+    private static final Pattern ROW = Pattern.compile("(?m)^" + Orders.TOPIC + " +(\\d+) ");
+
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        if (rig.cluster().installation().isRelease())
+        {
+            rig.shell().say("  skipped: release 0.1.0 cannot alter topics");
+            return;
+        }
+        final int total = Math.min(MOST_PARTITIONS, partitionsOfOrders(rig) + 1);
+        final boolean areClientsStopped = rig.random().nextInt(3) == 0;
+        if (areClientsStopped)
+        {
+            rig.clients().kill();
+        }
+        rig.insist("topic alter " + Orders.TOPIC + " --partitions " + total + " --timeout 120s");
+        if (areClientsStopped)
+        {
+            rig.restartClients();
+        }
+        // Deployment scripts still have the initial number.
+        rig.insist(Orders.CREATE);
+        rig.await(() -> rig.ledger().hasAcknowledged(Orders.TOPIC, Orders.logOf(total - 1)) ?
+            List.of() : List.of("the producer does not use " + Orders.logOf(total - 1)));
+    }
+
+    static int partitionsOfOrders(final Rig rig) throws IOException
+    {
+        final String topics = rig.synod("topic list --timeout 120s");
+        final Matcher row = ROW.matcher(topics);
+        if (!row.find())
+        {
+            throw new IllegalStateException("'synod topic list' does not show " + Orders.TOPIC + ":\n" + topics);
+        }
+        return Integer.parseInt(row.group(1));
+    }
+}

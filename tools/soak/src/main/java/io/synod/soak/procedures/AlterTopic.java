@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.util.List;
+
+import io.synod.soak.cluster.Outcome;
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Orders;
+
+/** Changes the retention and the replicas of the topic under load, and changes them back. No record may be deleted. */
+final class AlterTopic implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        if (rig.cluster().installation().isRelease())
+        {
+            rig.shell().say("  skipped: release 0.1.0 cannot alter topics");
+            return;
+        }
+        alter(rig, "--retention-age 7d --retention-max-bytes 1g", 1 + rig.random().nextInt(2));
+        rig.idle(1, 3);
+        alter(rig, "--retention-age none --retention-max-bytes none", 3);
+    }
+
+    private static void alter(final Rig rig, final String retention, final int replicas) throws Exception
+    {
+        rig.insist("topic alter " + Orders.TOPIC + " " + retention + " --replicas " + replicas + " --timeout 120s");
+        final String settled = "\\S+ +\\d+ +live +\\d+(,\\d+){" + (replicas - 1) + "} .*";
+        rig.await(() ->
+        {
+            final Outcome list = rig.cluster().synod("log list " + Orders.TOPIC + "/");
+            final List<String> rows = list.output().lines().filter(row -> row.startsWith(Orders.TOPIC + "/")).toList();
+            return list.isSuccess() && !rows.isEmpty() ?
+                rows.stream().filter(row -> !row.matches(settled)).toList() : List.of(list.toString());
+        });
+    }
+}
