@@ -91,6 +91,16 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
+     * Describes the bytes that were written.
+     *
+     * @throws BackupDamage if not all bytes are here.
+     */
+    public BackupSummary summary() throws BackupDamage
+    {
+        return check.finish();
+    }
+
+    /**
      * Makes the backup durable, and gives a file its name.
      *
      * @throws IOException if that fails, or not all bytes are here.

@@ -16,6 +16,7 @@ import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.BackupOutbox;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.RequestInbox;
 
 /**
  * Sends a backup of a member's log to a client that asks for one: one at a time, because the log is not truncated
@@ -92,7 +93,12 @@ public final class BackupSender implements AutoCloseable
         final long leastSlot,
         final long bytesPerSecond)
     {
-        if (request != null && request.connectionId != connectionId)
+        if (backupId == RequestInbox.BACKUP_CONFIRMATION)
+        {
+            whole++;
+            outbox.sendBackupPart(backupId, 0, Refusals.NONE, piece, 0, 0);
+        }
+        else if (request != null && request.connectionId != connectionId)
         {
             // If there is no room for the refusal, the client asks again.
             outbox.sendBackupPart(backupId, 0, Refusals.BACKUP_LIMIT, piece, 0, 0);
@@ -176,7 +182,7 @@ public final class BackupSender implements AutoCloseable
             if (source.isComplete())
             {
                 // At once: a client that has all leaves before the rate would allow another part.
-                whole++;
+                whole += request.backupId > RequestInbox.PROVISIONAL_BACKUPS ? 0 : 1;
                 end();
                 return sent;
             }
@@ -184,7 +190,13 @@ public final class BackupSender implements AutoCloseable
         return sent;
     }
 
-    /** Number of backups that were sent to their ends. */
+    /** Whether a client waits for a backup. */
+    public boolean isBusy()
+    {
+        return request != null;
+    }
+
+    /** Number of backups that were sent to their ends or, if they were provisional, confirmed. */
     public long whole()
     {
         return whole;

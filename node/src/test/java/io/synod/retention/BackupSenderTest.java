@@ -23,6 +23,7 @@ import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.BackupOutbox;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.RequestInbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -140,6 +141,23 @@ final class BackupSenderTest
             sender.forget(FIRST);
 
             assertEquals(1, sender.whole());
+        }
+    }
+
+    @Test
+    void aProvisionalCopyCountsOnlyWhenItIsConfirmed() throws IOException
+    {
+        try (Client client = client("backup"); Client confirming = client("unused"))
+        {
+            sender.start(FIRST, client, RequestInbox.PROVISIONAL_BACKUPS + 1, SLOTS, RATE << 10);
+            assertTrue(sender.isBusy());
+            work(100);
+            assertTrue(client.writer.isComplete());
+            assertEquals(0, sender.whole());
+
+            sender.start(SECOND, confirming, RequestInbox.BACKUP_CONFIRMATION, 0, RATE);
+            assertEquals(1, sender.whole());
+            assertFalse(sender.isBusy());
         }
     }
 

@@ -16,6 +16,7 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.Refusals;
+import io.synod.transport.client.RequestInbox;
 
 /** Gets a backup of a member's log. One thread, which does all the work while it waits. */
 public final class BackupClient implements AutoCloseable
@@ -38,6 +39,7 @@ public final class BackupClient implements AutoCloseable
     private long heardNs;
     private String refusal;
     private IOException failure;
+    private boolean isConfirmed;
 
     /** Takes a connection for itself, which it closes, and the greatest rate at which the member may send. */
     public BackupClient(final ClientConnection connection, final long bytesPerSecond)
@@ -47,6 +49,35 @@ public final class BackupClient implements AutoCloseable
         core = ClientCore.withoutCommands(connection.links(), ClientTimes.defaults(), connection.seed());
         core.members().asAdministrator();
         connection.hear(core, new Parts());
+    }
+
+    /** Keeps members from recording the following copies as their last backup. See {@link #confirm}. */
+    public BackupClient provisional()
+    {
+        backupId |= RequestInbox.PROVISIONAL_BACKUPS;
+        return this;
+    }
+
+    /**
+     * Has a member record that a whole backup was written. A member of release 0.1.0 or earlier starts a copy instead,
+     * which {@link #close} ends; it has already recorded the provisional copy.
+     *
+     * @return false if the member has not responded.
+     */
+    public boolean confirm(final int to, final BooleanSupplier isStopped)
+    {
+        isConfirmed = false;
+        final long startNs = clock.nanoTime();
+        core.admin().ask(to, REPEAT_NS, (member, nonce) -> member.sendAskBackup(
+            RequestInbox.BACKUP_CONFIRMATION, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false);
+        while (!isConfirmed && clock.nanoTime() - startNs < SILENCE_NS && !isStopped.getAsBoolean())
+        {
+            connection.refuseIfFailed();
+            core.onTime(clock.nanoTime());
+            idle.idle(connection.work() + connection.pollReplies() + connection.pollCommands() + core.work());
+        }
+        core.admin().cancel();
+        return isConfirmed;
     }
 
     /**
@@ -164,6 +195,7 @@ public final class BackupClient implements AutoCloseable
             final int offset,
             final int length)
         {
+            isConfirmed |= id == RequestInbox.BACKUP_CONFIRMATION;
             if (from != memberId || id != backupId || refusal != null || failure != null || writer.isComplete())
             {
                 return;

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -23,31 +22,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-import io.synod.LogOptions;
-import io.synod.backup.BackupSummary;
+import io.synod.backup.BackupOutput;
 import io.synod.backup.BackupWriter;
-import io.synod.client.aeron.BackupClient;
-import io.synod.client.aeron.ClientConnection;
-import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.Options;
-import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
-import io.synod.topics.TopicGap;
-import io.synod.topics.format.TopicParts;
-import io.synod.transport.client.MemberStatus;
-import io.synod.transport.keys.KeyFile;
-import io.synod.transport.keys.Party.Right;
 
-/** Copies the log of a running cluster into a file. */
+/** Copies the logs of a running cluster into a file, a directory or a stream. */
 @Command(
     name = "backup",
     description = {
-        "Backs up a running cluster's log and latest snapshot to a file.",
+        "Backs up a running cluster's logs and their snapshots.",
         "The backup contains every command that was acknowledged before it started, and is verified as it is " +
-            "written. The file is named FILE.new until it is complete and synced to disk.",
-        "With namedLogs=true, FILE is a directory that holds all logs.",
+            "written. FILE gets its name only when it is written and synced to disk.",
+        "With namedLogs=true, FILE is a directory that holds all logs. If a log is unavailable, the others are still " +
+            "backed up, and the exit code is 5.",
         "If FILE is -, the backup goes to standard output and messages go to standard error. Unless the exit code is " +
             "0, the output is incomplete and 'synod restore' rejects it."
     },
@@ -61,7 +51,7 @@ import io.synod.transport.keys.Party.Right;
         "Use 'synod restore' to create a new cluster from a backup.",
         "",
         "Exit codes: 0 the backup was written; 1 no member could supply it, or the disk is full; 2 usage error; 3 no " +
-            "member responds."
+            "member responds; 5 the backup was written, but lacks logs or a consistent cut."
     })
 public final class BackupCommand extends ToolCommand implements Callable<Integer>
 {
@@ -73,9 +63,6 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
 
     private static final long MIN_RATE = 1L << 16;
     private static final long MAX_RATE = 1L << 40;
-
-    /** A member may be asked again, because its log was truncated just when it began, or it was busy. */
-    private static final int ROUNDS = 2;
 
     /** Reads how much may be copied in a second. */
     static final class RateOption implements ITypeConverter<Long>
@@ -100,6 +87,17 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
     }
 
+    /**
+     * Where a backup goes.
+     *
+     * @param folder null without {@code --keep}.
+     * @param single takes a backup of only the main log.
+     * @param pipe   standard output; null if the backup goes to a file.
+     */
+    private record Destination(BackupFolder folder, Path target, BackupWriter single, BackupOutput pipe)
+    {
+    }
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -108,7 +106,10 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         description = "The file to write. It must not exist, unless you add --replace. Use - for standard output.")
     private Path file;
 
-    @Option(names = "--replace", description = "Replaces an existing FILE once the new one is complete.")
+    @Option(
+        names = "--replace",
+        description = "Replaces an existing FILE once the new one is complete. An incomplete backup becomes " +
+            "FILE.incomplete instead.")
     private boolean isReplacing;
 
     @Option(
@@ -124,13 +125,14 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         names = "--keep",
         paramLabel = "N",
         description = "Treats FILE as a directory and writes a timestamped backup into it. Afterwards, deletes all " +
-            "but the N newest backups with this cluster name.")
+            "but the N newest backups with this cluster name. Incomplete backups never displace complete ones.")
     private Integer kept;
 
     @Option(
         names = "--from",
         paramLabel = "ID",
-        description = "The member to back up. Default: a follower, then the next member if that fails.")
+        description = "The member to copy from. Named logs that it cannot supply come from other members. Default: a " +
+            "follower of each log, then the next member if that fails.")
     private Integer memberId;
 
     @Option(
@@ -145,8 +147,8 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         names = "--timeout",
         paramLabel = "TIME",
         converter = TimeOption.Seconds.class,
-        description = "How long to wait for a leader, for example 500ms. After that, any member that responds is " +
-            "backed up. A number without a unit is seconds. Default: 10s.")
+        description = "How long to wait for a leader, for example 500ms. After that, a log is copied from any " +
+            "replica that responds. A number without a unit is seconds. Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
     @Override
@@ -156,15 +158,14 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         final BackupFolder folder = kept == null ? null : new BackupFolder(file, config.clusterName(), kept);
         final Path target = folder == null ? file : folder.fileOf(Instant.now());
         refuseMistakes();
-        try (StopSignal stop = new StopSignal(); BackupWriter writer = open(folder, target))
+        // If the backup is a directory, the writer of the single file stays empty, and its lock keeps others away.
+        try (StopSignal stop = new StopSignal();
+            BackupOutput pipe = isPiped() ?
+                new PipedBackup(new FileOutputStream(FileDescriptor.out), StandardOutput::sync, PATIENCE_NS) : null;
+            BackupWriter single = isPiped() ? new BackupWriter(nameOf(target), pipe) :
+                folder == null ? BackupWriter.create(target, isReplacing) : folder.create(target))
         {
-            final Path partial = folder == null ? Path.of(target + ".partial") : folder.partialSet();
-            final int exitCode = names.isEmpty() ? backUpAll(config, writer, target, partial, stop) :
-                backUpSet(config, target, partial, stop);
-            if (exitCode != Exit.OK)
-            {
-                return exitCode;
-            }
+            return backUp(config, new Destination(folder, target, single, pipe), stop);
         }
         catch (final FileAlreadyExistsException existing)
         {
@@ -174,15 +175,10 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         {
             return complain(nameOf(target) + " was not written: " + BackupWords.reasonOf(notWritten));
         }
-        return folder == null ? Exit.OK : removeOld(folder, target);
     }
 
-    private int backUpAll(
-        final ClientConfig config,
-        final BackupWriter writer,
-        final Path target,
-        final Path partial,
-        final StopSignal stop) throws IOException, InterruptedException
+    private int backUp(final ClientConfig config, final Destination to, final StopSignal stop)
+        throws IOException, InterruptedException
     {
         final List<ClusterAdmin.Answer> answers;
         final ClientConfig present;
@@ -201,66 +197,77 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         {
             throw new ConfigException("--from=" + memberId + " must be the id of one of " + present.members());
         }
+        if (memberId != null && answers.stream().noneMatch(answer -> answer.address().memberId() == memberId))
+        {
+            throw new IOException("member " + memberId + " does not respond; run 'synod doctor' to find the cause");
+        }
         // The number of logs in a status may be out of date, so only the option counts.
-        if (!isMainOnly && answers.stream().anyMatch(answer -> answer.status().namedLogs != null))
+        final boolean isSet = !names.isEmpty() ||
+            (!isMainOnly && answers.stream().anyMatch(answer -> answer.status().namedLogs != null));
+        try (ClusterBackup backup = new ClusterBackup(present,
+            new ClusterBackup.Settings(isSet, names, memberId, rate, timeoutNs), this::complain, stop::isAsked))
         {
-            if (isPiped())
+            if (isSet)
             {
-                throw new ConfigException("named logs cannot go to standard output: name a FILE, or add --main-only");
+                return isPiped() ? writeStream(backup, to) : writeDirectory(backup, to);
             }
-            return backUpSet(present, target, partial, stop);
+            final BackupSet set = backup.copyTo(id -> to.single);
+            return report(backup, set, BackupWords.describe(backup.mainSummary()), to.folder, to.target);
         }
-        if (!copy(present, answers, writer, stop))
-        {
-            return Exit.FINDING;
-        }
-        finish(writer);
-        return Exit.OK;
     }
 
-    /** Writes a directory. The writer of the single file stays empty, and its lock keeps a second backup away. */
-    private int backUpSet(final ClientConfig config, final Path target, final Path partial, final StopSignal stop)
+    private int writeStream(final ClusterBackup backup, final Destination to) throws IOException, InterruptedException
+    {
+        final StreamedSet stream = new StreamedSet(nameOf(to.target), to.pipe);
+        final BackupSet set = backup.copyTo(stream);
+        stream.finish(set);
+        return report(backup, set, set.describe(backup.length()), null, to.target);
+    }
+
+    private int writeDirectory(final ClusterBackup backup, final Destination to)
         throws IOException, InterruptedException
     {
-        final long writtenMs = System.currentTimeMillis();
-        try (SynodClient client = SynodClient.connect(config);
-            PartialSet set = new PartialSet(target, partial, isReplacing))
+        final Path partial = to.folder == null ? Path.of(to.target + ".partial") : to.folder.partialSet();
+        try (PartialSet directory = new PartialSet(to.target, partial, isReplacing))
         {
-            final NamedLogsBackup named = new NamedLogsBackup(client, rate, timeoutNs, stop::isAsked);
-            named.prepare(names);
-            final List<BackupSet.Log> logs = new ArrayList<>();
-            if (names.isEmpty())
-            {
-                try (BackupWriter main = BackupWriter.create(BackupSet.fileOf(set.directory(), 0), false))
-                {
-                    // The statuses must be newer than the cut.
-                    if (!copy(config, ask(client.admin(), stop), main, stop))
-                    {
-                        return Exit.FINDING;
-                    }
-                    logs.add(named.onCopied(0, "(main)", LogOptions.defaults(), main.finish()));
-                }
-            }
-            logs.addAll(named.copy(set.directory()));
-            final BackupSet whole = new BackupSet(writtenMs, logs);
-            set.finish(whole);
-            out().println(target + ": " + whole.describe(named.length()));
-            out().flush();
-            TopicParts.allIn(named.logs()).stream().filter(parts -> !parts.missing().isEmpty()).forEach(parts ->
-                complain("warning: in this backup, " + new TopicGap(parts.names().topic(), parts.missing()).problem()));
-            if (memberId != null)
-            {
-                complain("--from applied only to the main log: each named log was copied from its leader");
-            }
-            return Exit.OK;
+            final BackupSet set = backup.copyTo(directory);
+            final boolean isApart = !set.isComplete() && (to.folder != null || Files.exists(to.target));
+            final Path written = isApart ? BackupFolder.incomplete(to.target) : to.target;
+            directory.finish(set, written, isReplacing);
+            return report(backup, set, set.describe(backup.length()), to.folder, written);
         }
+    }
+
+    private int report(
+        final ClusterBackup backup,
+        final BackupSet set,
+        final String contents,
+        final BackupFolder folder,
+        final Path written)
+    {
+        final PrintWriter messages = isPiped() ? commandLine().getErr() : out();
+        messages.println(nameOf(written) + ": " + contents);
+        messages.flush();
+        BackupWords.gapsIn(set).forEach(gap -> complain("warning: in this backup, " + gap.problem()));
+        if (set.isComplete())
+        {
+            backup.confirm();
+            return folder == null ? Exit.OK : removeOld(folder, written);
+        }
+        set.problems().stream().filter(line -> !set.warnings().contains(line)).forEach(this::complain);
+        if (folder != null)
+        {
+            removeOld(folder, written);
+        }
+        return complain(nameOf(written) + " is incomplete: run 'synod doctor' to find the cause, and take another " +
+            "backup", Exit.INCOMPLETE);
     }
 
     private void refuseMistakes()
     {
-        if (!names.isEmpty() && (isPiped() || isMainOnly || memberId != null))
+        if (!names.isEmpty() && isMainOnly)
         {
-            throw new ConfigException("--log cannot be combined with --main-only, --from or standard output");
+            throw new ConfigException("--log cannot be combined with --main-only");
         }
         if (kept != null && kept < 1)
         {
@@ -291,79 +298,23 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         return isPiped() ? "standard output" : target.toString();
     }
 
-    private BackupWriter open(final BackupFolder folder, final Path target) throws IOException
-    {
-        if (isPiped())
-        {
-            return new BackupWriter(nameOf(target), new PipedBackup(
-                new FileOutputStream(FileDescriptor.out), StandardOutput::sync, PATIENCE_NS));
-        }
-        return folder == null ? BackupWriter.create(target, isReplacing) : folder.create(target);
-    }
-
-    /** The members that answer. Waits for the leader, which alone knows all that was acknowledged. */
+    /** The members that respond. Waits for any, or for the one of {@code --from}. */
     private List<ClusterAdmin.Answer> ask(final ClusterAdmin admin, final StopSignal stop)
         throws InterruptedException
     {
         final long deadlineNs = System.nanoTime() + timeoutNs;
-        final List<ClusterAdmin.Answer> answering = new ArrayList<>();
-        while (StatusWords.leader(answering) == null && System.nanoTime() - deadlineNs < 0 && !stop.isAsked())
+        List<ClusterAdmin.Answer> answering = List.of();
+        while (!isEnough(answering, admin.config()) && System.nanoTime() - deadlineNs < 0 && !stop.isAsked())
         {
-            answering.clear();
-            admin.status(SECOND).stream().filter(answer -> answer.status() != null).forEach(answering::add);
+            answering = admin.status(SECOND).stream().filter(answer -> answer.status() != null).toList();
         }
         return answering;
     }
 
-    private boolean copy(
-        final ClientConfig config,
-        final List<ClusterAdmin.Answer> answers,
-        final BackupWriter writer,
-        final StopSignal stop)
-        throws IOException
+    private boolean isEnough(final List<ClusterAdmin.Answer> answering, final ClientConfig present)
     {
-        final ClusterAdmin.Answer leader = StatusWords.leader(answers);
-        if (leader == null)
-        {
-            complain("there is no leader: recently acknowledged commands may be missing");
-        }
-        // A new leader has accepted what an earlier one has acknowledged, but may not know yet that it is decided.
-        final long leastSlot = Math.max(leader == null ? 0 : leader.status().acceptedThrough,
-            answers.stream().mapToLong(answer -> answer.status().decidedThrough).max().orElse(0));
-        final List<Integer> order = answers.stream()
-            .sorted(Comparator.comparing(answer -> answer.status().role() == MemberStatus.Role.LEADER))
-            .map(answer -> answer.address().memberId()).filter(id -> memberId == null || memberId.equals(id)).toList();
-        if (order.isEmpty())
-        {
-            complain((memberId == null ? "no member responds" : "member " + memberId + " does not respond") +
-                "; run 'synod doctor' to find the cause");
-        }
-        KeyFile.partyOf(config.transport().keys()).require(Right.ADMINISTER);
-        KeyFile.partyOf(config.transport().keys()).require(Right.READ);
-        try (BackupClient client = new BackupClient(ClientConnection.open(
-            config.transport(), config.members(), config.clientIdentity(), config.responseHost()), rate))
-        {
-            for (int i = 0; i < ROUNDS * order.size() && !stop.isAsked(); i++)
-            {
-                final int from = order.get(i % order.size());
-                final String refusal = client.copy(from, leastSlot, writer, stop::isAsked);
-                if (refusal == null)
-                {
-                    return true;
-                }
-                complain("member " + from + " " + refusal);
-            }
-        }
-        complain(writer + " was not written");
-        return false;
-    }
-
-    private void finish(final BackupWriter writer) throws IOException
-    {
-        final BackupSummary backup = writer.finish();
-        final PrintWriter messages = isPiped() ? commandLine().getErr() : out();
-        messages.println(writer + ": " + BackupWords.describe(backup));
-        messages.flush();
+        return answering.stream().anyMatch(answer ->
+            memberId == null || answer.address().memberId() == memberId || !present.members().contains(memberId));
     }
 
     private int removeOld(final BackupFolder folder, final Path newest)

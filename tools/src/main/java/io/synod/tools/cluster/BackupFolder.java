@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import io.synod.backup.BackupWriter;
 
 /**
- * A directory with the newest backups of a cluster, at most {@code kept} of them. Their names have its name and the
- * time, as in {@code synod-2026-01-31T09-30-00Z.synod}. Other files in it are left alone.
+ * A directory with the {@code kept} newest backups of a cluster. Their names have its name and the time, as in
+ * {@code synod-2026-01-31T09-30-00Z.synod}. Other files in it are left alone.
  */
 record BackupFolder(Path directory, String clusterName, int kept)
 {
@@ -26,6 +26,13 @@ record BackupFolder(Path directory, String clusterName, int kept)
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
     private static final String ANY_TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
     private static final String SUFFIX = ".synod";
+    private static final String INCOMPLETE = ".incomplete";
+
+    /** The name of an incomplete backup that must not be taken for a complete one, or take its place. */
+    static Path incomplete(final Path file)
+    {
+        return file.resolveSibling(file.getFileName() + INCOMPLETE);
+    }
 
     /** A cluster's name may have a slash. */
     private String prefix()
@@ -51,22 +58,31 @@ record BackupFolder(Path directory, String clusterName, int kept)
     }
 
     /**
-     * Deletes the oldest backups of this cluster. The newest stays, even if the clock was set back and it seems the
-     * oldest.
+     * Deletes each backup of this cluster that has {@code kept} newer ones. For a complete backup, only complete ones
+     * count. The newest stays, even if the clock was set back and it seems the oldest.
      */
     void removeOld(final Path newest) throws IOException
     {
-        final Pattern name = Pattern.compile(Pattern.quote(prefix()) + ANY_TIME + Pattern.quote(SUFFIX));
-        final List<Path> old;
+        final Pattern name = Pattern.compile(
+            Pattern.quote(prefix()) + ANY_TIME + Pattern.quote(SUFFIX) + "(" + Pattern.quote(INCOMPLETE) + ")?");
+        final List<Path> all;
         try (Stream<Path> files = Files.list(directory))
         {
-            old = files.filter(file -> name.matcher(file.getFileName().toString()).matches())
-                .filter(file -> !file.getFileName().equals(newest.getFileName()))
-                .sorted(Comparator.reverseOrder()).skip(kept - 1L).toList();
+            all = Stream.concat(Stream.of(newest),
+                files.filter(file -> name.matcher(file.getFileName().toString()).matches())
+                    .filter(file -> !file.getFileName().equals(newest.getFileName())).sorted(Comparator.reverseOrder()))
+                .toList();
         }
+        final List<Path> old = Stream.concat(all.stream().filter(BackupFolder::isComplete).skip(kept),
+            all.stream().skip(kept).filter(file -> !isComplete(file))).toList();
         for (final Path file : old)
         {
             BackupSet.deleteAny(file);
         }
+    }
+
+    private static boolean isComplete(final Path file)
+    {
+        return !file.toString().endsWith(INCOMPLETE);
     }
 }

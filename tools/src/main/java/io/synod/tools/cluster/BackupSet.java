@@ -19,7 +19,8 @@ import io.synod.member.SealedText;
 
 /**
  * The manifest of a backup of several logs. A directory holds it as the file {@code manifest}, next to the file
- * {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link StoredBackup} reads any backup.
+ * {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link StoredBackup} reads any
+ * backup.
  * <p>
  * A manifest has format 1, which release 0.1.0 reads, unless it needs more than a list of logs.
  *
@@ -31,6 +32,9 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
 {
     /** Stands for the name of log 0. */
     static final String MAIN = "(main)";
+
+    /** Stands for the named logs that could not even be listed. */
+    static final String CATALOG = "(catalog)";
 
     private static final String MANIFEST = "manifest";
     private static final Pattern HEAD = Pattern.compile("synod-backup-set ([12]) (-?[0-9]{1,19})");
@@ -64,6 +68,11 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
     /** A log that is not in the backup. The reason is a clause, such as "no replica responds". */
     record Missing(int id, String name, String reason)
     {
+        @Override
+        public String toString()
+        {
+            return (CATALOG.equals(name) ? "named logs are" : titleOf(name) + " is") + " missing: " + reason;
+        }
     }
 
     /** A complete backup with a consistent cut. */
@@ -88,7 +97,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
     List<String> problems()
     {
         final List<String> lines = new ArrayList<>();
-        missing.forEach(log -> lines.add(titleOf(log.name) + " is missing: " + log.reason));
+        missing.forEach(log -> lines.add(log.toString()));
         if (cut == Cut.NONE)
         {
             lines.add("there is no consistent cut: transactions may be partly applied, and messages between logs " +

@@ -5,13 +5,19 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.List;
 
+import io.synod.LogInfo;
 import io.synod.backup.BackupSummary;
 import io.synod.diagnosis.StatusWords;
+import io.synod.topics.TopicGap;
+import io.synod.topics.format.TopicParts;
 
 /** Says what a backup holds, or why it cannot be read or written. */
 final class BackupWords
 {
+    private static final int MAX_NAMED = 8;
+
     private BackupWords()
     {
     }
@@ -30,6 +36,21 @@ final class BackupWords
                 StatusWords.number(backup.lastSequence());
         return range + taken + ". It can be restored through any command from " +
             StatusWords.number(backup.lowestThrough()) + " on";
+    }
+
+    static String some(final List<String> names)
+    {
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size()))) +
+            (names.size() > MAX_NAMED ? " and " + StatusWords.number(names.size() - MAX_NAMED) + " more" : "");
+    }
+
+    /** The topics of which a set has only some logs. */
+    static List<TopicGap> gapsIn(final BackupSet set)
+    {
+        final List<LogInfo> logs = set.namedLogs().stream()
+            .map(log -> new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE)).toList();
+        return TopicParts.allIn(logs).stream().filter(parts -> !parts.missing().isEmpty())
+            .map(parts -> new TopicGap(parts.names().topic(), parts.missing())).toList();
     }
 
     /** The messages of the first two exceptions are only the name of a file. */

@@ -19,6 +19,9 @@ public final class Exit
     /** The member was removed from its cluster: it is not to be started again. */
     public static final int REMOVED = 4;
 
+    /** A backup lacks logs, or a consistent cut. */
+    public static final int INCOMPLETE = 5;
+
     /**
      * With {@code --service}: the address or the directory is in use, or a name is not known yet. The member may be
      * started again. systemd and sendmail call this code {@code TEMPFAIL}.

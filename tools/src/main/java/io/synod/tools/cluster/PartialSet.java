@@ -7,10 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+import io.synod.backup.BackupWriter;
 import io.synod.journal.DiskStorage;
 
 /** The directory of a {@link BackupSet} while it is written. It gets its name only when it is complete and synced. */
-final class PartialSet implements AutoCloseable
+final class PartialSet implements SetOutput, AutoCloseable
 {
     private final Path target;
     private final Path directory;
@@ -34,18 +35,30 @@ final class PartialSet implements AutoCloseable
         return directory;
     }
 
+    @Override
+    public BackupWriter open(final int id) throws IOException
+    {
+        return BackupWriter.create(BackupSet.fileOf(directory, id), false);
+    }
+
     void finish(final BackupSet set) throws IOException
     {
+        finish(set, target, isReplacing);
+    }
+
+    /** Gives the set another name than was planned, in the same directory. */
+    void finish(final BackupSet set, final Path name, final boolean mayReplace) throws IOException
+    {
         set.write(directory);
-        final Path former = target.resolveSibling(target.getFileName() + ".old-" + set.writtenMs());
-        final boolean hasFormer = isReplacing && Files.exists(target);
+        final Path former = name.resolveSibling(name.getFileName() + ".old-" + set.writtenMs());
+        final boolean hasFormer = mayReplace && Files.exists(name);
         if (hasFormer)
         {
             // A directory cannot be replaced in one step. After a crash in between, both are there under other names.
-            Files.move(target, former);
+            Files.move(name, former);
         }
-        Files.move(directory, target);
-        try (FileChannel parent = FileChannel.open(target.toAbsolutePath().getParent(), StandardOpenOption.READ))
+        Files.move(directory, name);
+        try (FileChannel parent = FileChannel.open(name.toAbsolutePath().getParent(), StandardOpenOption.READ))
         {
             parent.force(true);
         }

@@ -2,9 +2,9 @@
 package io.synod.tools.cluster;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -15,12 +15,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.backup.BackupDamage;
-import io.synod.backup.BackupReader;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusWords;
 import io.synod.node.NodeConfig;
-import io.synod.protocol.ConfigException;
 
 /** Makes the directory of a new member from a backup. */
 @Command(
@@ -40,7 +38,7 @@ import io.synod.protocol.ConfigException;
         "  runuser -u synod -- synod restore FILE --config /etc/synod/synod.properties",
         "",
         "Exit codes: 0 the directory was restored; 1 the backup is damaged, or a file cannot be read or written; 2 " +
-            "usage error, or the directory is not empty; 127 the disk failed."
+            "usage error, or the directory is not empty; 5 the backup is incomplete; 127 the disk failed."
     })
 public final class RestoreCommand extends ToolCommand implements Callable<Integer>
 {
@@ -51,15 +49,19 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;
 
-    @Option(names = "--check", description = "Only verifies FILE and describes its contents.")
+    @Option(names = "--check", description = "Only verifies FILE, and lists its logs and what it lacks.")
     private boolean isOnlyChecked;
 
     @Option(
         names = "--through",
-        paramLabel = "SEQUENCE",
-        description = "Restores up to and including this sequence number. Use the same value for all members. " +
-            "Default: the last command in the backup.")
-    private long through = Restore.ALL;
+        paramLabel = "[NAME=]SEQUENCE",
+        converter = RestorePoints.Converter.class,
+        description = "Restores the main log, or the named log NAME, up to and including this sequence number. Can " +
+            "be repeated. Use the same values for all members. Default: the last command in the backup.")
+    private List<RestorePoints.Point> points = new ArrayList<>();
+
+    @Option(names = "--allow-incomplete", description = "Restores a backup that lacks logs or a consistent cut.")
+    private boolean isIncompleteAllowed;
 
     @Mixin
     private MemberSettings settings = new MemberSettings();
@@ -67,28 +69,11 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     @Override
     public Integer call()
     {
-        if (!Files.isRegularFile(file) && !BackupSet.isOne(file))
-        {
-            throw new ConfigException("there is no file " + file + ": specify a file written by 'synod backup'");
-        }
-        warnOfUnusedOptions();
-        final PrintWriter out = out();
         try
         {
-            if (BackupSet.isOne(file))
-            {
-                restoreSet(out);
-            }
-            else if (isOnlyChecked)
-            {
-                out.println(file + " is sound: " + BackupWords.describe(BackupReader.verify(file)));
-            }
-            else
-            {
-                restore(out);
-            }
-            out.flush();
-            return Exit.OK;
+            final StoredBackup backup = StoredBackup.open(file);
+            warnOfUnusedOptions();
+            return isOnlyChecked ? check(backup) : restore(backup);
         }
         catch (final BackupDamage damage)
         {
@@ -98,12 +83,16 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         {
             return complain("not restored: " + BackupWords.reasonOf(failed));
         }
+        finally
+        {
+            out().flush();
+        }
     }
 
     private void warnOfUnusedOptions()
     {
         final List<String> unused = commandLine().getParseResult().matchedOptions().stream()
-            .map(option -> option.longestName()).filter(option -> !"--check".equals(option)).toList();
+            .map(option -> option.longestName()).filter(option -> !"--check".equals(option)).distinct().toList();
         if (isOnlyChecked && !unused.isEmpty())
         {
             complain("--check only reads the backup, and does not use " + String.join(", ", unused));
@@ -115,32 +104,57 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         return ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
     }
 
-    private void restoreSet(final PrintWriter out) throws IOException
+    private int check(final StoredBackup backup) throws IOException
     {
-        if (isOnlyChecked)
+        final BackupSet set = backup.set();
+        if (backup.isSingleLog())
         {
-            out.println(file + " is sound: " + BackupSet.read(file).describe(StoredBackup.open(file).verify()));
-            return;
+            out().println(file + " is sound: " + BackupWords.describe(backup.verify(set.logs().get(0))));
+            return Exit.OK;
         }
-        if (through != Restore.ALL)
+        out().println(file + (set.isComplete() ? " is sound: " : " is undamaged, but incomplete: ") +
+            set.describe(backup.verify()));
+        final RestorePoints ranges = new RestorePoints(backup);
+        for (final BackupSet.Log log : set.logs().stream().sorted(Comparator.comparing(BackupSet.Log::name)).toList())
         {
-            throw new ConfigException("--through is only for the backup of a single log, such as " +
-                BackupSet.fileOf(file, 0));
+            out().println("  " + log.name() + ": " + ranges.describe(log));
         }
-        final NodeConfig config = config();
-        out.println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
-            StatusWords.number(SetRestore.restore(file, config)) + " of the named logs");
-        out.println("Restore every member with the same --members, and then start them with namedLogs=true.");
-        out.println(READERS);
+        set.problems().forEach(out()::println);
+        return set.isComplete() ? Exit.OK : Exit.INCOMPLETE;
     }
 
-    private void restore(final PrintWriter out) throws IOException
+    private int restore(final StoredBackup backup) throws IOException
     {
+        final BackupSet set = backup.set();
+        set.problems().forEach(problem -> complain("warning: " + problem));
+        if (!set.isComplete() && !isIncompleteAllowed)
+        {
+            return complain("not restored: " + file + " is incomplete. Use another backup, or add " +
+                "--allow-incomplete to restore what it has", Exit.INCOMPLETE);
+        }
         final NodeConfig config = config();
+        final List<BackupSet.Log> shortened = new RestorePoints(backup).shorten(points);
+        if (backup.isSingleLog())
+        {
+            restoreSingleLog(config, shortened.isEmpty() ? Restore.ALL : shortened.get(0).through());
+        }
+        else
+        {
+            out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
+                StatusWords.number(SetRestore.restore(backup, shortened, config)) + " of the named logs");
+            shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
+            BackupWords.gapsIn(set).forEach(gap -> complain("warning: " + gap));
+            out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
+        }
+        out().println(READERS);
+        return Exit.OK;
+    }
+
+    private void restoreSingleLog(final NodeConfig config, final long through) throws IOException
+    {
         final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
-        out.println(config.dataDirectory() + " has all commands up to " +
+        out().println(config.dataDirectory() + " has all commands up to " +
             StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());
-        out.println("Restore every member in this way before you start the first one.");
-        out.println(READERS);
+        out().println("Restore every member in this way before you start the first one.");
     }
 }

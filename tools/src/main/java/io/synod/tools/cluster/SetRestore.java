@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-import io.synod.LogOptions;
+import io.synod.backup.BackupInput;
 import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
 import io.synod.catalog.Catalog;
@@ -20,34 +22,42 @@ import io.synod.protocol.MemberSet;
 /** Creates the data directory of one new member from a {@link BackupSet}. */
 final class SetRestore
 {
-    private final Path from;
+    private final StoredBackup from;
     private final BackupSet set;
+    private final Map<Integer, Long> ends;
     private final NodeConfig config;
     private final LogDirectories directories;
     private final Path synthetic;
     private int replicas;
 
-    private SetRestore(final Path from, final BackupSet set, final NodeConfig config, final Path synthetic)
+    private SetRestore(
+        final StoredBackup from, final List<BackupSet.Log> shortened, final NodeConfig config, final Path synthetic)
     {
         this.from = from;
-        this.set = set;
+        set = from.set();
+        ends = shortened.stream().collect(Collectors.toMap(BackupSet.Log::id, BackupSet.Log::through));
         this.config = config;
         this.synthetic = synthetic;
         directories = new LogDirectories(config.dataDirectory());
     }
 
-    /** Verifies the whole set before it writes anything. Returns the number of named logs that this member hosts. */
-    static int restore(final Path from, final NodeConfig config) throws IOException
+    /**
+     * Verifies the whole set before it writes anything. Returns the number of named logs that this member hosts.
+     *
+     * @param shortened the logs that end earlier than in the backup.
+     */
+    static int restore(final StoredBackup from, final List<BackupSet.Log> shortened, final NodeConfig config)
+        throws IOException
     {
-        final BackupSet set = BackupSet.read(from);
-        StoredBackup.open(from).verify();
+        from.verify();
         final Path synthetic = Files.createTempFile("synod-", ".synod");
         try
         {
-            final SetRestore restore = new SetRestore(from, set, config, synthetic);
+            final SetRestore restore = new SetRestore(from, shortened, config, synthetic);
             // Even an empty log 0 is restored: members then refuse to form a cluster from different backups.
-            final long through = set.hasMainLog() ? set.logs().get(0).through() : 0;
-            Restore.restore(through == 0 ? restore.synthesize(List.of()) : BackupSet.fileOf(from, 0),
+            final BackupSet.Log main = from.set().hasMainLog() ? from.set().logs().get(0) : null;
+            final long through = main == null ? 0 : restore.endOf(main);
+            Restore.restore(through == 0 ? restore.synthesize(List.of()) : from.input(main),
                 config.dataDirectory(), config.journalConfig(), through == 0 ? Restore.ALL : through,
                 restore::restoreNamedLogs);
             return restore.replicas;
@@ -58,10 +68,15 @@ final class SetRestore
         }
     }
 
-    private Path synthesize(final List<byte[]> commands) throws IOException
+    private long endOf(final BackupSet.Log log)
+    {
+        return ends.getOrDefault(log.id(), log.through());
+    }
+
+    private BackupInput synthesize(final List<byte[]> commands) throws IOException
     {
         SyntheticBackup.write(synthetic, set.writtenMs(), commands);
-        return synthetic;
+        return BackupInput.of(synthetic);
     }
 
     private void restoreNamedLogs() throws IOException
@@ -74,20 +89,21 @@ final class SetRestore
             final LogPlan plan = new LogPlan(log.id(), log.name(), founders, false, log.options());
             if (MemberSet.contains(founders, config.memberId()))
             {
-                final boolean isEmpty = log.through() == 0;
-                restoreReplica(isEmpty ? synthesize(List.of()) : BackupSet.fileOf(from, log.id()), plan,
-                    isEmpty ? Restore.ALL : log.through());
+                final boolean isEmpty = endOf(log) == 0;
+                restoreReplica(
+                    isEmpty ? synthesize(List.of()) : from.input(log), plan, isEmpty ? Restore.ALL : endOf(log));
                 replicas++;
             }
         }
         restoreReplica(synthesize(catalog.commands()),
-            new LogPlan(Catalog.ID, Catalog.NAME, members, false, LogOptions.defaults()), Restore.ALL);
+            new LogPlan(Catalog.ID, Catalog.NAME, members, false, new Catalog().entry(Catalog.ID).options()),
+            Restore.ALL);
     }
 
-    private void restoreReplica(final Path file, final LogPlan plan, final long through) throws IOException
+    private void restoreReplica(final BackupInput file, final LogPlan plan, final long through) throws IOException
     {
         Restore.restore(file, directories.of(plan.id()),
-            NamedConfig.journal(config.journalConfig(), config.limits(), plan.id()), through);
+            NamedConfig.journal(config.journalConfig(), config.limits(), plan.id()), through, () -> {});
         directories.write(plan);
     }
 }

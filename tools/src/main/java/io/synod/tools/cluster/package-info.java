@@ -6,7 +6,8 @@
  *   NodeCommand, GatewayCommand --&gt; Server --&gt; SynodNode, MemberGateway (provided by the gateways' jars)
  *   AppendCommand, TailCommand --&gt; SynodClient
  *   StatusCommand, DoctorCommand --&gt; ClusterAdmin, NodeReport
- *   BackupCommand --&gt; BackupClient       RestoreCommand --&gt; io.synod.backup
+ *   BackupCommand --&gt; ClusterBackup --&gt; SourceCatalog, SourceSurvey, BackupCut, LogCopier --&gt; BackupClient
+ *   RestoreCommand --&gt; StoredBackup, RestorePoints, SetRestore --&gt; io.synod.backup
  *   RecoverCommand --&gt; Survivor
  *   SnapshotCommand --&gt; ClusterAdmin, SnapshotStore
  * </pre>

@@ -48,6 +48,24 @@ final class BackupFolderTest
     }
 
     @Test
+    void incompleteBackupsNeverDisplaceCompleteOnes() throws IOException
+    {
+        final BackupFolder folder = new BackupFolder(directory, "a", 2);
+        backup("a", 1);
+        for (int day = 2; day <= 5; day++)
+        {
+            final Path file = backup("a", day);
+            folder.removeOld(Files.move(file, BackupFolder.incomplete(file)));
+        }
+        assertEquals(List.of("a-2026-01-01T09-30-00Z.synod", "a-2026-01-04T09-30-00Z.synod.incomplete",
+            "a-2026-01-05T09-30-00Z.synod.incomplete"), names());
+
+        folder.removeOld(backup("a", 6));
+        folder.removeOld(backup("a", 7));
+        assertEquals(List.of("a-2026-01-06T09-30-00Z.synod", "a-2026-01-07T09-30-00Z.synod"), names());
+    }
+
+    @Test
     void theNewOneStaysWhenTheClockWasSetBack() throws IOException
     {
         backup("a", 2);

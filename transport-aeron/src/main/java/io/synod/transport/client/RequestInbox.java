@@ -18,6 +18,12 @@ public interface RequestInbox
     /** The lowest rate of a backup, in bytes per second. */
     long MIN_BACKUP_RATE = 1 << 16;
 
+    /** A copy with a higher id is not recorded as the member's last backup, because it may be part of a larger one. */
+    long PROVISIONAL_BACKUPS = 1L << 48;
+
+    /** The id that asks for no copy, but records that a whole backup was written. An empty part acknowledges it. */
+    long BACKUP_CONFIRMATION = 1L << 49;
+
     /** A client asks to be answered. It speaks this version of the schema, and must not be sent what is newer. */
     void onConnect(
         long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
