@@ -22,6 +22,11 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 3
+      # An incomplete backup fails the job. Retries would only fill the volume with more of them.
+      podFailurePolicy:
+        rules:
+          - action: FailJob
+            onExitCodes: {operator: In, values: [5]}
       template:
         metadata:
           labels: {app: synod-backup}

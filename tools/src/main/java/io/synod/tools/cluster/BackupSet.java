@@ -22,7 +22,7 @@ import io.synod.member.SealedText;
  * {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link StoredBackup} reads any
  * backup.
  * <p>
- * A manifest has format 1, which release 0.1.0 reads, unless it needs more than a list of logs.
+ * A manifest has format 1, which release 0.1.0 reads, unless it reports problems or has newer log options.
  *
  * @param logs     in the order of their ids. Log 0 is the first, if it is there.
  * @param missing  the logs that belong in this backup, but could not be copied.
@@ -93,7 +93,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
         return missing.isEmpty() && cut != Cut.NONE;
     }
 
-    /** What is missing or doubtful, as lines for the operator. Empty if the manifest has format 1. */
+    /** What is missing or doubtful, as lines for the operator. */
     List<String> problems()
     {
         final List<String> lines = new ArrayList<>();
@@ -155,7 +155,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
     /** The manifest without its checksum. */
     String text()
     {
-        final boolean isPlain = problems().isEmpty();
+        final boolean isPlain = problems().isEmpty() && logs.stream().noneMatch(log -> hasNewOptions(log.options));
         final List<String> lines = new ArrayList<>();
         lines.add("synod-backup-set " + (isPlain ? 1 : 2) + " " + writtenMs);
         logs.forEach(log -> lines.add(
@@ -167,6 +167,13 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
             warnings.forEach(warning -> lines.add(WARNING + printable(warning)));
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /** Release 0.1.0 would restore the log without them, or without understanding them. */
+    private static boolean hasNewOptions(final LogOptions options)
+    {
+        return options.retentionMaxBytes().isPresent() || options.leader().isPresent() ||
+            options.properties().keySet().stream().anyMatch(key -> key.startsWith("synod."));
     }
 
     private static String printable(final String text)

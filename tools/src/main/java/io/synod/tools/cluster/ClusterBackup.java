@@ -32,7 +32,9 @@ import io.synod.transport.keys.Party.Right;
  */
 final class ClusterBackup implements AutoCloseable
 {
+    /** A cut is tried this often, and further until the timeout. */
     private static final int ATTEMPTS = 3;
+    private static final long PAUSE_MS = 200;
     private static final String NO_LEADER = "no leader: recently acknowledged commands may be missing";
 
     /**
@@ -82,8 +84,15 @@ final class ClusterBackup implements AutoCloseable
         copier = new LogCopier(settings.from, messages, isStopped);
         client = SynodClient.connect(config);
         main = new SourceLog(0, BackupSet.MAIN, LogOptions.defaults(), client, config.members()::members,
-            () -> new BackupClient(ClientConnection.open(config.transport(), config.members(),
-                config.clientIdentity(), config.responseHost()), settings.bytesPerSecond).provisional());
+            () -> connect(config));
+    }
+
+    /** A copy of the main log is a whole backup only if there are no other logs to copy. */
+    private BackupClient connect(final ClientConfig config)
+    {
+        final BackupClient connection = new BackupClient(ClientConnection.open(config.transport(), config.members(),
+            config.clientIdentity(), config.responseHost()), settings.bytesPerSecond);
+        return settings.hasNamedLogs ? connection.provisional() : connection;
     }
 
     /**
@@ -132,9 +141,11 @@ final class ClusterBackup implements AutoCloseable
         try
         {
             logs = withMain(catalog.select(settings.names));
-            for (int attempt = 1; !tryCut(catalog) && attempt < ATTEMPTS; attempt++)
+            final BooleanSupplier timeout = survey.timeout();
+            for (int attempt = 1; !tryCut(catalog) && (attempt < ATTEMPTS || !timeout.getAsBoolean()); attempt++)
             {
-                survey.refuseIfStopped();
+                // Another backup may be taking its cut.
+                Thread.sleep(PAUSE_MS);
             }
         }
         catch (final ExecutionException ex)
@@ -259,7 +270,7 @@ final class ClusterBackup implements AutoCloseable
     /** Records a complete backup in the metrics of the member that has supplied the main log, if it includes that. */
     void confirm()
     {
-        if (!copies.containsKey(0))
+        if (!settings.hasNamedLogs || !copies.containsKey(0))
         {
             return;
         }

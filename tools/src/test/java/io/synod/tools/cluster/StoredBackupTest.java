@@ -3,6 +3,7 @@ package io.synod.tools.cluster;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,6 +33,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Manifests, streams, and the points to which their logs can be restored. */
 final class StoredBackupTest
 {
+    /** Shorter than any field of a frame. */
+    private static final int STEP = 3;
+
     @TempDir
     private Path directory;
 
@@ -95,20 +99,30 @@ final class StoredBackupTest
     }
 
     @Test
-    void aStreamIsRejectedIfAnyByteIsMissingOrWrong() throws IOException
+    void aStreamIsRejectedIfItIsTruncatedOrDamaged() throws IOException
     {
         final byte[] whole = stream();
         assertEquals(3 * Files.size(directory.resolve("log")), open(whole).verify());
 
-        for (int i = 0; i < whole.length; i++)
-        {
-            final byte[] truncated = Arrays.copyOf(whole, i);
-            final byte[] damaged = whole.clone();
-            damaged[i] ^= (byte)0x80;
-            assertTrue(assertThrows(IOException.class, () -> open(truncated)).getMessage().contains("is truncated"));
-            assertThrows(IOException.class, () -> open(damaged));
-        }
         assertThrows(IOException.class, () -> open(Arrays.copyOf(whole, whole.length + 1)));
+        final Path file = Files.write(directory.resolve("damaged"), whole);
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw"))
+        {
+            for (int i = 0; i < whole.length; i += STEP)
+            {
+                bytes.seek(i);
+                bytes.write(whole[i] ^ 0x80);
+                assertThrows(IOException.class, () -> StoredBackup.open(file));
+                bytes.seek(i);
+                bytes.write(whole[i]);
+            }
+            for (int length = whole.length - 1; length >= 0; length -= STEP)
+            {
+                bytes.setLength(length);
+                assertTrue(assertThrows(IOException.class, () -> StoredBackup.open(file)).getMessage()
+                    .contains("is truncated"));
+            }
+        }
     }
 
     @Test
@@ -121,11 +135,14 @@ final class StoredBackupTest
     }
 
     @Test
-    void onlyAManifestWithProblemsHasTheNewFormat() throws IOException
+    void onlyAManifestThatTheLastReleaseWouldMisreadHasTheNewFormat() throws IOException
     {
         final List<BackupSet.Log> logs = List.of(new BackupSet.Log(2, 5, 0xab, "a", LogOptions.defaults()));
         assertEquals(
             "synod-backup-set 1 7\n2 5 ab a " + LogOptions.defaults() + "\n", new BackupSet(7, logs).text());
+        final LogOptions capped = LogOptions.defaults().withRetentionMaxBytes(1 << 30);
+        assertTrue(new BackupSet(7, List.of(new BackupSet.Log(2, 5, 0xab, "a", capped))).text()
+            .startsWith("synod-backup-set 2 7\n"));
 
         for (final BackupSet set : List.of(new BackupSet(7, logs, BackupSet.Cut.NONE, List.of(), List.of("mind this")),
             new BackupSet(

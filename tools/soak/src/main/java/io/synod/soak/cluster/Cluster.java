@@ -137,6 +137,15 @@ public final class Cluster
         return local(arguments + " --members " + memberList() + " --keys " + keys);
     }
 
+    /** As {@link #synod(String)}, with standard output redirected to a file. */
+    public Outcome synodInto(final String file, final String arguments) throws IOException
+    {
+        final String all = arguments + " --members " + memberList() + " --keys " + KEYS;
+        final ProcessBuilder builder = installation.synod(List.of(all.split(" ")));
+        builder.command().addAll(0, List.of("sh", "-c", "exec \"$@\" > \"$0\"", file));
+        return shell.run(builder, "synod " + all + " > " + file);
+    }
+
     /** Kills all members, and unmounts their disks. */
     public void shutDown(final boolean isDataKept) throws IOException
     {

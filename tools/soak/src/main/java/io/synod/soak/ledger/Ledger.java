@@ -81,6 +81,12 @@ public final class Ledger
         consumers.values().forEach(receipts -> receipts.onRestore(backupNs));
     }
 
+    /** Excuses what one log has confirmed after the point to which {@code restore --through} takes it back. */
+    public synchronized void announceEarlierEnd(final String log, final long pointNs, final long stoppedNs)
+    {
+        losses.add(new Loss(log::equals, pointNs, stoppedNs));
+    }
+
     /** An audit that ran between two times has found these ids in a stream, or in the copy of a consumer. */
     public synchronized void onAudit(final String name, final List<String> ids, final long startNs, final long endNs)
     {

@@ -15,6 +15,7 @@ public interface Procedure
         return List.of(new Upgrade(), new KillMember(), new KillAllMembers(), new PauseMember(), new KillClients(),
             new PauseClients(), new RollingRestart(), new TransferLeader(), new ReplaceMember(), new MoveMember(),
             new ChangeAddress(), new RotateCredentials(), new RevokeClient(), new Restore(), new LoseMajority(),
+            new RestoreStream(), new RestoreThrough(),
             new DamageReplica(), new RecoverLog(),
             new RestoreTopic(),
             new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(), new ResetGroup(),

@@ -11,19 +11,43 @@ class Restore implements Procedure
     public final void apply(final Rig rig) throws Exception
     {
         final String backup = rig.newName("backup");
+        beforeBackup(rig);
         final long backupNs = System.nanoTime();
-        rig.insist("backup " + backup);
-        rig.cluster().local("restore --check " + backup).orThrow();
+        backUp(rig, backup);
+        final String options = restoreOptions(rig.cluster().local("restore --check " + backup).orThrow());
         rig.idle(2, 6);
         endCluster(rig);
         final long stoppedNs = System.nanoTime();
         for (final Member member : rig.cluster().members())
         {
             member.loseData();
-            rig.cluster().local("restore " + backup + " --config " + member.configure()).orThrow();
+            rig.cluster().local("restore " + backup + options + " --config " + member.configure()).orThrow();
         }
         rig.onRestored(backupNs, stoppedNs);
+        onRestored(rig, stoppedNs);
         rig.cluster().startAll();
+    }
+
+    void beforeBackup(final Rig rig) throws Exception
+    {
+        // The backup alone decides what is restored.
+    }
+
+    /** An attempt that lacks a log leaves an incomplete backup, which the next one replaces. */
+    void backUp(final Rig rig, final String backup) throws Exception
+    {
+        rig.insist("backup --replace " + backup);
+    }
+
+    /** Further options, each after a space, from the output of {@code restore --check}. */
+    String restoreOptions(final String check)
+    {
+        return "";
+    }
+
+    void onRestored(final Rig rig, final long stoppedNs)
+    {
+        // Only what came after the backup is lost.
     }
 
     /** Leaves no member running. */

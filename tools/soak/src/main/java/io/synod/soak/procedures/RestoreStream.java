@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import io.synod.soak.rig.Rig;
+
+/** Streams a backup of all logs to standard output, and restores the saved stream. */
+final class RestoreStream extends Restore
+{
+    @Override
+    void backUp(final Rig rig, final String backup) throws Exception
+    {
+        if (rig.cluster().installation().isRelease())
+        {
+            rig.shell().say("  release 0.1.0 cannot stream named logs: writing a directory");
+            super.backUp(rig, backup);
+        }
+        else
+        {
+            rig.await(() -> Rig.problemOf(rig.cluster().synodInto(backup, "backup -")));
+        }
+    }
+}

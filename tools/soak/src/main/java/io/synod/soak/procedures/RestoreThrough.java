@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+import io.synod.soak.rig.Rig;
+
+/** Undoes the last seconds of one named log: restores a backup with {@code --through} for that log. */
+final class RestoreThrough extends Restore
+{
+    private static final String LOG = "settings";
+    private static final Pattern RANGE =
+        Pattern.compile("(?m)^  " + LOG + ": ends at \\d+; --through can be from (\\d+) to (\\d+)$");
+
+    private long mistakeNs;
+    /** The log's last command before the mistake; 0 if the log is restored whole. */
+    private long lastGood;
+
+    @Override
+    void beforeBackup(final Rig rig) throws Exception
+    {
+        lastGood = 0;
+        if (rig.cluster().installation().isRelease())
+        {
+            rig.shell().say("  release 0.1.0 has no --through for named logs: restoring everything");
+            return;
+        }
+        // A backup of the log reaches every command that was acknowledged before it began.
+        final String mark = rig.newName("mark");
+        mistakeNs = System.nanoTime();
+        rig.insist("backup --replace --log " + LOG + " " + mark);
+        lastGood = Long.parseLong(rangeIn(rig.cluster().local("restore --check " + mark).orThrow()).group(2));
+        rig.idle(2, 4);
+    }
+
+    private static MatchResult rangeIn(final String check)
+    {
+        return RANGE.matcher(check).results().findFirst()
+            .orElseThrow(() -> new IllegalStateException("there is no range for " + LOG + " in:\n" + check));
+    }
+
+    /** A snapshot may have passed the last good command meanwhile. */
+    @Override
+    String restoreOptions(final String check)
+    {
+        return lastGood == 0 ? "" :
+            " --through " + LOG + "=" + Math.max(lastGood, Long.parseLong(rangeIn(check).group(1)));
+    }
+
+    @Override
+    void onRestored(final Rig rig, final long stoppedNs)
+    {
+        if (lastGood != 0)
+        {
+            rig.ledger().announceEarlierEnd(LOG, mistakeNs, stoppedNs);
+        }
+    }
+}
