@@ -333,6 +333,12 @@
         <data name="notes" id="10" type="body" description="ASCII lines: kind, value, log and text, with spaces between"/>
     </sbe:message>
 
+    <sbe:message name="PlacementStatus" id="51" description="Before a Status of log 0, if the member hosts named logs">
+        <field name="nonce" id="1" type="int64" description="Of the query"/>
+        <field name="growth" id="2" type="int64" description="Of the files of named logs, in bytes per second"/>
+        <data name="lines" id="3" type="body" description="ASCII lines: kind, number and text, with spaces between"/>
+    </sbe:message>
+
     <sbe:message name="LinkStatus" id="40" description="Before a Status: the member's link to one peer">
         <field name="nonce" id="1" type="int64" description="Of the query"/>
         <field name="roundTripNs" id="2" type="int64" description="Recent average"/>

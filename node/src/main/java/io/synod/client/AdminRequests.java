@@ -17,6 +17,7 @@ import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 
@@ -69,6 +70,7 @@ public final class AdminRequests
         private LogStatus log;
         private KeyStatus keys;
         private NamedLogsStatus namedLogs;
+        private PlacementStatus placement = PlacementStatus.EMPTY;
         private final Map<Integer, LinkStatus> links = new TreeMap<>();
         private final List<Alarm> alarms = new ArrayList<>();
     }
@@ -218,6 +220,11 @@ public final class AdminRequests
         partsOf(memberId, repliedNonce).namedLogs = namedLogs;
     }
 
+    void onPlacementStatus(final int memberId, final long repliedNonce, final PlacementStatus placement)
+    {
+        partsOf(memberId, repliedNonce).placement = placement;
+    }
+
     void onLinkStatus(final int memberId, final long repliedNonce, final LinkStatus link)
     {
         partsOf(memberId, repliedNonce).links.put(link.peerId(), link);
@@ -238,6 +245,7 @@ public final class AdminRequests
         status.log = before.log;
         status.keys = before.keys;
         status.namedLogs = before.namedLogs;
+        status.placement = before.placement;
         status.links.addAll(before.links.values());
         status.alarms = new ArrayList<>(before.alarms);
         final ClusterMembers cluster = members.clusterOf(memberId);

@@ -18,6 +18,7 @@ import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SessionEnd;
 import io.synod.transport.client.SnapshotAnswer;
@@ -482,6 +483,12 @@ public final class ClientCore extends MemberCore
     public void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus namedLogs)
     {
         admin.onNamedLogsStatus(memberId, nonce, namedLogs);
+    }
+
+    @Override
+    public void onPlacementStatus(final int memberId, final long nonce, final PlacementStatus placement)
+    {
+        admin.onPlacementStatus(memberId, nonce, placement);
     }
 
     @Override

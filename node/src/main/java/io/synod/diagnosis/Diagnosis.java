@@ -64,6 +64,7 @@ public final class Diagnosis
         }
         lookAtDurability();
         new NamedLogsView(now).look(symptoms);
+        symptoms.addAll(ZoneDiagnosis.of(now));
         return symptoms;
     }
 

@@ -3,10 +3,13 @@ package io.synod.diagnosis;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
 
-/** Finds out whether the log of a member will fill its disk. */
+/** Finds out whether the logs of a member will fill its disk. */
 final class LogDiagnosis
 {
     /** Early enough that it can wait overnight. */
@@ -41,6 +44,33 @@ final class LogDiagnosis
                 who + " takes no snapshots: " + log.missedSnapshots() + " were due since the last one succeeded",
                 "its log is not truncated, and grows until the disk is full",
                 remedy(log)));
+        }
+    }
+
+    /** Names the largest named logs, if they have filled the disk or will soon. */
+    static void lookAtNamedLogs(final String who, final MemberStatus status, final List<Symptom> symptoms)
+    {
+        final LogStatus log = status.log;
+        if (log == null || status.namedLogs == null)
+        {
+            return;
+        }
+        final long growth = status.placement.growth();
+        final long seconds = LogStatus.secondsUntilFull(log.freeBytes(), growth + Math.max(0, log.growth()));
+        final boolean isLow = status.alarms.stream()
+            .anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_FULL || alarm.kind() == AlarmKind.LOW_ROOM);
+        final boolean isFilled = isLow && status.namedLogs.bytes() > log.journalBytes() + log.snapshotBytes();
+        if (isFilled || (growth > 0 && seconds < SOON_SECONDS))
+        {
+            final String found = "named logs take " + StatusWords.bytes(status.namedLogs.bytes()) + " on " + who +
+                (isFilled ? "" : ", and its disk will be full in " + StatusWords.duration(seconds));
+            final String largest = status.placement.largest().stream()
+                .map(size -> StatusWords.nameOf(size) + " (" + StatusWords.bytes(size.bytes()) + ")")
+                .collect(Collectors.joining(", "));
+            symptoms.add(new Symptom(found + (largest.isEmpty() ? "" : "; the largest: " + largest),
+                "all logs of a member share its disk, and its retention options apply only to the main log",
+                "run 'synod topic alter NAME --retention-max-bytes SIZE', which caps each partition, or set " +
+                    "--retention-age; 'synod log alter' does the same for a log. Neither needs a restart", found));
         }
     }
 

@@ -58,6 +58,7 @@ final class MemberDiagnosis
             lookAtHole();
         }
         LogDiagnosis.look(who, now.log, symptoms);
+        LogDiagnosis.lookAtNamedLogs(who, now, symptoms);
         if (before != null && now.refusedFrames > before.refusedFrames)
         {
             symptoms.add(new Symptom(

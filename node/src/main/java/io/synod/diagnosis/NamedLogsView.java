@@ -26,6 +26,7 @@ public final class NamedLogsView
 {
     /** So many logs, and so many lags, are listed. */
     private static final int LISTED = 10;
+    private static final int LARGEST = 5;
 
     /** A log's most serious problem, and the members that report that kind of problem. */
     private record Trouble(LogNote note, long members)
@@ -33,6 +34,8 @@ public final class NamedLogsView
     }
 
     private final SortedMap<Integer, NamedLogsStatus> byMember = new TreeMap<>();
+    /** The size of each large log or topic on the member where it is largest. */
+    private final Map<String, Long> sizes = new TreeMap<>();
     /** The members that respond, but lack the option. */
     private long without;
 
@@ -43,6 +46,8 @@ public final class NamedLogsView
             if (answer.status() != null && answer.status().namedLogs != null)
             {
                 byMember.put(answer.address().memberId(), answer.status().namedLogs);
+                answer.status().placement.largest()
+                    .forEach(size -> sizes.merge(StatusWords.nameOf(size), size.bytes(), Math::max));
             }
             else if (answer.status() != null)
             {
@@ -91,7 +96,7 @@ public final class NamedLogsView
             List.of("member", "replicas", "leaders", "commands", "subscribers", "files"), rows, totals());
     }
 
-    /** The logs that need attention, and the readers with the greatest lag. Empty tables are left out. */
+    /** The logs that need attention, the largest, and the readers with the greatest lag. No table is empty. */
     public List<StateTable> details()
     {
         final List<List<String>> troubles = troubles().stream().limit(LISTED).map(trouble -> List.of(
@@ -102,10 +107,14 @@ public final class NamedLogsView
             .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).limit(LISTED)
             .map(note -> List.of(note.log(), note.text(),
                 note.kind() == LogNote.Kind.LAG ? StatusWords.number(note.value()) : "unknown")).toList();
+        final List<List<String>> largest = sizes.entrySet().stream()
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed()).limit(LARGEST)
+            .map(size -> List.of(size.getKey(), StatusWords.bytes(size.getValue()))).toList();
         final int more = troubled() - troubles.size();
         return Stream.of(
             new StateTable("Logs that need attention", List.of("log", "problem", "seen by", "cause"), troubles,
                 more > 0 ? "and " + StatusWords.number(more) + " more" : ""),
+            new StateTable("Largest on one member", List.of("name", "files"), largest, ""),
             new StateTable("Greatest lags", List.of("log", "reader", "lag"), lags, ""))
             .filter(table -> !table.rows().isEmpty()).toList();
     }
@@ -162,12 +171,21 @@ public final class NamedLogsView
             return switch (kind)
             {
                 case NO_MAJORITY -> new Wording("no majority", "the log accepts no commands; other logs keep working",
-                    "start the unreachable members with their existing data directories");
+                    "start the unreachable members with their existing data directories. If a majority of the " +
+                        "replicas is lost for good, 'synod log recover NAME' continues from a survivor");
                 case STOPPED -> new Wording("replica stopped",
                     "the log works while a majority of its replicas runs; other logs keep working",
-                    "fix the cause and restart the member, or drop the log; 'synod status --dir DIR' has the details");
+                    "a replica with damaged files is replaced automatically. Otherwise fix the cause and restart " +
+                        "the member, or drop the log; 'synod status --dir DIR' has the details");
                 case NO_LEADER -> new Wording("no leader", "the log accepts no commands until it elects a leader",
-                    "run this again; if it persists, check the other findings and the logs of its members");
+                    "run this again; if it persists, 'synod log describe NAME' shows which replicas respond");
+                case MISSING -> new Wording("replica missing",
+                    "the log has one voter fewer, so stopping another member could cost its majority",
+                    "wait: the member copies its logs from the others, eight at a time. If that makes no progress, " +
+                        "'synod log describe NAME' shows the state of each replica");
+                case BEHIND -> new Wording("replica behind",
+                    "its subscribers receive commands late, and the log would pause if another replica failed",
+                    "'synod log describe NAME' shows its progress; check the member's links, disk and CPU");
                 case STUCK -> new Wording("state machine stuck",
                     "until the call returns, this replica cannot apply commands, take a snapshot or do background " +
                         "work, depending on the call; the state machines of other logs keep working",

@@ -14,6 +14,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.retention.LogHold;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.LogSize;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
@@ -212,5 +213,11 @@ public final class StatusWords
             "reachable, but sends no status: it is waiting for other members, rejects this client (--cluster-name, " +
                 "ids in --members), or is stalled" :
             "unreachable: no response from this address";
+    }
+
+    /** Such as {@code topic orders}. */
+    public static String nameOf(final LogSize size)
+    {
+        return (size.isTopic() ? "topic " : "log ") + size.name();
     }
 }

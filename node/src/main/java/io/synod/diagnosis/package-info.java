@@ -5,6 +5,7 @@
  *
  * <pre>
  *   ClusterLook ---&gt; Diagnosis ---&gt; Roster   MemberLists   LinkDiagnosis   MemberDiagnosis   LogDiagnosis
+ *                        |       NamedLogsView   ZoneDiagnosis
  *                        \---&gt; Probes: those that do not answer, asked with a plain datagram
  * </pre>
  *

@@ -47,8 +47,7 @@ public final class MemberNumbers
         {
             if (metric.name().startsWith(ELECTIONS))
             {
-                out.add(Map.of("cause", metric.name().substring(ELECTIONS.length()).toLowerCase(Locale.ROOT)),
-                    metrics.get(metric));
+                out.add(causeOf(metric), metrics.get(metric));
             }
         }
         addAlarms(metrics, out);
@@ -71,6 +70,16 @@ public final class MemberNumbers
         {
             NamedLogNumbers.visitTotals(metrics.namedLogs(), process.logHost(), out);
         }
+        if (process.survey() != null)
+        {
+            out.begin(COUNTER, "synod_named_elections_total", "Elections of named logs that this member has won.");
+            process.survey().elections().forEach((metric, count) -> out.add(causeOf(metric), count));
+        }
+    }
+
+    private static Map<String, String> causeOf(final Metric elections)
+    {
+        return Map.of("cause", elections.name().substring(ELECTIONS.length()).toLowerCase(Locale.ROOT));
     }
 
     private static Map<String, String> peer(final int id)

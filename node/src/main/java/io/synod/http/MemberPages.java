@@ -235,6 +235,14 @@ public final class MemberPages implements AutoCloseable
         {
             return "the member has not caught up yet" + RISK;
         }
+        if (shown.survey() != null)
+        {
+            final String unreadiness = shown.survey().unreadiness();
+            if (!unreadiness.isEmpty())
+            {
+                return unreadiness + RISK;
+            }
+        }
         if (shown.logHost() != null && !shown.logHost().hasCaughtUp())
         {
             return "the member's named logs have not caught up yet" + RISK;

@@ -12,6 +12,8 @@ import io.synod.logs.LogHost;
 import io.synod.member.Metric;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
+import io.synod.transport.client.ZoneRisk;
 
 import static io.synod.http.MetricVisitor.Kind.COUNTER;
 import static io.synod.http.MetricVisitor.Kind.GAUGE;
@@ -21,7 +23,7 @@ final class NamedLogNumbers
 {
     private static final List<Metric> OF_EACH = List.of(Metric.ROLE, Metric.LEADER_BALLOT, Metric.DECIDED_SEQUENCE,
         Metric.APPLIED_SEQUENCE, Metric.FIRST_SEQUENCE, Metric.COMMANDS, Metric.SUBSCRIPTIONS, Metric.JOURNAL_BYTES,
-        Metric.SNAPSHOT_BYTES);
+        Metric.SNAPSHOT_BYTES, Metric.CAMPAIGNS);
 
     private NamedLogNumbers()
     {
@@ -49,6 +51,25 @@ final class NamedLogNumbers
             host.threads().appliers().detachedThreads(), out);
         out.begin(COUNTER, "synod_named_errors_total", "Errors in named logs that did not stop a replica.");
         out.add(Map.of(), host.threads().errors());
+        visitProblems(status, host.nodes().placement(), out);
+    }
+
+    private static void visitProblems(
+        final NamedLogsStatus status, final PlacementStatus placement, final MetricVisitor out)
+    {
+        out.begin(GAUGE, "synod_named_problems", "Named logs that need attention, by their most serious problem.");
+        Stream.of(LogNote.Kind.values()).filter(kind -> !kind.isLag()).forEach(kind -> out.add(
+            Map.of("kind", labelOf(kind)), status.notes().stream().filter(note -> note.kind() == kind).count()));
+        out.begin(GAUGE, "synod_zone_risk_logs", "Logs that would not survive the loss of one zone, by cause.");
+        Stream.of(ZoneRisk.Cause.values()).forEach(cause -> out.add(Map.of("cause", labelOf(cause)),
+            placement.risks().stream().filter(risk -> risk.cause() == cause).mapToInt(ZoneRisk::logs).sum()));
+        gauge("synod_named_disk_growth_bytes_per_second", "Growth of the journals and snapshots of named logs.",
+            placement.growth(), out);
+    }
+
+    private static String labelOf(final Enum<?> constant)
+    {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     private static void gauge(final String name, final String help, final Number value, final MetricVisitor out)
@@ -99,7 +120,7 @@ final class NamedLogNumbers
         byName.forEach((name, log) -> out.add(Map.of("log", name), log.errors()));
         out.begin(GAUGE, "synod_named_log_troubled", "1 for each log that needs attention.");
         status.notes().stream().filter(note -> !note.kind().isLag()).forEach(note -> out.add(
-            Map.of("log", note.log(), "kind", note.kind().name().toLowerCase(Locale.ROOT)), 1));
+            Map.of("log", note.log(), "kind", labelOf(note.kind())), 1));
         out.begin(GAUGE, "synod_named_log_lag", "Records that a reader, such as a consumer group, has yet to process.");
         lags(status).forEach(note -> out.add(Map.of("log", note.log(), "reader", note.text()),
             valueOf(note.value(), note.kind() == LogNote.Kind.LAG)));

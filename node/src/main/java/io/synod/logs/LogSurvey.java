@@ -1,22 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 import io.synod.member.Metric;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogNote;
+import io.synod.transport.client.LogSize;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
+import io.synod.transport.client.ZoneRisk;
 
 /**
  * Sums up the named logs up to twice a second, for the status, the status page and the metrics. It reads only what
@@ -40,27 +46,62 @@ public final class LogSurvey implements Runnable
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
 
+    /** A replica is behind if it lacks what its leader had decided this long ago. */
+    private static final long BEHIND_NS = 10_000_000_000L;
+
+    /** The parts of a topic have a property that starts with this. */
+    private static final String TOPIC_PROPERTY = "topic.";
+
+    /** A log of the catalog. {@code isMissing} says that this node should join the log, and has no replica of it. */
+    public record Listed(String name, boolean isSettled, boolean isMissing)
+    {
+    }
+
     /**
-     * A log of the catalog. {@code voters} is empty while it is being created. {@code isMissing} says that this node
-     * should join the log, and has no replica of it.
+     * What follows from this node's copy of the catalog.
+     *
+     * @param notes       the logs without a majority, and those whose replica this node lacks.
+     * @param unreadiness why another node should not be stopped now; empty if there is no reason.
      */
-    public record Listed(String name, long voters, boolean isSettled, boolean isMissing)
+    public record CatalogView(
+        List<Listed> logs, List<LogNote> notes, String unreadiness, Map<Integer, String> zones, List<ZoneRisk> risks)
+    {
+    }
+
+    /** A slot that a replica's leader had decided at some time. */
+    private record Goal(long slot, long sinceNs)
     {
     }
 
     private final LogHost host;
-    private final Supplier<List<Listed>> catalog;
+    private final LongFunction<CatalogView> catalog;
+    private final LogEvents events;
+    private final ReplicaTotal commands = new ReplicaTotal(Metric.COMMANDS);
     private Map<Integer, Long> leaderlessSinceNs = Map.of();
+    private Map<Integer, Goal> goals = Map.of();
     private long intervalNs = INTERVAL_NS;
     private long surveyedNs = System.nanoTime() - INTERVAL_NS;
-    /** Never decreases, also when a replica is deleted. */
-    private long commands;
-    private Map<HostedLog, Long> countedCommands = Map.of();
+    private volatile String unreadiness = "the member's named logs are starting";
 
-    public LogSurvey(final LogHost host, final Supplier<List<Listed>> catalog)
+    /** {@code catalog} takes the time, and {@code logger} writes a line to the member's log. */
+    public LogSurvey(
+        final LogHost host, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
     {
         this.host = host;
         this.catalog = catalog;
+        events = new LogEvents(logger);
+    }
+
+    /** Why another node should not be stopped now; empty if there is no reason. For any thread. */
+    public String unreadiness()
+    {
+        return unreadiness;
+    }
+
+    /** The elections that the replicas have won, by the metric of their cause. For any thread. */
+    public Map<Metric, Long> elections()
+    {
+        return events.elections();
     }
 
     @Override
@@ -70,86 +111,108 @@ public final class LogSurvey implements Runnable
         if (nowNs - surveyedNs >= intervalNs)
         {
             surveyedNs = nowNs;
-            final NamedLogsStatus status = survey(nowNs);
-            host.nodes().namedLogs(status);
-            intervalNs = Math.max(INTERVAL_NS, Math.min(MAX_INTERVAL_NS, status.logs() * INTERVAL_PER_LOG_NS));
+            final CatalogView view = catalog.apply(nowNs);
+            survey(view, nowNs);
+            unreadiness = view.unreadiness;
+            intervalNs = Math.max(INTERVAL_NS, Math.min(MAX_INTERVAL_NS, view.logs.size() * INTERVAL_PER_LOG_NS));
         }
     }
 
-    private NamedLogsStatus survey(final long nowNs)
+    private void survey(final CatalogView view, final long nowNs)
     {
-        final List<Listed> listed = catalog.get();
         final List<HostedLog> all = host.logs();
-        final List<HostedLog> open = all.stream()
-            .filter(log -> log.plan().id() != LogPlan.CATALOG && log.takesPart() && log.fault() == null).toList();
-        final Map<String, LogNote> troubles = new TreeMap<>();
-        listed.forEach(log -> lookAtMajority(log, troubles));
-        final String refusal = host.heap().refusalOfReplica(false);
-        listed.stream().filter(log -> log.isMissing && refusal != null)
-            .forEach(log -> troubles.putIfAbsent(log.name, new LogNote(LogNote.Kind.ALARM, log.name, refusal, 0)));
-        final Map<Integer, Long> leaderless = new HashMap<>();
-        for (final HostedLog log : all)
-        {
-            final LogNote trouble = troubleOf(log, nowNs, leaderless);
-            if (trouble != null)
-            {
-                troubles.putIfAbsent(trouble.log(), trouble);
-            }
-        }
-        leaderlessSinceNs = leaderless;
-        if (host.threads().appliers.isExhausted())
-        {
-            troubles.put(ALL_LOGS, new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +
-                " threads for state machines are stuck, so no other state machine of a named log runs: drop the " +
-                "stuck logs, and restart the member", 0));
-        }
-        else if (host.threads().snapshots.isExhausted())
-        {
-            troubles.put(ALL_LOGS, new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all threads for snapshots are stuck, " +
-                "so no other named log takes a snapshot: drop the stuck logs, and restart the member", 0));
-        }
-        countCommands(open);
+        final List<HostedLog> running = all.stream().filter(log -> log.takesPart() && log.fault() == null).toList();
+        final List<HostedLog> open = running.stream().filter(log -> log.plan().id() != LogPlan.CATALOG).toList();
+        final List<LogNote> troubles = troubles(view, all, running, nowNs);
+        commands.update(open);
+        events.lookAtLeaders(running, nowNs);
+        events.lookAtTroubles(troubles, nowNs);
         final List<HostedLog> led = open.stream().filter(HostedLog::isLeader).toList();
         final Stream<LogNote> lags = led.stream().flatMap(log -> log.lags().entrySet().stream()
             .map(lag -> new LogNote(
                 lag.getValue() == HostedLog.UNKNOWN_LAG ? LogNote.Kind.UNKNOWN_LAG : LogNote.Kind.LAG,
                 log.plan().name(), lag.getKey(), Math.max(0, lag.getValue()))));
-        return new NamedLogsStatus(listed.size(), (int)listed.stream().filter(log -> !log.isSettled).count(),
-            open.size(), led.size(), troubles.size(), (int)sum(open, Metric.SUBSCRIPTIONS), commands,
+        host.nodes().placement(new PlacementStatus(view.zones, view.risks, sizes(open),
+            open.stream().mapToLong(log -> Math.max(0, log.metrics().get(Metric.DISK_GROWTH))).sum()));
+        host.nodes().namedLogs(new NamedLogsStatus(view.logs.size(),
+            (int)view.logs.stream().filter(log -> !log.isSettled).count(), open.size(), led.size(), troubles.size(),
+            (int)sum(open, Metric.SUBSCRIPTIONS), commands.get(),
             sum(open, Metric.JOURNAL_BYTES) + sum(open, Metric.SNAPSHOT_BYTES),
-            Stream.concat(troubles.values().stream(), lags)
-                .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).toList());
+            Stream.concat(troubles.stream(), lags)
+                .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).toList()));
     }
 
-    private void countCommands(final List<HostedLog> open)
+    /** Returns the most serious problem of each log that has any, the most serious first. */
+    private List<LogNote> troubles(
+        final CatalogView view, final List<HostedLog> all, final List<HostedLog> running, final long nowNs)
     {
-        final Map<HostedLog, Long> counted = new HashMap<>();
-        for (final HostedLog log : open)
+        final List<LogNote> notes = new ArrayList<>(view.notes);
+        final String refusal = host.heap().refusalOfReplica(false);
+        view.logs.stream().filter(log -> log.isMissing && refusal != null)
+            .forEach(log -> notes.add(new LogNote(LogNote.Kind.ALARM, log.name, refusal, 0)));
+        final Map<Integer, Long> leaderless = new HashMap<>();
+        all.stream().map(log -> troubleOf(log, nowNs, leaderless)).filter(Objects::nonNull).forEach(notes::add);
+        leaderlessSinceNs = leaderless;
+        lookAtLags(running, notes, nowNs);
+        if (host.threads().appliers.isExhausted())
         {
-            final long count = log.metrics().get(Metric.COMMANDS);
-            if (count > 0)
+            notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +
+                " threads for state machines are stuck, so no other state machine of a named log runs: drop the " +
+                "stuck logs, and restart the member", 0));
+        }
+        else if (host.threads().snapshots.isExhausted())
+        {
+            notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all threads for snapshots are stuck, " +
+                "so no other named log takes a snapshot: drop the stuck logs, and restart the member", 0));
+        }
+        final Set<String> seen = new HashSet<>();
+        return notes.stream().sorted(Comparator.comparing(LogNote::kind).thenComparing(LogNote::log))
+            .filter(note -> seen.add(note.log())).toList();
+    }
+
+    private void lookAtLags(final List<HostedLog> running, final List<LogNote> notes, final long nowNs)
+    {
+        final Map<Integer, Goal> unreached = new HashMap<>();
+        for (final HostedLog log : running)
+        {
+            final long leadersSlot = log.metrics().get(Metric.LEADER_DECIDED_THROUGH);
+            final long slot = log.metrics().get(Metric.DECIDED_THROUGH);
+            final Goal old = goals.get(log.plan().id());
+            final Goal goal = old != null && slot < old.slot ? old : new Goal(leadersSlot, nowNs);
+            if (slot < leadersSlot)
             {
-                commands += count - countedCommands.getOrDefault(log, 0L);
-                counted.put(log, count);
+                unreached.put(log.plan().id(), goal);
+                if (nowNs - goal.sinceNs >= BEHIND_NS)
+                {
+                    notes.add(new LogNote(
+                        LogNote.Kind.BEHIND, log.plan().name(), "by " + (leadersSlot - slot) + " slots", 0));
+                }
             }
         }
-        countedCommands = counted;
+        goals = unreached;
+    }
+
+    /** Adds up the parts of each topic, because many partitions that are each small may fill the disk. */
+    private static List<LogSize> sizes(final List<HostedLog> open)
+    {
+        final Map<LogSize, Long> sums = new HashMap<>();
+        for (final HostedLog log : open)
+        {
+            final String name = log.plan().name();
+            final int slash = name.lastIndexOf('/');
+            final boolean isPart = slash > 0 &&
+                log.plan().options().properties().keySet().stream().anyMatch(key -> key.startsWith(TOPIC_PROPERTY));
+            sums.merge(new LogSize(isPart ? name.substring(0, slash) : name, isPart, 0),
+                log.metrics().get(Metric.JOURNAL_BYTES) + log.metrics().get(Metric.SNAPSHOT_BYTES), Long::sum);
+        }
+        return sums.entrySet().stream()
+            .map(sum -> new LogSize(sum.getKey().name(), sum.getKey().isTopic(), Math.max(0, sum.getValue())))
+            .sorted(Comparator.comparingLong(LogSize::bytes).reversed().thenComparing(LogSize::name)).toList();
     }
 
     private static long sum(final List<HostedLog> logs, final Metric metric)
     {
         return logs.stream().mapToLong(log -> log.metrics().get(metric)).sum();
-    }
-
-    /** Covers the logs that have no replica on this node, or on any running node. */
-    private void lookAtMajority(final Listed log, final Map<String, LogNote> troubles)
-    {
-        final long silent = log.voters & ~host.nodes().get(Metric.HEARS);
-        if (silent != MemberSet.EMPTY && 2 * MemberSet.size(silent) >= MemberSet.size(log.voters))
-        {
-            troubles.put(log.name, new LogNote(LogNote.Kind.NO_MAJORITY, log.name,
-                "replicas on " + MemberSet.toString(log.voters) + "; unreachable: " + MemberSet.toString(silent), 0));
-        }
     }
 
     private LogNote troubleOf(final HostedLog log, final long nowNs, final Map<Integer, Long> leaderless)

@@ -187,8 +187,9 @@ final class DiskReport
         final NamedLogsStatus named = metrics.namedLogs();
         if (named != null && named.bytes() > logLength + metrics.get(Metric.SNAPSHOT_BYTES))
         {
-            return "; named logs take " + (named.bytes() >> MIB_SHIFT) + " MiB: drop logs or topics that are not " +
-                "needed, or enlarge the disk. The member's retention options do not apply to them";
+            return "; named logs take " + (named.bytes() >> MIB_SHIFT) + " MiB: 'synod status' lists the largest. " +
+                "Limit them with 'synod topic alter NAME --retention-max-bytes SIZE' or 'synod log alter', because " +
+                "the member's retention options do not apply to them";
         }
         return outlook(LogHold.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }

@@ -21,6 +21,7 @@ import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
@@ -38,6 +39,7 @@ public final class MemberMetrics
     private final MemberControl control = new MemberControl();
     private volatile String members = "";
     private volatile NamedLogsStatus namedLogs;
+    private volatile PlacementStatus placement = PlacementStatus.EMPTY;
     private volatile Supplier<List<LinkStatus>> links = List::of;
     private final Histogram forceTimes = new Histogram();
     private final Histogram commandTimes = new Histogram();
@@ -175,6 +177,18 @@ public final class MemberMetrics
         return all == null ? null : all.withNotes(Stream.of(false, true).flatMap(isLag -> all.notes().stream()
             .filter(note -> isLag == note.kind().isLag() && isVisible.test(note.log()))
             .limit(NamedLogsStatus.MAX_NOTES / 2)).toList());
+    }
+
+    /** Publishes the zones and the sizes of the node's named logs, with all names. For log 0. */
+    public void placement(final PlacementStatus status)
+    {
+        placement = status;
+    }
+
+    /** Empty without named logs. For any thread; not in shared memory. */
+    public PlacementStatus placement()
+    {
+        return placement;
     }
 
     /** What is wrong with the member. For any thread; not in shared memory. */

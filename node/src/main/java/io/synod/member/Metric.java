@@ -55,7 +55,8 @@ public enum Metric
     HELD_CLIENTS("heldClients: Clients that are throttled because they exceed their limits."),
     KEYS_FINGERPRINT("keysFingerprint: Identifies the contents of the key file in use; 0 without one."),
     UNKNOWN_SECRET("unknownSecret: 1 for each silent peer that seems to use an unknown secret.", Unit.MEMBERS),
-    AWAITED_LINKS("awaitedLinks: 1 for each running voter that has had no two-way link since startup.", Unit.MEMBERS);
+    AWAITED_LINKS("awaitedLinks: 1 for each running voter that has had no two-way link since startup.", Unit.MEMBERS),
+    LEADER_DECIDED_THROUGH("leaderDecidedThrough: Last slot that the leader has reported as decided.");
 
     /** What a metric counts, and what that is called by Prometheus' rules. */
     public enum Unit

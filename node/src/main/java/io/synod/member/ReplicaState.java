@@ -329,6 +329,8 @@ final class ReplicaState
             metrics.elections().onLeader(leaderBallot, replica);
         }
         metrics.set(Metric.LEADER_BALLOT, leaderBallot);
+        metrics.set(Metric.LEADER_DECIDED_THROUGH, leaderBallot == Ballot.NONE || role == Role.LEADER ?
+            replica.decidedThrough() : view.decidedThroughOf(Ballot.memberId(leaderBallot)));
         caughtUp.look(leaderBallot);
         metrics.set(Metric.MEMBERS, group.membership().members());
         metrics.members(membership.addresses());
@@ -359,6 +361,7 @@ final class ReplicaState
             publish();
             metrics.copyTo(status);
             status.namedLogs = metrics.namedLogs(links::reaches);
+            status.placement = metrics.placement().abridged(links::reaches);
             status.release = Release.NAME;
             status.voters = group.voters();
             status.epoch = group.epoch();

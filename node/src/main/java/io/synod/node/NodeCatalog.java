@@ -2,15 +2,22 @@
 package io.synod.node;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 import io.synod.MachineKind;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.ReplicaCheck;
+import io.synod.catalog.Roll;
 import io.synod.catalog.Site;
+import io.synod.catalog.ZoneCheck;
+import io.synod.logs.HostedLog;
 import io.synod.logs.LogHost;
 import io.synod.logs.LogSurvey;
+import io.synod.member.Metric;
+import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Daemon;
 
@@ -23,8 +30,10 @@ final class NodeCatalog implements AutoCloseable
     private final LogHost host;
     private final NamedMachines machines;
     private final ReplicaImports imports;
+    private final HostedReplicas replicas;
     private final CatalogAgent agent;
     private final Thread thread;
+    private ReplicaCheck check;
     private volatile boolean isClosed;
 
     NodeCatalog(
@@ -41,7 +50,7 @@ final class NodeCatalog implements AutoCloseable
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
         imports = new ReplicaImports(host.context().node(), host.heap(), logs, id -> catalog().isDropped(id));
-        final HostedReplicas replicas = new HostedReplicas(memberId, site, host, imports, wake);
+        replicas = new HostedReplicas(memberId, site, host, imports, wake);
         agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.connection,
             wake, System.nanoTime());
     }
@@ -51,6 +60,7 @@ final class NodeCatalog implements AutoCloseable
         host.nodes().control().removeOnlyIf(agent::mayRemove);
         imports.deleteIncomplete();
         host.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
+        check = new ReplicaCheck(memberId, replicas);
         thread.start();
     }
 
@@ -60,16 +70,30 @@ final class NodeCatalog implements AutoCloseable
         return agent.catalog();
     }
 
-    LogSurvey newSurvey()
+    /** For the survey's thread, after {@link #start}. */
+    LogSurvey.CatalogView view(final long nowNs)
     {
-        return new LogSurvey(host, () -> catalog().entries().stream().skip(1).map(this::listed).toList());
+        final HostedLog own = host.log(Catalog.ID);
+        final boolean isOpen = own != null && own.fault() == null;
+        // Read before the copy, which is then at least as new, or empty because the replica was opened again.
+        final boolean hasCaughtUp =
+            isOpen && own.metrics().get(Metric.CAUGHT_UP) == 1 && host.nodes().get(Metric.CAUGHT_UP) == 1;
+        final Catalog catalog = catalog();
+        final boolean isCurrent = hasCaughtUp && catalog.entry(Catalog.ID).actual().epoch() > 0;
+        final ReplicaCheck.Result result =
+            check.look(catalog, isCurrent, isOpen && own.metrics().get(Metric.LEADER_BALLOT) != Ballot.NONE, nowNs);
+        final List<CatalogEntry> entries = catalog.entries();
+        final Roll nodes = replicas.nodes().roll();
+        return new LogSurvey.CatalogView(entries.stream().skip(1).map(this::listed).toList(), result.notes(),
+            result.unreadiness(), ZoneCheck.zonesOf(catalog.zones(), nodes),
+            isCurrent ? ZoneCheck.risksOf(entries, catalog.zones(), nodes) : List.of());
     }
 
     private LogSurvey.Listed listed(final CatalogEntry entry)
     {
         final boolean isMissing = entry.actual().voters() != MemberSet.EMPTY &&
             MemberSet.contains(entry.wanted().voters(), memberId) && host.log(entry.id()) == null;
-        return new LogSurvey.Listed(entry.name(), entry.actual().voters(), entry.isSettled(), isMissing);
+        return new LogSurvey.Listed(entry.name(), entry.isSettled(), isMissing);
     }
 
     private void run()

@@ -202,7 +202,7 @@ public final class SynodNode extends FutureLog
             catalog = started;
             process.onFault(started::close);
             started.start();
-            process.onLook(started.newSurvey());
+            process.startSurvey(started::view);
         }
         catch (final Throwable ex)
         {

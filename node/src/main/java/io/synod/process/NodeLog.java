@@ -280,7 +280,7 @@ final class NodeLog
         calls.close();
     }
 
-    private void write(final Level level, final String text)
+    void write(final Level level, final String text)
     {
         if (duty.logLevel().includes(level))
         {

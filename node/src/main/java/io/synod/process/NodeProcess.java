@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -38,6 +39,7 @@ import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
 import io.synod.logs.HostContext;
 import io.synod.logs.LogHost;
+import io.synod.logs.LogSurvey;
 import io.synod.member.LiveOptions;
 import io.synod.member.Member;
 import io.synod.member.MemberConfig;
@@ -99,6 +101,7 @@ public final class NodeProcess implements AutoCloseable
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     /** Why the files could not be closed in order; null if they could. */
     private volatile Throwable closingFault;
+    private volatile LogSurvey survey;
 
     private NodeProcess(
         final ProcessConfig config,
@@ -367,6 +370,19 @@ public final class NodeProcess implements AutoCloseable
     public void onLeaderChange(final LongConsumer listener)
     {
         observer.onLeaderChange(listener);
+    }
+
+    /** Begins to sum up the named logs. The function takes the time, and runs on the observer's thread. */
+    public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
+    {
+        survey = new LogSurvey(host, catalog, log::write);
+        observer.onLook(survey);
+    }
+
+    /** Null without named logs, and before {@link #startSurvey}. */
+    public LogSurvey survey()
+    {
+        return survey;
     }
 
     /** Has a daemon thread run an action fifty times a second. The action must not block. */

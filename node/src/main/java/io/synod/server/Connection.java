@@ -85,6 +85,7 @@ final class Connection
         if (status.namedLogs != null)
         {
             answers.sendNamedLogsStatus(nonce, status.namedLogs);
+            answers.sendPlacementStatus(nonce, status.placement);
         }
         status.links.forEach(link -> answers.sendLinkStatus(nonce, link));
         status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));

@@ -21,7 +21,7 @@ final class DiskReportTest
         metrics.set(Metric.LOG_HOLD, LogHold.WHOLE_LOG.ordinal());
         metrics.namedLogs(new NamedLogsStatus(1, 0, 1, 1, 0, 0, 0, 900 << 20, List.of()));
 
-        assertTrue(DiskReport.advice(metrics, 1 << 20, false).startsWith("; named logs take 900 MiB: drop"));
+        assertTrue(DiskReport.advice(metrics, 1 << 20, false).matches("; named logs take 900 MiB: .*topic alter.*"));
         assertEquals("; " + LogHold.WHOLE_LOG.reason(), DiskReport.advice(metrics, 1 << 30, false));
     }
 

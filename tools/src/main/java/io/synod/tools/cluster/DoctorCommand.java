@@ -21,6 +21,7 @@ import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.StatusWords;
 import io.synod.diagnosis.Symptom;
+import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
@@ -38,7 +39,8 @@ import io.synod.transport.keys.KeyFile;
         "Reports what is wrong with a cluster, what it means and what to do.",
         "It polls the members twice, and detects a missing leader, lagging members, broken links, key files that " +
             "differ, disks that are stalled or will be full within 12 hours, damaged or full journals, failing " +
-            "snapshots, and topics and stores that lack a log."
+            "snapshots, named logs that lack a leader or a replica, logs that would not survive the loss of a zone, " +
+            "and topics and stores that lack a log."
     },
     footer = {"", "Exit codes: 0 healthy; 1 a problem was found; 2 usage error; 3 no member is reachable."})
 public final class DoctorCommand extends ToolCommand implements Callable<Integer>
@@ -66,6 +68,9 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         converter = TimeOption.Milliseconds.class,
         description = "Time between the two polls. A number without a unit is milliseconds. Default: 1s.")
     private long pauseNs = TimeUnit.SECONDS.toNanos(1);
+
+    @Option(names = "--ignore-zones", description = "Does not report logs that would not survive the loss of a zone.")
+    private boolean areZonesIgnored;
 
     @Override
     public Integer call() throws InterruptedException
@@ -113,6 +118,10 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             return Exit.UNREACHABLE;
         }
         final List<Symptom> symptoms = new ArrayList<>(Diagnosis.of(before, now, probes));
+        if (areZonesIgnored)
+        {
+            symptoms.removeAll(ZoneDiagnosis.of(now));
+        }
         if (new NamedLogsView(now).isEnabled() && StatusWords.leader(now) != null)
         {
             symptoms.addAll(findMissingParts(config, symptoms.isEmpty()));
@@ -128,6 +137,10 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             if (named.isEnabled())
             {
                 out.println("named logs: " + named.totals());
+            }
+            if (!areZonesIgnored && !ZoneDiagnosis.zones(now).isEmpty())
+            {
+                out.println("zones: every log survives the loss of any one zone (" + ZoneDiagnosis.layout(now) + ")");
             }
             tellErrors(now, out);
             return Exit.OK;

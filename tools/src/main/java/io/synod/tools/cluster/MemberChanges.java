@@ -43,7 +43,7 @@ final class MemberChanges implements AutoCloseable
                 leader.map(status -> "; " + MemberWords.survives(status.voters)).orElse(""));
             if (hasLogs && order.change() == MemberChange.PROMOTE)
             {
-                out.println("named logs move in the background: wait until 'synod status' shows none as moving " +
+                out.println("named logs move in the background: wait until 'synod doctor' or /readyz passes " +
                     "before you stop or replace another member");
             }
             out.flush();
@@ -54,7 +54,8 @@ final class MemberChanges implements AutoCloseable
         {
             err.println("synod member: member " + order.memberId() + " is not removed yet, because its replicas of " +
                 "named logs move first: run this again. 'synod log list' shows the logs that it still has; one " +
-                "that has lost its majority cannot move, and must get its members back or be dropped");
+                "that has lost its majority cannot move, and must get its members back, be continued " +
+                "with 'synod log recover', or be dropped");
             err.flush();
             return Exit.FINDING;
         }

@@ -17,7 +17,7 @@ import io.synod.transport.client.MemberStatus;
 /** Shows who the members are. */
 @Command(
     name = "list",
-    description = "Lists the members, as reported by the leader.",
+    description = "Lists the members and their zones, as reported by the leader.",
     footer = {
         "",
         "Exit codes: 0 shown; 2 usage error; 3 there is no leader, or no member responds."
@@ -49,7 +49,9 @@ final class MemberListCommand extends ToolCommand implements Callable<Integer>
                 final boolean isLeader = Ballot.memberId(leader.leaderBallot) == id;
                 final String role = isLeader ? "leads" : MemberSet.contains(leader.voters, id) ? "votes" : "learner";
                 final boolean isHeard = leader.peers.stream().anyMatch(peer -> peer.memberId() == id && peer.isHeard());
-                out.println(address + "  " + role + (isHeard ? "" : ", silent"));
+                final String zone = leader.placement.zones().get(id);
+                out.println(
+                    address + "  " + role + (isHeard ? "" : ", silent") + (zone == null ? "" : ", zone " + zone));
             });
             out.println(MemberWords.survives(leader.voters));
             return Exit.OK;

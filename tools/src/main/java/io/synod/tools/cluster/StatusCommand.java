@@ -84,7 +84,8 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
             answers = admin.status(Duration.ofNanos(timeoutNs));
         }
         final long answered = answers.stream().filter(answer -> answer.status() != null).count();
-        final Optional<String> cause = answered == 0 ? Silence.probe(config).cause() : Optional.empty();
+        final Silence silence = answered == 0 ? Silence.probe(config) : null;
+        final Optional<String> cause = silence == null ? Optional.empty() : silence.cause();
         if (isJsonWanted)
         {
             StatusJson.print(out, answers);
@@ -96,7 +97,16 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
         else
         {
             StatusTable.print(out, answers);
-            StatusWords.tellOfKeys(config.transport().keys(), answers, out);
+            if (answered < answers.size())
+            {
+                out.println("timeout: a member on a busy machine may need longer than " + TimeOption.text(timeoutNs) +
+                    " to respond: raise --timeout");
+            }
+            // A member that answers a probe accepts this command's credentials.
+            if (silence == null || !silence.probes().areAnyAnswered())
+            {
+                StatusWords.tellOfKeys(config.transport().keys(), answers, out);
+            }
         }
         if (answered == 0)
         {

@@ -4,10 +4,12 @@ package io.synod.tools.cluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.NamedPosition;
 import io.synod.node.NodeReport;
@@ -29,6 +31,7 @@ final class StatusJson
     static void print(final PrintWriter out, final List<Answer> answers)
     {
         final long decided = StatusWords.decidedSequence(answers);
+        final Map<Integer, String> zones = ZoneDiagnosis.zones(answers);
         final JsonLines lines = new JsonLines(out);
         for (final Answer answer : answers)
         {
@@ -37,6 +40,10 @@ final class StatusJson
                 json.writeNumberField("member", answer.address().memberId());
                 json.writeStringField("address", answer.address().endpoint());
                 json.writeStringField("reach", answer.reach().name());
+                if (zones.containsKey(answer.address().memberId()))
+                {
+                    json.writeStringField("zone", zones.get(answer.address().memberId()));
+                }
                 if (answer.status() != null)
                 {
                     json.writeStringField("role", StatusWords.role(answer));

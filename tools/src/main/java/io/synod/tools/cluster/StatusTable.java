@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 import io.synod.diagnosis.LinkWords;
 import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.NodeReport;
 import io.synod.protocol.MemberSet;
@@ -44,6 +45,10 @@ final class StatusTable
         out.println(leader == null ? "no leader" : "member " + leader.address().memberId() + " leads, ballot " +
             StatusWords.ballot(leader.status().leaderBallot));
         printReleases(out, answers);
+        if (!ZoneDiagnosis.zones(answers).isEmpty())
+        {
+            out.println("zones: " + ZoneDiagnosis.layout(answers));
+        }
         if (answers.stream().anyMatch(answer -> answer.status() != null))
         {
             out.println("last backup: " + StatusWords.lastBackup(answers));

@@ -2,6 +2,7 @@
 package io.synod.tools.cluster;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -9,12 +10,17 @@ import org.junit.jupiter.api.Test;
 import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.Symptom;
+import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.LogNote;
+import io.synod.transport.client.LogSize;
+import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
+import io.synod.transport.client.SnapshotOutcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -93,6 +99,34 @@ final class NamedLogsTablesTest
         assertTrue(lines.size() < 20, lines.toString());
         assertEquals("and 990 more", lines.get(lines.size() - 1));
         assertEquals(2, findings(answers).size());
+    }
+
+    @Test
+    void aDiskThatNamedLogsFillIsAFindingWithTheLargestThatTheClientMayKnowOf()
+    {
+        final Answer answer = answer(0, 0, List.of());
+        answer.status().log = new LogStatus(1, 0, 0, 0, 1 << 20, 0, 3600L << 20, 0, 0, SnapshotOutcome.values()[0]);
+        final List<LogSize> sizes = List.of(new LogSize("orders", true, 2L << 30), new LogSize("secret", false, 1));
+        answer.status().placement = new PlacementStatus(Map.of(), List.of(), sizes, 0);
+        assertEquals(List.of(), findings(List.of(answer)));
+
+        answer.status().placement =
+            new PlacementStatus(Map.of(), List.of(), sizes, 1 << 20).abridged(name -> name.startsWith("orders/"));
+        final Symptom finding = findings(List.of(answer)).get(0);
+        assertTrue(finding.found().matches("named logs take 3.0 GiB on member 0, and its disk will be full in .*; " +
+            "the largest: topic orders \\(2.0 GiB\\)"), finding.found());
+        assertTrue(finding.remedy().contains("synod topic alter NAME --retention-max-bytes SIZE"));
+        assertFalse(finding.withoutNames().contains("orders"));
+    }
+
+    @Test
+    void membersWithoutAZoneAreAFindingOnlyIfAnotherHasOne()
+    {
+        final Answer answer = answer(0, 0, List.of());
+        answer.status().voters = 0b111;
+        assertEquals(List.of(), ZoneDiagnosis.of(List.of(answer)));
+        answer.status().placement = new PlacementStatus(Map.of(0, "east"), List.of(), List.of(), 0);
+        assertEquals("no zone is set on members 1, 2, but elsewhere", ZoneDiagnosis.of(List.of(answer)).get(0).found());
     }
 
     @Test

@@ -35,6 +35,7 @@ import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
 import io.synod.codecs.client.NamedLogsStatusDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
+import io.synod.codecs.client.PlacementStatusDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
@@ -94,6 +95,7 @@ final class ClientFormats
         .with(KeyStatusDecoder.TEMPLATE_ID, KeyStatusDecoder.BLOCK_LENGTH)
         .with(LinkStatusDecoder.TEMPLATE_ID, LinkStatusDecoder.BLOCK_LENGTH)
         .withBody(NamedLogsStatusDecoder.TEMPLATE_ID, NamedLogsStatusDecoder.BLOCK_LENGTH)
+        .withBody(PlacementStatusDecoder.TEMPLATE_ID, PlacementStatusDecoder.BLOCK_LENGTH)
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
         .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)

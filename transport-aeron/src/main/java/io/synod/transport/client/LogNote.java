@@ -26,6 +26,10 @@ public record LogNote(Kind kind, String log, String text, long value)
         NO_LEADER,
         /** The member's replica, or its state machine, has raised an alarm. */
         ALARM,
+        /** The member should be a voter of the log, and does not have the log yet. */
+        MISSING,
+        /** The member's replica lacks commands that were decided more than ten seconds ago. */
+        BEHIND,
         /** A reader whose lag cannot be measured at present. */
         UNKNOWN_LAG,
         /** The lag of a reader, such as a consumer group. It does not need attention by itself. */

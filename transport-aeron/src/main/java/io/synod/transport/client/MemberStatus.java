@@ -71,6 +71,9 @@ public final class MemberStatus
     /** The member's summary of the named logs; null without the option {@code namedLogs}. */
     public NamedLogsStatus namedLogs;
 
+    /** Zones and the largest named logs; empty without the option {@code namedLogs}, and before release 0.2.0. */
+    public PlacementStatus placement = PlacementStatus.EMPTY;
+
     /** The problems that the member has detected in itself. */
     public List<Alarm> alarms = new ArrayList<>();
 

@@ -258,6 +258,12 @@ public final class ReplyEncoder implements ReplyOutbox
     }
 
     @Override
+    public boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
+    {
+        return PlacementStatusCodec.send(head, buffer, nonce, status);
+    }
+
+    @Override
     public boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {
         linkStatus.wrap(buffer, ClientHead.BLOCK)

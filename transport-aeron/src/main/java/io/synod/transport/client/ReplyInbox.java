@@ -88,6 +88,11 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
+    default void onPlacementStatus(final int memberId, final long nonce, final PlacementStatus status)
+    {
+        // Only clients that send such a request need this.
+    }
+
     default void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
     {
         // Only clients that send such a request need this.

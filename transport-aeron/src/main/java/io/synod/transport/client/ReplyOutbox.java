@@ -65,6 +65,13 @@ public interface ReplyOutbox
         return true;
     }
 
+    /** Sends the zones, and the largest named logs of this member. Its status follows. */
+    default boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
+    {
+        // Only implementations that send over a network need this.
+        return true;
+    }
+
     /** Sends the measurements of one link of this member. Its status follows. */
     default boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {

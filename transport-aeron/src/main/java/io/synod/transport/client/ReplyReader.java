@@ -17,6 +17,7 @@ import io.synod.codecs.client.MemberChangedDecoder;
 import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
 import io.synod.codecs.client.NamedLogsStatusDecoder;
+import io.synod.codecs.client.PlacementStatusDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
@@ -82,6 +83,8 @@ final class ReplyReader
             case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
             case NamedLogsStatusDecoder.TEMPLATE_ID ->
                 NamedLogsStatusCodec.read(buffer, offset, layout, memberId, inbox);
+            case PlacementStatusDecoder.TEMPLATE_ID ->
+                PlacementStatusCodec.read(buffer, offset, layout, memberId, inbox);
             case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
             case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(buffer, block, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);

@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -56,6 +57,7 @@ enum ClientMessage
     LOG_STATUS,
     KEY_STATUS,
     NAMED_LOGS_STATUS,
+    PLACEMENT_STATUS,
     LINK_STATUS,
     ALARM,
     SNAPSHOT_TAKEN,
@@ -124,6 +126,7 @@ enum ClientMessage
             case LOG_STATUS -> to.answers().sendLogStatus(NONCE, logStatus());
             case KEY_STATUS -> to.answers().sendKeyStatus(NONCE, new KeyStatus(0x1234_5678_9ABCL, 0b100));
             case NAMED_LOGS_STATUS -> to.answers().sendNamedLogsStatus(NONCE, namedLogsStatus());
+            case PLACEMENT_STATUS -> to.answers().sendPlacementStatus(NONCE, placementStatus());
             case LINK_STATUS -> to.answers().sendLinkStatus(NONCE, linkStatus());
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
@@ -271,6 +274,13 @@ enum ClientMessage
     private static boolean refuseBackup(final Outboxes to)
     {
         return to.backups().sendBackupPart(5, 0, Refusals.UNREADABLE, new UnsafeBuffer(BYTES), 0, 0);
+    }
+
+    private static PlacementStatus placementStatus()
+    {
+        return new PlacementStatus(Map.of(0, "east"),
+            List.of(new ZoneRisk(ZoneRisk.Cause.LAYOUT, 7, "east", List.of("(main)", "orders/0"))),
+            List.of(new LogSize("orders", true, 1L << 30), new LogSize("events", false, 4096)), 1000);
     }
 
     private static NamedLogsStatus namedLogsStatus()

@@ -354,6 +354,14 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onPlacementStatus(final int memberId, final long nonce, final PlacementStatus status)
+    {
+        from(memberId);
+        that(status.growth() >= 0 && status.largest().stream().allMatch(size -> size.bytes() >= 0));
+        that(status.zones().keySet().stream().allMatch(member -> member >= 0 && member < MemberStatus.MAX_PEERS));
+    }
+
+    @Override
     public void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus status)
     {
         from(memberId);

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.LogNote;
+
+/**
+ * Compares a node's replicas with the catalog, to find out whether another node may be stopped. The node is ready when
+ * it has a current catalog, and votes in every log that counts on it.
+ * <p>
+ * A log that has lost its majority is excused after a while: waiting cannot help it, and it must not block the
+ * restarts of a cluster whose other logs are healthy. One thread calls {@link #look}.
+ */
+public final class ReplicaCheck
+{
+    static final long PATIENCE_NS = 30_000_000_000L;
+
+    /**
+     * What one look has found.
+     *
+     * @param notes       the logs without a majority, and those whose replica this node lacks.
+     * @param unreadiness why the node is not ready, without names of logs; empty if it is ready.
+     */
+    public record Result(List<LogNote> notes, String unreadiness)
+    {
+    }
+
+    private final int nodeId;
+    private final Replicas replicas;
+    /** The logs that had a directory at startup. */
+    private final Set<Integer> stored;
+    /**
+     * The logs that readiness depends on: those that counted on this node at startup, or in which it has voted since.
+     * So a new log, or a further replica of an old one, does not take a serving node out of service.
+     */
+    private final Set<Integer> expected = new HashSet<>();
+    private Set<Integer> lackingBefore = Set.of();
+    private Map<Integer, Long> hopelessSinceNs = Map.of();
+    private boolean hasBeenReady;
+
+    /** Call this when the stored replicas are hosted, and before the agent opens others. */
+    public ReplicaCheck(final int nodeId, final Replicas replicas)
+    {
+        this.nodeId = nodeId;
+        this.replicas = replicas;
+        stored = Set.copyOf(replicas.ids());
+    }
+
+    /**
+     * @param isCurrent whether log 0 and this copy of the catalog have caught up with their leaders since they opened.
+     * @param hasLeader whether this node's replica of the catalog knows a leader.
+     */
+    public Result look(final Catalog catalog, final boolean isCurrent, final boolean hasLeader, final long nowNs)
+    {
+        final Replicas.Local nodes = replicas.nodes();
+        final List<LogNote> notes = new ArrayList<>();
+        final Map<Integer, Long> hopeless = new HashMap<>();
+        final Set<Integer> lacking = new HashSet<>();
+        final Set<Integer> owed = new HashSet<>();
+        int awaited = 0;
+        for (final CatalogEntry entry : catalog.entries())
+        {
+            final int id = entry.id();
+            final Replicas.Local local = replicas.replica(id);
+            final boolean isOwed = isCurrent && isOwed(entry, local, nodes.roll().voters() & ~catalog.draining());
+            final String lack = isOwed && !isOnlyBusy(id, local) ? lackOf(entry, local) : null;
+            final long lost = entry.actual().voters() &
+                (entry.absent() | (lack == null || isAdmitted(local) ? MemberSet.EMPTY : MemberSet.of(nodeId)));
+            final boolean hasMajority = hasMajority(entry, nodes.heard() & ~lost);
+            if (isOwed && owed.add(id) && (!hasBeenReady || lack == null || id == Catalog.ID))
+            {
+                expected.add(id);
+            }
+            if (id != Catalog.ID && !hasMajority(entry, nodes.heard() & ~entry.absent()))
+            {
+                notes.add(noMajority(entry, nodes.heard()));
+            }
+            else if (lack != null && (expected.contains(id) || lackingBefore.contains(id)))
+            {
+                notes.add(new LogNote(LogNote.Kind.MISSING, entry.name(), lack, 0));
+            }
+            if (lack != null && lacking.add(id) && expected.contains(id))
+            {
+                final boolean isHopeless = !hasMajority || cannotOpen(entry, local);
+                awaited += isHopeless && hasLasted(id, hopeless, nowNs) ? 0 : 1;
+            }
+        }
+        final Result result = isCurrent ? conclude(notes, owed, awaited) :
+            withoutCatalog(notes, isCatalogHopeless(nodes, hasLeader) && hasLasted(Catalog.ID, hopeless, nowNs));
+        lackingBefore = lacking;
+        hopelessSinceNs = hopeless;
+        return result;
+    }
+
+    private Result conclude(final List<LogNote> notes, final Set<Integer> owed, final int awaited)
+    {
+        expected.retainAll(owed);
+        hasBeenReady |= awaited == 0;
+        return new Result(notes, awaited == 0 ? "" :
+            "the member does not have its replicas of " + awaited + (awaited == 1 ? " named log" : " named logs") +
+            " yet");
+    }
+
+    private static Result withoutCatalog(final List<LogNote> notes, final boolean isExcused)
+    {
+        notes.add(new LogNote(LogNote.Kind.MISSING, Catalog.NAME,
+            "the member has not learned yet which replicas it should have", 0));
+        return new Result(notes, isExcused ? "" : "the member does not have a current catalog of named logs yet");
+    }
+
+    /**
+     * A voter that has lost its replica of the catalog is never excused: it cannot know what else it has lost. A
+     * founder waits until all members have the option {@code namedLogs}, so it must let them restart.
+     */
+    private boolean isCatalogHopeless(final Replicas.Local nodes, final boolean hasLeader)
+    {
+        final Replicas.Local own = replicas.replica(Catalog.ID);
+        return !hasLeader && own != null && !own.isBusy() && (own.isAdmitted() ||
+            (!own.isJoining() && own.fault() == null) || !MemberSet.contains(nodes.roll().voters(), nodeId));
+    }
+
+    private boolean hasLasted(final int id, final Map<Integer, Long> hopeless, final long nowNs)
+    {
+        hopeless.put(id, hopelessSinceNs.getOrDefault(id, nowNs));
+        return nowNs - hopeless.get(id) >= PATIENCE_NS;
+    }
+
+    /** A log that only moves here still has all its voters elsewhere, so it does not count on this node. */
+    private boolean isOwed(final CatalogEntry entry, final Replicas.Local local, final long eligible)
+    {
+        final long actual = entry.actual().voters();
+        final long wanted = entry.wanted().voters();
+        if (entry.id() == Catalog.ID)
+        {
+            return MemberSet.contains(eligible, nodeId);
+        }
+        if (MemberSet.contains(actual, nodeId))
+        {
+            return MemberSet.contains(wanted, nodeId) || !isAdmitted(local);
+        }
+        return !entry.isCreating() && MemberSet.contains(wanted, nodeId) &&
+            MemberSet.size(actual) < MemberSet.size(wanted);
+    }
+
+    /** A voting replica is busy while it stores new options. */
+    private boolean isOnlyBusy(final int id, final Replicas.Local local)
+    {
+        return local != null && local.isBusy() && expected.contains(id) && !lackingBefore.contains(id);
+    }
+
+    private static boolean isAdmitted(final Replicas.Local local)
+    {
+        return local != null && local.isAdmitted();
+    }
+
+    /** Returns null if the replica votes, or did until its state machine failed: all replicas may share that fault. */
+    private String lackOf(final CatalogEntry entry, final Replicas.Local local)
+    {
+        if (local == null || local.isBusy())
+        {
+            return local == null ? "it waits for its turn to copy the log" : "its replica is opening";
+        }
+        if (!local.isAdmitted())
+        {
+            return local.fault() == null ? "it waits to be admitted by the log's leader" : local.fault();
+        }
+        final long voters = local.roll().voters() & entry.actual().voters() & ~entry.absent();
+        return MemberSet.contains(voters, nodeId) ? null : "it is copying the log";
+    }
+
+    /** A stored replica that fails and is not being replaced, for example because its kind of machine is unknown. */
+    private boolean cannotOpen(final CatalogEntry entry, final Replicas.Local local)
+    {
+        return local != null && local.fault() != null && stored.contains(entry.id()) &&
+            !MemberSet.contains(entry.absent(), nodeId);
+    }
+
+    private static boolean hasMajority(final CatalogEntry entry, final long usable)
+    {
+        final long voters = entry.actual().voters();
+        return voters == MemberSet.EMPTY || 2 * MemberSet.size(voters & usable) > MemberSet.size(voters);
+    }
+
+    private static LogNote noMajority(final CatalogEntry entry, final long heard)
+    {
+        final long voters = entry.actual().voters();
+        final long lost = voters & entry.absent();
+        final long silent = voters & ~heard & ~lost;
+        return new LogNote(LogNote.Kind.NO_MAJORITY, entry.name(), "replicas on " + MemberSet.toString(voters) +
+            (silent == MemberSet.EMPTY ? "" : "; unreachable: " + MemberSet.toString(silent)) +
+            (lost == MemberSet.EMPTY ? "" : "; lost or damaged: " + MemberSet.toString(lost)), 0);
+    }
+}

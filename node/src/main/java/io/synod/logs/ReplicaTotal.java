@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.synod.member.Metric;
+
+/** The sum of one counter over a node's replicas. It never decreases, also when a replica is deleted. */
+final class ReplicaTotal
+{
+    private final Metric metric;
+    private Map<HostedLog, Long> counted = Map.of();
+    private volatile long total;
+
+    ReplicaTotal(final Metric metric)
+    {
+        this.metric = metric;
+    }
+
+    /** Returns the replicas whose counter has grown since the last call. For one thread. */
+    List<HostedLog> update(final List<HostedLog> open)
+    {
+        final Map<HostedLog, Long> counts = new HashMap<>();
+        final List<HostedLog> grown = new ArrayList<>();
+        long sum = total;
+        for (final HostedLog log : open)
+        {
+            final long count = log.metrics().get(metric);
+            final long growth = count - counted.getOrDefault(log, 0L);
+            if (count > 0)
+            {
+                counts.put(log, count);
+            }
+            if (growth > 0)
+            {
+                sum += growth;
+                grown.add(log);
+            }
+        }
+        counted = counts;
+        total = sum;
+        return grown;
+    }
+
+    /** For any thread. */
+    long get()
+    {
+        return total;
+    }
+}

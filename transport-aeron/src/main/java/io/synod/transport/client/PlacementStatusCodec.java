@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.codecs.client.PlacementStatusDecoder;
+import io.synod.codecs.client.PlacementStatusEncoder;
+import io.synod.transport.FrameError;
+import io.synod.transport.FrameLayout;
+
+/** Writes and reads the message PlacementStatus. Status requests are rare, so it allocates. */
+final class PlacementStatusCodec
+{
+    private static final Pattern LINE = Pattern.compile("([A-Z_]{1,32}) ([0-9]{1,18}) ([!-~][ -~]*)");
+    private static final String ZONE = "ZONE";
+    private static final String LOG = "LOG";
+    private static final String TOPIC = "TOPIC";
+
+    private final Map<Integer, String> zones = new HashMap<>();
+    private final List<ZoneRisk> risks = new ArrayList<>();
+    private final List<LogSize> largest = new ArrayList<>();
+
+    private PlacementStatusCodec()
+    {
+    }
+
+    static boolean send(
+        final ClientHead head, final MutableDirectBuffer buffer, final long nonce, final PlacementStatus status)
+    {
+        new PlacementStatusEncoder().wrap(buffer, ClientHead.BLOCK).nonce(nonce).growth(status.growth());
+        final StringBuilder text = new StringBuilder();
+        new TreeMap<>(status.zones()).forEach((member, zone) -> text.append(line(ZONE, member, zone)));
+        status.risks().forEach(risk -> text.append(
+            line(risk.cause().name(), risk.logs(), (risk.zone() + " " + String.join(" ", risk.examples())).strip())));
+        status.largest().forEach(size -> text.append(line(size.isTopic() ? TOPIC : LOG, size.bytes(), size.name())));
+        final byte[] lines = text.toString().getBytes(StandardCharsets.US_ASCII);
+        return head.sendWithBody(PlacementStatusEncoder.TEMPLATE_ID, PlacementStatusEncoder.BLOCK_LENGTH,
+            new UnsafeBuffer(lines), 0, lines.length);
+    }
+
+    private static String line(final String kind, final long number, final String text)
+    {
+        return kind + " " + number + " " + text + "\n";
+    }
+
+    static FrameError read(
+        final DirectBuffer buffer,
+        final int offset,
+        final FrameLayout layout,
+        final int memberId,
+        final ReplyInbox inbox)
+    {
+        final PlacementStatusDecoder frame = new PlacementStatusDecoder()
+            .wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        if (frame.growth() < 0)
+        {
+            return FrameError.RANGE;
+        }
+        final PlacementStatusCodec parsed = new PlacementStatusCodec();
+        final String text = buffer.getStringWithoutLengthAscii(offset + layout.bodyFrom(), layout.bodyLength());
+        for (final String line : text.lines().toList())
+        {
+            final Matcher parts = LINE.matcher(line);
+            if (!parts.matches())
+            {
+                return FrameError.CODE;
+            }
+            parsed.add(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
+        }
+        inbox.onPlacementStatus(
+            memberId, frame.nonce(), new PlacementStatus(parsed.zones, parsed.risks, parsed.largest, frame.growth()));
+        return FrameError.NONE;
+    }
+
+    /** Skips the kinds of later releases. */
+    private void add(final String kind, final long number, final String text)
+    {
+        if (ZONE.equals(kind) && number < MemberStatus.MAX_PEERS)
+        {
+            zones.put((int)number, text);
+        }
+        else if (LOG.equals(kind) || TOPIC.equals(kind))
+        {
+            largest.add(new LogSize(text, TOPIC.equals(kind), number));
+        }
+        final List<String> words = List.of(text.split(" ", -1));
+        Arrays.stream(ZoneRisk.Cause.values()).filter(cause -> cause.name().equals(kind)).forEach(cause -> risks.add(
+            new ZoneRisk(cause, (int)Math.min(number, Integer.MAX_VALUE), words.get(0),
+            words.subList(1, words.size()))));
+    }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.client;
+
+import java.util.List;
+
+/**
+ * Logs that would lose their majority together with one zone, all for the same cause.
+ *
+ * @param cause    why their voters are not spread better.
+ * @param logs     how many logs there are. The main log and the catalog count too.
+ * @param zone     a zone whose loss the first of them would not survive.
+ * @param examples the names of some of them.
+ */
+public record ZoneRisk(Cause cause, int logs, String zone, List<String> examples)
+{
+    /** Clients skip the causes of later releases. */
+    public enum Cause
+    {
+        /** No placement on the present members survives each zone. */
+        LAYOUT,
+        /** The log has fewer than three replicas. */
+        FEW_REPLICAS,
+        /** A placement that survives exists, and the log has yet to reach it. */
+        MOVING
+    }
+
+    /** Copies the list. */
+    public ZoneRisk
+    {
+        examples = List.copyOf(examples);
+    }
+}
