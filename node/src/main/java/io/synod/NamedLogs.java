@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
 
 /**
  * Creates, finds, alters and drops the named logs of a cluster whose members run with {@code namedLogs=true}. Each
@@ -149,6 +150,33 @@ public interface NamedLogs
      * @return a future with an unmodifiable list.
      */
     CompletableFuture<List<LogInfo>> list(String prefix);
+
+    /**
+     * Asks each replica of a log for its role, size and sequences. This works without a leader of the log, and after
+     * three seconds also without a leader of the catalog. A replica that does not respond within some seconds is listed
+     * as such.
+     *
+     * @param name the log's name.
+     * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
+     */
+    default CompletableFuture<LogDescription> describe(final String name)
+    {
+        return describeAll(name).thenApply(all -> all.stream().filter(log -> log.info().name().equals(name))
+            .findFirst().orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "there is no log '" + name + "'")));
+    }
+
+    /**
+     * Describes many logs at once, like {@link #describe}, in the order of their names. This wakes idle logs.
+     *
+     * @param prefix the start of the names, such as {@code "orders/"} for the parts of a topic.
+     * @return a future with an unmodifiable list. In a simulation it fails with
+     *         {@link io.synod.failure.Reason#UNSUPPORTED}.
+     */
+    default CompletableFuture<List<LogDescription>> describeAll(final String prefix)
+    {
+        return CompletableFuture.failedFuture(
+            new SynodException(Reason.UNSUPPORTED, "only the logs of a real cluster can be described"));
+    }
 
     /** Returns the virtual time if these are the logs of a simulation, where no call may block; otherwise empty. */
     @Internal

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
+import io.synod.LogDescription;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.LogSurvivors;
@@ -164,6 +165,18 @@ final class ClusterLogs implements NamedLogs
     public CompletableFuture<List<LogInfo>> list(final String prefix)
     {
         return catalog.list(prefix).thenApply(entries -> entries.stream().map(this::seen).toList());
+    }
+
+    @Override
+    public CompletableFuture<LogDescription> describe(final String name)
+    {
+        return new LogDescriber(connector, connection).describe(name);
+    }
+
+    @Override
+    public CompletableFuture<List<LogDescription>> describeAll(final String prefix)
+    {
+        return new LogDescriber(connector, connection).describeAll(prefix);
     }
 
     private LogInfo seen(final CatalogEntry entry)

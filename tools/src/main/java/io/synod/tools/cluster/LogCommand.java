@@ -28,7 +28,7 @@ import io.synod.node.SynodClient;
         "Each named log has its own order, leader, replicas and retention. The members must run with namedLogs=true."
     },
     subcommands = {LogCommand.Create.class, LogAlterCommand.class, LogCommand.ListAll.class, LogCommand.Drop.class,
-        LogRecoverCommand.class, LogRestoreCommand.class},
+        LogDescribeCommand.class, LogRecoverCommand.class, LogRestoreCommand.class},
     footer = {
         "",
         "Example:",

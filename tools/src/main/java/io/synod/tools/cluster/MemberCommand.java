@@ -86,17 +86,25 @@ public final class MemberCommand extends CommandGroup
 
     @Command(
         name = "transfer",
-        description = "Transfers leadership to a member.")
-    int transfer(@Mixin final MemberTarget target) throws InterruptedException
+        description = "Transfers the leadership of the main log, a named log or a topic to a member.")
+    int transfer(
+        @Mixin final MemberTarget target,
+        @Option(
+            names = "--log",
+            paramLabel = "NAME",
+            converter = LogNameOption.class,
+            description = "A named log, or a topic for all its logs in which the member votes. The member remains " +
+                "their preferred leader until 'synod log alter NAME --leader auto'.")
+        final String name) throws InterruptedException
     {
-        return target.change(MemberChange.TRANSFER, "leads");
+        return name == null ? target.change(MemberChange.TRANSFER, "leads") : target.lead(name);
     }
 
     @Command(
         name = "priority",
         description = {
             "Sets a member's priority, overriding its own option. The lowest number takes over within seconds.",
-            "Use 'synod member transfer' to move leadership immediately."
+            "Leaders of named logs follow it too. Use 'synod member transfer' to move leadership immediately."
         })
     int priority(
         @Mixin final MemberTarget target,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
@@ -65,6 +66,16 @@ public final class MemberTarget
         {
             return changes.make(order, done);
         }
+    }
+
+    /** Makes the member the leader of a named log or a topic. Returns an exit code. */
+    int lead(final String name) throws InterruptedException
+    {
+        final Optional<String> problem =
+            new LeaderTransfer(cluster.toConfig(), memberId, timeoutNs, spec.commandLine().getOut()).run(name);
+        problem.ifPresent(text -> spec.commandLine().getErr().println("synod member: " + text));
+        spec.commandLine().getErr().flush();
+        return problem.isEmpty() ? Exit.OK : Exit.FINDING;
     }
 
     ParameterException mistake(final String message)

@@ -21,7 +21,8 @@ import io.synod.topics.format.TopicLogs;
     description = "Creates, alters, lists, repairs and drops topics, and produces and consumes records.",
     subcommands = {
         TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Repair.class, TopicCommand.Drop.class,
-        TopicAlterCommand.class, ProduceCommand.class, ConsumeCommand.class, TopicRestoreCommand.class
+        TopicAlterCommand.class, ProduceCommand.class, ConsumeCommand.class, TopicRestoreCommand.class,
+        TopicDescribeCommand.class
     },
     footer = {
         "",
