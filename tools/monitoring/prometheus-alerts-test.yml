@@ -79,3 +79,34 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="SynodBackupOld", job="never"}', value: 1}
+  - name: many named logs raise one alert of each kind, and a replacement or a rolling restart raises none
+    interval: 1m
+    input_series:
+      - {series: 'synod_named_problems{job="sick", instance="a", kind="no_majority"}', values: '700x45'}
+      - {series: 'synod_named_problems{job="sick", instance="b", kind="no_leader"}', values: '300x45'}
+      - {series: 'synod_named_problems{job="sick", instance="a", kind="stopped"}', values: '2x45'}
+      - {series: 'synod_named_problems{job="sick", instance="a", kind="missing"}', values: '9x45'}
+      - {series: 'synod_named_problems{job="sick", instance="b", kind="behind"}', values: '1x45'}
+      - {series: 'synod_zone_risk_logs{job="sick", instance="a", cause="layout"}', values: '1002x45'}
+      - {series: 'synod_zone_risk_logs{job="sick", instance="b", cause="layout"}', values: '1002x45'}
+      - {series: 'synod_free_bytes{job="sick", instance="a"}', values: '3600000000x45'}
+      - {series: 'synod_named_disk_growth_bytes_per_second{job="sick", instance="a"}', values: '1000000x45'}
+      - {series: 'synod_named_logs{job="sick", instance="a"}', values: '1000x45'}
+      - {series: 'synod_named_elections_total{job="sick", instance="a", cause="silent"}', values: '0+300x45'}
+      - {series: 'synod_named_problems{job="fine", instance="a", kind="missing"}', values: '0x30 1000-50x15'}
+      - {series: 'synod_zone_risk_logs{job="fine", instance="a", cause="moving"}', values: '0x30 300-10x15'}
+      - {series: 'synod_free_bytes{job="fine", instance="a"}', values: '3600000000x45'}
+      - {series: 'synod_named_disk_growth_bytes_per_second{job="fine", instance="a"}', values: '0x45'}
+      - {series: 'synod_named_logs{job="fine", instance="a"}', values: '1000x45'}
+      - {series: 'synod_named_elections_total{job="fine", instance="a", cause="handed_over"}', values: '0+300x45'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="SynodLogsUnavailable", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodReplicasFailed", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodReplicasMissing", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodReplicasBehind", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodZoneRisk", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodLogsFillDisk", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodManyLogElections", job="sick"}', value: 1}

@@ -97,3 +97,57 @@ groups:
         annotations:
           summary: "no backup of {{ $labels.job }} was taken for {{ $value | humanizeDuration }}"
           todo: "check the job that runs 'synod backup': 'systemctl status synod-backup', or the CronJob synod-backup"
+  # These count logs, so that a thousand logs raise no more alerts than one. 'synod doctor' has their names.
+  - name: synod-named-logs
+    rules:
+      - alert: SynodLogsUnavailable
+        expr: max by (job) (sum by (job, instance) (synod_named_problems{kind=~"no_majority|no_leader"})) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "at least {{ $value }} named logs of {{ $labels.job }} have no leader: nothing can be appended to them"
+          todo: "run 'synod doctor'. Start their members, or run 'synod log recover NAME' if a majority is lost for good"
+      - alert: SynodReplicasFailed
+        expr: synod_named_problems{kind=~"stopped|stuck|alarm"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} replicas with the problem {{ $labels.kind }}"
+          todo: "run 'synod doctor' for the cause. A damaged replica is replaced automatically while its log has a majority"
+      - alert: SynodReplicasMissing
+        expr: synod_named_problems{kind="missing"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks its replicas of {{ $value }} named logs"
+          todo: "do not stop another member. 'synod log describe NAME' shows whether the copy makes progress"
+      - alert: SynodReplicasBehind
+        expr: synod_named_problems{kind="behind"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is behind in {{ $value }} named logs"
+          todo: "check its disk, its CPU and its network links; 'synod log describe NAME' compares the replicas"
+      # If you accept a cause, exclude it, as in synod_zone_risk_logs{cause!="few_replicas"}.
+      - alert: SynodZoneRisk
+        expr: max by (job, cause) (synod_zone_risk_logs) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} logs of {{ $labels.job }} would not survive the loss of a zone: {{ $labels.cause }}"
+          todo: "run 'synod doctor' for the logs and the fix"
+      - alert: SynodLogsFillDisk
+        expr: synod_free_bytes / (synod_named_disk_growth_bytes_per_second > 0) < 12 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "named logs will fill the disk of {{ $labels.instance }} in {{ $value | humanizeDuration }}"
+          todo: "'synod status' lists the largest. Run 'synod topic alter NAME --retention-max-bytes SIZE', or 'synod log alter'"
+      - alert: SynodManyLogElections
+        expr: >
+          sum by (job) (increase(synod_named_elections_total{cause=~"silent|stepped_down"}[15m]))
+          > 3 * (max by (job) (synod_named_logs) + 1)
+        labels: {severity: warning}
+        annotations:
+          summary: "the leaders of the named logs of {{ $labels.job }} change frequently"
+          todo: "check the members' logs for a stalled disk, CPU or network"

@@ -43,7 +43,7 @@ final class MonitoringTest
     void everyMetricOfTheFilesExists(@TempDir final Path directory) throws Exception
     {
         final String address = "127.0.0.1:" + FreePorts.members(1).replaceFirst(".*:", "");
-        try (SynodNode node = SynodNode.builder(0, FreePorts.members(1), directory).http(address).start())
+        try (SynodNode node = SynodNode.builder(0, FreePorts.members(1), directory).namedLogs().http(address).start())
         {
             final String told = HttpClient.newHttpClient().send(
                 HttpRequest.newBuilder(URI.create("http://" + address + "/metrics")).build(),
