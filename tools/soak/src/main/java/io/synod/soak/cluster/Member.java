@@ -2,11 +2,14 @@
 package io.synod.soak.cluster;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
@@ -15,6 +18,7 @@ import io.synod.testkit.LoopbackPorts;
 public final class Member
 {
     private static final long EXIT_SECONDS = 120;
+    private static final int PROBE_TIMEOUT_MS = 5000;
 
     /** Short segments let a disk fill up. Long timeouts keep a busy machine from causing elections. */
     private static final String OPTIONS = """
@@ -35,6 +39,7 @@ public final class Member
     private final Path home;
     private final Disk disk;
     private final JavaProcess process;
+    private final int httpPort = LoopbackPorts.find(1)[0];
     private Installation installation;
     private boolean isExitExpected;
     private int port = LoopbackPorts.find(1)[0];
@@ -98,7 +103,7 @@ public final class Member
     {
         return Files.writeString(home.resolve("synod.properties"), OPTIONS + String.join("\n", "memberId=" + id,
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
-            "etcd.listen=" + cluster.etcdAddresses().get(slot),
+            "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.etcdAddresses().get(slot),
             "zookeeper.listen=" + cluster.zooKeeperAddresses().get(slot), String.join("\n", lines)) + "\n");
     }
 
@@ -137,6 +142,32 @@ public final class Member
     public boolean hasDied()
     {
         return !isExitExpected && process.hasDied();
+    }
+
+    /** Whether {@code /readyz} returns 200. A member that does not listen yet is not ready. */
+    public boolean isReady()
+    {
+        try
+        {
+            final HttpURLConnection probe =
+                (HttpURLConnection)URI.create("http://127.0.0.1:" + httpPort + "/readyz").toURL().openConnection();
+            probe.setConnectTimeout(PROBE_TIMEOUT_MS);
+            probe.setReadTimeout(PROBE_TIMEOUT_MS);
+            final int status = probe.getResponseCode();
+            probe.disconnect();
+            return status == HttpURLConnection.HTTP_OK;
+        }
+        catch (final IOException ex)
+        {
+            return false;
+        }
+    }
+
+    /** The ids of the named logs that have a directory here, including the catalog. */
+    public Set<String> replicas()
+    {
+        final String[] names = disk.data().resolve("logs").toFile().list((parent, name) -> name.matches("[0-9]+"));
+        return names == null ? Set.of() : Set.of(names);
     }
 
     /** Deletes the data directory. */

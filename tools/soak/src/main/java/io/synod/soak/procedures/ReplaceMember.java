@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
 /** A member loses its disk, and is replaced as docs/operating/membership.md says: by an operator, or automatically. */
 final class ReplaceMember implements Procedure
 {
+    private static final String READY = "/readyz passes too early";
+
     @Override
     public void apply(final Rig rig) throws Exception
     {
         final Member member = rig.anyMember();
         member.kill();
+        final Set<String> lacking = new TreeSet<>(member.replicas());
         member.loseData();
         if (rig.random().nextInt(3) == 0)
         {
@@ -25,9 +32,35 @@ final class ReplaceMember implements Procedure
             }
             member.start("--join");
             rig.expectUnhealthy("member " + member.id() + " has lost its data");
+            if (member.isReady())
+            {
+                rig.ledger().violate(READY, "member " + member.id() + " has not been admitted");
+            }
             rig.insist("member replace " + member.id());
         }
+        rig.await(() -> becomesReady(member) ? List.of() : List.of("member " + member.id() + " is not ready"));
+        lacking.removeAll(member.replicas());
         rig.awaitHealthy();
         rig.awaitNoMoves();
+        // Other logs were dropped meanwhile, or have moved away.
+        lacking.retainAll(member.replicas());
+        if (!lacking.isEmpty())
+        {
+            rig.ledger().violate(READY, "member " + member.id() + " lacks its replicas of the logs " + lacking);
+        }
+    }
+
+    /** Polls often, to see the member as Kubernetes does when it evicts the next pod. */
+    private static boolean becomesReady(final Member member) throws InterruptedException
+    {
+        for (int i = 0; i < 100; i++)
+        {
+            if (member.isReady())
+            {
+                return true;
+            }
+            Thread.sleep(100);
+        }
+        return false;
     }
 }
