@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -93,7 +92,7 @@ final class NamedLogsMonitoringTest
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), "timed out waiting until " + what);
-            Thread.sleep(10);
+            Thread.yield();
         }
     }
 
@@ -142,7 +141,6 @@ final class NamedLogsMonitoringTest
                 return output;
             }
             assertTrue(System.nanoTime() - startNs < patience.toNanos(), command + ": " + run);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
         }
     }
 
