@@ -393,6 +393,7 @@ public final class Catalog
         if (roll.epoch() > entry.actual().epoch())
         {
             final long removed = entry.actual().members() & ~roll.members();
+            zones = entry.id() == ID ? zones.without(removed) : zones;
             change(entry, entry.wanted(), roll, entry.absent() & ~removed, entry.applicants());
         }
     }

@@ -43,6 +43,14 @@ public final class Zones
         return new Zones(copy);
     }
 
+    /** Forgets nodes that were removed, because a new node may take the id of one. */
+    Zones without(final long nodes)
+    {
+        final Site[] copy = sites.clone();
+        ids(nodes).forEach(node -> copy[node] = null);
+        return new Zones(copy);
+    }
+
     /** Returns null if the node has not reported. */
     public Site siteOf(final int node)
     {
@@ -61,7 +69,7 @@ public final class Zones
         return sites[node] == null ? 0 : sites[node].priority();
     }
 
-    /** Returns whether no node has a zone. This includes nodes that have been removed. */
+    /** Returns whether no node has a zone. */
     public boolean isEmpty()
     {
         return Arrays.stream(sites).allMatch(site -> site == null || site.zone().isEmpty());

@@ -179,8 +179,10 @@ final class PlannerTest
     @Test
     void aNewNodeGetsNoReplicasUntilItsZoneIsKnown()
     {
-        locate("abc");
+        locate("abcd");
         create(10, DEFAULTS);
+        nodes = 0b0111;
+        settle();
         nodes = 0b1111;
         settle();
         assertEquals(List.of(10L, 10L, 10L, 0L), perNode(Placement::voters));
