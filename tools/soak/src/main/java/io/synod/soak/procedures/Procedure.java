@@ -20,7 +20,7 @@ public interface Procedure
             new RestoreTopic(),
             new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(), new ResetGroup(),
             new AlterTopic(), new AddPartitions(),
-            new Split(), new CrashDatabase(), new ExceedRights());
+            new Split(), new CrashDatabase(), new ExceedRights(), new SetZones());
     }
 
     /** The name of its class, as in {@code drop-part}. */
