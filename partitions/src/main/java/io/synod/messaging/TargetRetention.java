@@ -9,7 +9,10 @@ import io.synod.annotation.Internal;
 /**
  * Gives the target of an atomic appender the retention of a log without a state machine. A target has one, so it would
  * be truncated after snapshots. Without a minimum size or age, it therefore stores a size that no log reaches.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
 @Internal
 public final class TargetRetention
 {

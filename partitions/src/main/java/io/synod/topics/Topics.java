@@ -86,7 +86,7 @@ public final class Topics
             throw new IllegalArgumentException(
                 "a topic has no single leader: create it without one, and set it for a partition with NamedLogs.alter");
         }
-        final LogOptions firstOptions = TopicLogs.firstOptions(options, partitions);
+        final LogOptions firstOptions = TopicLogs.firstOptions(TopicLogs.withoutCounts(options), partitions);
         final TopicAssembly assembly = new TopicAssembly(logs, names);
         return logs.list(names.prefix()).thenCompose(existing ->
         {

@@ -34,6 +34,7 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -115,8 +116,10 @@ class AlteredTopicsTest
         logs.create("half/2", TopicLogs.partitionOptions(logs.find("half/0").get().orElseThrow())).get();
         assertEquals(1, topics.open("half").get().partitions());
         assertTrue(topics.gaps().get().stream().noneMatch(gap -> gap.topic().equals("half")));
+        assertTrue(TopicLogs.isUnused(logs.find("half/2").get().orElseThrow()));
 
         assertEquals(3, topics.increasePartitions("half", 3).get().partitions());
+        assertFalse(TopicLogs.isUnused(logs.find("half/2").get().orElseThrow()));
         logs.drop("half/2").get();
         assertFails(Reason.NO_SUCH_LOG, "lacks the log half/2", () -> topics.increasePartitions("half", 4).get());
         logs.drop("half/0").get();

@@ -105,12 +105,25 @@ public record TopicLogs(String topic)
         return topic + GROUPS;
     }
 
+    /** Sets the number of partitions. Options that have a lower one keep it as the initial number. */
     public static LogOptions firstOptions(final LogOptions options, final int partitions)
     {
-        final String count = Integer.toString(partitions);
-        final LogOptions first = options.withProperty(PARTITIONS, count);
-        // The options may have been copied from a topic that has grown.
-        return first.property(INITIAL_PARTITIONS).isPresent() ? first.withProperty(INITIAL_PARTITIONS, count) : first;
+        return (count(options, PARTITIONS).isPresent() ? grownTo(options, partitions) : options)
+            .withProperty(PARTITIONS, Integer.toString(partitions));
+    }
+
+    /** The options for a new topic, which may have been copied from another topic. */
+    public static LogOptions withoutCounts(final LogOptions options)
+    {
+        return options.withoutProperty(PARTITIONS).withoutProperty(INITIAL_PARTITIONS);
+    }
+
+    /** Whether the log was created for a growth that has not finished, so that its topic does not use it. */
+    public static boolean isUnused(final LogInfo log)
+    {
+        final String number = log.name().substring(log.name().lastIndexOf('/') + 1);
+        return partitionsOf(log) > 0 && COUNT.matcher(number).matches() &&
+            Integer.parseInt(number) >= partitionsOf(log);
     }
 
     /** The id of the topic that a log belongs to. */

@@ -19,6 +19,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
+import io.synod.topics.format.TopicLogs;
 
 /** Creates, alters, lists and drops named logs. */
 @Command(
@@ -200,7 +201,8 @@ public final class LogCommand extends CommandGroup
         public Integer call() throws InterruptedException
         {
             request(logs -> logs.find(name).thenCompose(found -> logs.drop(name).thenApply(dropped -> found)))
-                .flatMap(MissingParts::afterDropOf).ifPresent(consequence -> complain("warning: " + consequence));
+                .filter(log -> !TopicLogs.isUnused(log)).flatMap(MissingParts::afterDropOf)
+                .ifPresent(consequence -> complain("warning: " + consequence));
             return print("dropped " + name);
         }
     }
