@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 import org.junit.jupiter.api.AfterAll;
@@ -252,7 +251,7 @@ class AlteredTopicsTest
         while (!isDone.getAsBoolean())
         {
             assertTrue(System.nanoTime() - startNs < LEASE.toNanos() / 2, "the condition does not become true");
-            LockSupport.parkNanos(1_000_000);
+            Thread.yield();
             for (final TopicConsumer consumer : consumers)
             {
                 consumer.poll(10, Duration.ofMillis(5));

@@ -79,8 +79,11 @@ final class TopicWorkload
                 Loops.repeat(host, 200, host::isFaultPeriod, () -> consume(host, topic, false, 8_000))))
             .programs(1, host -> open(host).thenCompose(topic -> audit(host, topic, host::isFaultPeriod)))
             .atEnd(host -> open(host).thenCompose(topic -> finish(host, topic)));
-        return isAtomic ? simulation : simulation.programs(2, host -> Loops.repeat(host, 5_000, host::isFaultPeriod,
-            () -> grow(host, partitions + 1 + host.random().nextInt(MOST_ADDED))));
+        return isAtomic ? simulation : simulation
+            .programs(2, host -> Loops.repeat(host, 3_000, host::isFaultPeriod,
+                () -> grow(host, partitions + 1 + host.random().nextInt(MOST_ADDED))))
+            // A topic that is half grown must not seem damaged.
+            .programs(1, host -> Loops.repeat(host, 100, host::isFaultPeriod, () -> open(host)));
     }
 
     /** The topic may already have more partitions. */
@@ -204,13 +207,14 @@ final class TopicWorkload
             .thenRun(ledger::checkAcknowledged);
     }
 
-    /** Appends to each added partition, usually before the open consumers know of the last one. */
+    /** Appends twice to each added partition, usually before the open consumers know of the last one. */
     private CompletableFuture<Topic> growAndFill(final LogsHost host)
     {
         return grow(host, finalPartitions).thenCompose(grown -> open(host)).thenCompose(topic ->
         {
             final byte[] record = topic.producer(Codec.utf8()).encode("key", "added", Map.of()).command();
             return CompletableFuture.allOf(IntStream.range(partitions, finalPartitions)
+                .flatMap(each -> IntStream.of(each, each))
                 .mapToObj(each -> Loops.untilDone(() -> topic.partitionLog(each).appendAsync(record)))
                 .toArray(CompletableFuture<?>[]::new)).thenApply(appended -> topic);
         });

@@ -50,7 +50,7 @@ class GroupMutantTest
             "            isRebalanceDue = true;\n            readers.wake();\n", "            readers.wake();\n"),
         Mutant.of("A group starts an added partition after its first record", "G1", "topics/format/GroupOffset.java",
             "return of(logId, 1);", "return of(logId, 2);"),
-        Mutant.of("A repeated growth moves the offsets of added partitions to their ends", "G2", GROWTH,
+        Mutant.of("A repeated growth moves the offsets of added partitions to their ends", "G1", GROWTH,
             "store.commit(Txn.of(keys.startAdded(logIds)))", "added.get(0).endSequence().thenCompose(end -> " +
                 "store.commit(Txn.of(keys.putOffset(initial, " +
                 "io.synod.topics.format.GroupOffset.of(logIds.get(initial), end)))))"),
