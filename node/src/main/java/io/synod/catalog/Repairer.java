@@ -32,14 +32,19 @@ final class Repairer
         this.salvage = salvage;
     }
 
-    /** Takes the next step for a named log. Returns false if it has no damaged replica here that it still needs. */
+    /** Takes the next step for a named log. Returns false if it has no damaged replica here. */
     boolean repair(final CatalogEntry entry, final List<Update> updates)
     {
-        if (entry.isCreating() || !MemberSet.contains(entry.nodes(), nodeId) || !isDamaged(entry))
+        if (entry.isCreating() || !isDamaged(entry))
         {
             return false;
         }
-        if (!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId))
+        if (!MemberSet.contains(entry.nodes(), nodeId))
+        {
+            // After a recovery it may hold commands that the survivor lacked.
+            salvage.setAside(entry.id(), "is damaged, and the log has moved to other members");
+        }
+        else if (!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId))
         {
             updates.add(new Update.Apply(entry.id(), nodeId, true, false));
         }

@@ -95,9 +95,10 @@ final class CatalogChecker
         final CatalogEntry entry = entries.get(id);
         if (replica.isDamaged())
         {
-            Violation.check(hasLeader, "C6", "a damaged replica is replaced in a log without a leader", id, node);
-            Violation.check(id == Catalog.ID || entry == null || !entry.isSettled() ||
-                !MemberSet.contains(entry.nodes(), node), "C6", "a log with a damaged replica is live", id, node);
+            final boolean isMember = entry != null && MemberSet.contains(entry.actual().members(), node);
+            Violation.check(!isMember || hasLeader, "C6", "a replica is replaced in a log without a leader", id, node);
+            Violation.check(!isMember || id == Catalog.ID || !entry.isSettled(),
+                "C6", "a log with a damaged replica is live", id, node);
         }
         else
         {
