@@ -104,8 +104,8 @@ public interface NamedLogs
      */
     default CompletableFuture<LogSurvivors> findSurvivors(final String name)
     {
-        return CompletableFuture.failedFuture(new SynodException(
-            io.synod.failure.Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
+        return CompletableFuture.failedFuture(
+            new SynodException(Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
     }
 
     /**
@@ -121,8 +121,8 @@ public interface NamedLogs
      */
     default CompletableFuture<LogInfo> recover(final String name, final int survivor)
     {
-        return CompletableFuture.failedFuture(new SynodException(
-            io.synod.failure.Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
+        return CompletableFuture.failedFuture(
+            new SynodException(Reason.UNSUPPORTED, getClass().getName() + " does not recover logs"));
     }
 
     /**

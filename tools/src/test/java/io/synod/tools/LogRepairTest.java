@@ -152,7 +152,9 @@ final class LogRepairTest
         final LogInfo log = create("single", THREE.withReplicas(1));
         final int member = log.replicas().get(0);
         final Path path = logsOf(member).resolve(Integer.toString(log.id()));
+        final LogInfo empty = get(logs.create("empty", THREE.withReplicas(1).withLeader(member)));
         nodes[member].close();
+        overwrite(logsOf(member).resolve(empty.id() + "/members"));
         assertHolds(synod(1, "log recover single --yes"), "no running member has a readable replica");
         overwrite(path.resolve("members"));
         start(member);
@@ -162,7 +164,9 @@ final class LogRepairTest
 
         assertEquals(log.id(), get(logs.recover("single", member)).id());
         assertEquals(2, append("single"));
-        get(logs.drop("single"));
+        assertHolds(synod(0, "log recover empty --yes --from " + member), "recovered empty");
+        assertEquals(1, append("empty"));
+        Stream.of("single", "empty").forEach(name -> get(logs.drop(name)));
     }
 
     private void retiresAnOldReplicaThatReturns()

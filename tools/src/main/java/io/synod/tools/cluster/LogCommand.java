@@ -25,7 +25,7 @@ import io.synod.topics.format.TopicLogs;
 @Command(
     name = "log",
     description = {
-        "Creates, alters, lists and drops named logs.",
+        "Creates, alters, lists, recovers and drops named logs.",
         "Each named log has its own order, leader, replicas and retention. The members must run with namedLogs=true."
     },
     subcommands = {LogCommand.Create.class, LogAlterCommand.class, LogCommand.ListAll.class, LogCommand.Drop.class,
