@@ -20,7 +20,6 @@ import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.messaging.TargetRetention;
 import io.synod.messaging.codec.FieldReader;
 
 /**

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+
 import javax.sql.DataSource;
 
 import io.synod.jdbc.Dialect.Row;

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
+
 import javax.sql.DataSource;
 
 import io.synod.NamedLogs;
