@@ -25,6 +25,7 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.CommandsEncoder;
+import io.synod.transport.client.LogNote;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestInbox;
@@ -173,6 +174,12 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     boolean reaches(final String logName)
     {
         return ingress.sender().reaches(logName);
+    }
+
+    /** Whether the status for the current request may contain a note. */
+    boolean maySee(final LogNote note)
+    {
+        return sender().maySee(note);
     }
 
     /** The name that the keys give to the sender of the current request; empty for members, and without keys. */

@@ -18,6 +18,7 @@ import org.agrona.concurrent.status.CountersManager;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
+import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
@@ -171,11 +172,11 @@ public final class MemberMetrics
     }
 
     /** The summary with the first problems and the greatest lags among the logs that a client may know of. */
-    NamedLogsStatus namedLogs(final Predicate<String> isVisible)
+    NamedLogsStatus namedLogs(final Predicate<LogNote> isVisible)
     {
         final NamedLogsStatus all = namedLogs;
         return all == null ? null : all.withNotes(Stream.of(false, true).flatMap(isLag -> all.notes().stream()
-            .filter(note -> isLag == note.kind().isLag() && isVisible.test(note.log()))
+            .filter(note -> isLag == note.kind().isLag() && isVisible.test(note))
             .limit(NamedLogsStatus.MAX_NOTES / 2)).toList());
     }
 

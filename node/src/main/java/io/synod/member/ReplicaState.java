@@ -360,7 +360,7 @@ final class ReplicaState
         {
             publish();
             metrics.copyTo(status);
-            status.namedLogs = metrics.namedLogs(links::reaches);
+            status.namedLogs = metrics.namedLogs(links::maySee);
             status.placement = metrics.placement().abridged(links::reaches);
             status.release = Release.NAME;
             status.voters = group.voters();

@@ -8,9 +8,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.synod.Caller;
 import io.synod.session.Claimant;
+import io.synod.transport.client.LogNote;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
@@ -24,6 +26,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 public final class Sender
 {
     private static final long LOWER_HALF = 0xFFFF_FFFFL;
+    /** Precedes a group's name in the note about its lag. */
+    private static final String GROUP_READER = "group ";
 
     private final Party party;
     private final long owner;
@@ -113,6 +117,18 @@ public final class Sender
     {
         return party.grants().allow(Right.APPEND, log) &&
             (!party.hasGrantForm() || party.grants().allow(Right.READ, log));
+    }
+
+    /** A client sees the notes about its logs. If it has only some groups of a topic, it sees only their lag. */
+    public boolean maySee(final LogNote note)
+    {
+        final Grants grants = party.grants();
+        if (!note.kind().isLag() || !grants.haveGroupIn(note.log()) || grants.allow(Right.READ, note.log()))
+        {
+            return party.reaches(note.log());
+        }
+        return Stream.of(grants.groupPrefixesIn(note.log()).split(" ", -1))
+            .anyMatch(prefix -> (GROUP_READER + prefix).equals(note.text() + "/"));
     }
 
     /** FNV-1a. */

@@ -16,6 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
@@ -223,6 +224,21 @@ final class RightsCheckTest
         final Set<String> withRead = allowed(groups, "consume=orders:a read=orders/");
         assertTrue(withRead.contains("onAskMachine") && !withRead.contains("onAppend"), withRead::toString);
         assertTrue(allowed(groups, "consume=orders:a append,read=orders/").contains("onAppend"));
+    }
+
+    @Test
+    void theStatusShowsAConsumerOnlyTheLagOfItsGroup()
+    {
+        final List<LogNote> notes = List.of(new LogNote(LogNote.Kind.LAG, "orders/groups", "group bill", 1),
+            new LogNote(LogNote.Kind.ALARM, "orders/groups", "full", 0),
+            new LogNote(LogNote.Kind.LAG, "orders/groups", "group billing", 1),
+            new LogNote(LogNote.Kind.LAG, "other/groups", "group bill", 1));
+        final Sender consumer = Sender.of(Party.client("app", Grants.parse("consume=orders:bill")));
+        final Sender reader = Sender.of(Party.client("app", Grants.parse("consume=orders:bill read=orders/")));
+
+        assertEquals(notes.subList(0, 2), notes.stream().filter(consumer::maySee).toList());
+        assertEquals(notes.subList(0, 3), notes.stream().filter(reader::maySee).toList());
+        assertEquals(notes, notes.stream().filter(Sender.of(Party.MEMBER)::maySee).toList());
     }
 
     private void call(final Method method) throws ReflectiveOperationException

@@ -114,10 +114,12 @@ final class LeastRightsTest
         as("cluster", 0, "topic consume orders --group billing --limit 1");
 
         as("bill", 0, "topic consume orders --group bill --limit 2 --since 1d", " a\n", " b\n");
-        as("bill", 0, "topic consume orders --group bill --idle 100ms");
-        as("bill", 0, "group show orders bill", "lag: 0");
+        Processes.await("the consumer has left",
+            () -> as("bill", 0, "group show orders bill").contains("consumers: 0; lag: 0"));
+        as("bill", 0, "topic describe orders");
         as("bill", 0, "group reset orders bill --to-beginning", "lag: 2");
         as("bill", 0, "group delete orders bill");
+        as("bill", 0, "topic consume orders --group bill --idle 100ms");
 
         final String other = "'synod keys client bill --grant consume=orders:billing ...'";
         as("bill", 2, "topic consume orders --group billing --limit 1", other);
@@ -125,10 +127,13 @@ final class LeastRightsTest
         as("bill", 2, "group delete orders billing", other);
         as("bill", 2, "group list orders", "--grant read=orders/groups");
         as("bill", 2, produce, "--grant produce=orders");
+        as("bill", 2, "topic alter orders --replicas 2", "--grant administer=orders/");
         as("bill", 2, "topic drop orders", "--grant administer=orders/0");
         as("shop", 2, "topic consume orders --limit 1", "--grant consume=orders");
         as("shop", 2, "group delete orders billing", "--grant consume=orders:GROUP");
         as("cluster", 0, "group show orders billing", "lag: 1");
+        Processes.await("the status has the lag", () -> as("cluster", 0, "status").contains("group billing"));
+        assertFalse(as("bill", 0, "status").contains("group billing"));
     }
 
     /** The leases outlast the test's patience, so each consumer must be able to end its own. */
@@ -149,7 +154,8 @@ final class LeastRightsTest
                 {
                     assertEquals("v", await(value));
                 }
-                assertEquals(List.of(), topic.group(group).status().orElseThrow().consumers());
+                Processes.await("the consumer has left",
+                    () -> as("both", 0, "group show events " + group).contains("consumers: 0"));
             }
         }
     }
@@ -174,6 +180,10 @@ final class LeastRightsTest
         as("app", 2, "tail", "--grant read=@default");
         as("app", 2, "log drop out/a", "--grant administer=out/a");
         as("app", 0, "log drop tmp/a");
+
+        issue("archive", "administer,read=@default", "administer,read=out/");
+        as("archive", 2, "backup " + directory.resolve("all"), "--grant administer=*");
+        as("archive", 0, "backup --log out/a " + directory.resolve("one"));
     }
 
     @Test

@@ -77,8 +77,10 @@ final class ClusterBackup implements AutoCloseable
         party = KeyFile.partyOf(config.transport().keys());
         if (settings.names.isEmpty())
         {
-            party.require(Right.ADMINISTER);
-            party.require(Right.READ);
+            // The catalog lists only the logs that the grants cover, so the others would be left out unnoticed.
+            final Party needed = settings.hasNamedLogs && party.hasGrantForm() ? party.onAllLogs() : party;
+            needed.require(Right.ADMINISTER);
+            needed.require(Right.READ);
         }
         survey = new SourceSurvey(settings.timeoutNs, settings.hasNamedLogs, isStopped);
         copier = new LogCopier(settings.from, messages, isStopped);
