@@ -30,7 +30,6 @@ final class FeederAgent implements Agent
     private final BackupSender backups;
     private final NanoClock clock;
     private final Runnable onWork;
-    private long workedNs;
 
     FeederAgent(
         final EntryReader reader,
@@ -73,14 +72,8 @@ final class FeederAgent implements Agent
             workCount++;
         }
         workCount += courier.work(nowNs) + feeds.work(decided, nowNs) + backups.work(decided, nowNs);
-        // A named log's feeder sleeps when it has no work, and nothing would wake it when a slow client has room again.
-        if (backups.isBusy() && nowNs - workedNs >= HEARTBEAT_NS)
-        {
-            workCount++;
-        }
         if (workCount > 0)
         {
-            workedNs = nowNs;
             metrics.set(Metric.SUBSCRIPTIONS, feeds.feedCount());
             metrics.set(Metric.REFUSED_SUBSCRIPTIONS, feeds.refused());
             disk.noteBackups(backups.whole());

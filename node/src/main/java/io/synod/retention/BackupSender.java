@@ -190,12 +190,6 @@ public final class BackupSender implements AutoCloseable
         return sent;
     }
 
-    /** Whether a client waits for a backup. */
-    public boolean isBusy()
-    {
-        return request != null;
-    }
-
     /** Number of backups that were sent to their ends or, if they were provisional, confirmed. */
     public long whole()
     {

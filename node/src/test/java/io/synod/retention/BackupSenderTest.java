@@ -150,14 +150,12 @@ final class BackupSenderTest
         try (Client client = client("backup"); Client confirming = client("unused"))
         {
             sender.start(FIRST, client, RequestInbox.PROVISIONAL_BACKUPS + 1, SLOTS, RATE << 10);
-            assertTrue(sender.isBusy());
             work(100);
             assertTrue(client.writer.isComplete());
             assertEquals(0, sender.whole());
 
             sender.start(SECOND, confirming, RequestInbox.BACKUP_CONFIRMATION, 0, RATE);
             assertEquals(1, sender.whole());
-            assertFalse(sender.isBusy());
         }
     }
 

@@ -85,7 +85,6 @@ final class BackupAllLogsTest
     {
         final Path stream = directory.resolve("stream");
         final Path nightly = directory.resolve("nightly");
-        final Path last = directory.resolve("last");
         try (LocalCluster started = LocalCluster.builder(3).namedLogs().option("timing.leaderTimeout", "1s").start())
         {
             cluster = started;
@@ -105,11 +104,11 @@ final class BackupAllLogsTest
             assertEquals(recorded, backupTime(other));
 
             cluster.stop((host + 2) % 3);
-            assertHolds(backUpDespiteFault(5, "the main log and 4 named logs", "--replace " + last),
+            assertHolds(backUpDespiteFault(5, "the main log and 4 named logs", "--replace " + nightly),
                 "the catalog has no leader", "log 't/0' has no leader: recently acknowledged commands may be missing",
                 "there is no consistent cut");
         }
-        restoreIncomplete(last);
+        restoreIncomplete(directory.resolve("nightly.incomplete"));
         restoreEarlier(stream);
     }
 
