@@ -4,7 +4,12 @@ package io.synod.messaging;
 import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
-/** The options for copies of the targets of atomic appenders. */
+/**
+ * The options for copies of the targets of atomic appenders.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
 @Internal
 public final class TargetCopies
 {
