@@ -61,6 +61,10 @@ public final class DiskStorage implements Storage
     private volatile String refusal = "reason unknown";
     private boolean isClosed;
 
+    /** Null unless the directory shares them with the other logs of a node. */
+    private DiskReserves reserves;
+    private boolean isCatalog;
+
     private DiskStorage(
         final Path directory, final Path realPath, final FileChannel lockChannel,
         final SharedDescriptors descriptors)
@@ -92,6 +96,14 @@ public final class DiskStorage implements Storage
     public static DiskStorage openSmall(final Path directory, final SharedDescriptors descriptors)
     {
         return open(directory, Objects.requireNonNull(descriptors));
+    }
+
+    /** Makes this directory respect and use a node's reserves. Call this before its journal is opened. */
+    public DiskStorage reserving(final DiskReserves newReserves, final boolean isOfCatalog)
+    {
+        reserves = newReserves;
+        isCatalog = isOfCatalog;
+        return this;
     }
 
     private static DiskStorage open(final Path directory, final SharedDescriptors descriptors)
@@ -208,6 +220,11 @@ public final class DiskStorage implements Storage
         int filled = offset;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE)))
         {
+            // The few bytes of a padding let the journal be truncated.
+            if (reserves != null && length > RecordDescriptor.HEADER_LENGTH && !mayGrow(limit - channel.size()))
+            {
+                return false;
+            }
             while (filled < limit)
             {
                 zeros.position(0).limit(Math.min(pieceLength - filled % pieceLength, limit - filled));
@@ -258,8 +275,28 @@ public final class DiskStorage implements Storage
     }
 
     @Override
+    public boolean makeRoomToTruncate(final long length)
+    {
+        return reserves == null ? hasRoomFor(length) : reserves.makeRoomToTruncate(length);
+    }
+
+    private boolean mayGrow(final long length)
+    {
+        final boolean isAllowed = reserves == null || length <= 0 || reserves.mayGrow(isCatalog, length);
+        if (!isAllowed)
+        {
+            refusal = "the disk has no " + length + " free bytes beside the space reserved for deleting records";
+        }
+        return isAllowed;
+    }
+
+    @Override
     public boolean hasRoomFor(final long length)
     {
+        if (!mayGrow(length))
+        {
+            return false;
+        }
         try
         {
             final long usable = usableBytes(directory);

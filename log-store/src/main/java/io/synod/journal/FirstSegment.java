@@ -13,7 +13,8 @@ package io.synod.journal;
  * The second segment is made only when the first is filled. So a segment may lack blocks after a crash only if it is
  * the only one; the next start then fills it again from the tail on.
  * <p>
- * In a small journal the file ends at the filled limit instead, and the writer extends it: {@link GrowingSegment}.
+ * In a small journal the file ends at the filled limit instead, and the writer extends it: {@link GrowingSegment}. Such
+ * a journal also continues in a file of this kind when it closes a segment early.
  */
 final class FirstSegment
 {
@@ -38,16 +39,41 @@ final class FirstSegment
     /** Creates the file in a new directory. Its length, header and name are durable when this returns. */
     void make(final Incarnation incarnation)
     {
-        final long position = segments.nextBasePosition();
         final int length = segments.segmentLength();
-        final String name = SegmentDescriptor.nameOf(position);
+        final String name = SegmentDescriptor.nameOf(segments.nextBasePosition());
         final int fileLength = storage.isSmall() ? GrowingSegment.firstLength(length) : length;
+        refuseNoRoom(storage.hasRoomFor(fileLength) && create(incarnation, fileLength), name);
+        segments.found(name);
+        onFound(fileLength, true);
+    }
+
+    /** Adds a short file for a writer that wants to close its segment early. Returns false if the disk is full. */
+    boolean makeSuccessor(final Incarnation incarnation)
+    {
+        final long position = segments.nextBasePosition();
+        final int fileLength = GrowingSegment.firstLength(segments.segmentLength());
+        if (!create(incarnation, fileLength))
+        {
+            return false;
+        }
+        final GrowingSegment successor = new GrowingSegment(storage, segments, position, fileLength);
+        // First, so that the writer cannot mistake the file for one of full length.
+        segments.offer(successor);
+        segments.add(new Segment(successor.name, storage.openGrowing(successor.name, segments.segmentLength())));
+        return true;
+    }
+
+    private boolean create(final Incarnation incarnation, final int fileLength)
+    {
+        final long position = segments.nextBasePosition();
         final int format = storage.isSmall() ? SegmentDescriptor.GROWING_FORMAT : SegmentDescriptor.FORMAT_VERSION;
-        refuseNoRoom(storage.hasRoomFor(fileLength), name);
         final Storage.NewFile made =
             storage.create(SegmentDescriptor.NEW_NAME, fileLength, SegmentMaker.PIECE_LENGTH);
-        refuseNoRoom(made.begin(SegmentDescriptor.header(format, position, length, incarnation)), name);
-        refuseNoRoom(!storage.isSmall() || made.fill(fileLength), name);
+        if (!made.begin(SegmentDescriptor.header(format, position, segments.segmentLength(), incarnation)) ||
+            storage.isSmall() && !made.fill(fileLength))
+        {
+            return false;
+        }
         made.finish();
         // Force the header before the file gets its name: a segment without a header is refused as damaged.
         final Storage.MappedFile file = storage.open(SegmentDescriptor.NEW_NAME);
@@ -59,26 +85,52 @@ final class FirstSegment
         {
             file.close();
         }
-        refuseNoRoom(storage.rename(SegmentDescriptor.NEW_NAME, name), name);
+        if (!storage.rename(SegmentDescriptor.NEW_NAME, SegmentDescriptor.nameOf(position)))
+        {
+            return false;
+        }
         storage.forceDirectory();
-        segments.found(name);
-        onFound(fileLength);
+        return true;
     }
 
     /**
-     * Called when the segments of the directory and the length of the first file are known. If there is only one, it
-     * may lack blocks.
+     * Called when a startup has found the tail. Only the last file can grow, so if the writer had not durably moved to
+     * a short successor, the files after the tail are deleted.
      */
-    void onFound(final int fileLength)
+    void onRecovered(final SegmentView scanned, final long tailPosition)
     {
-        if (fileLength < segments.segmentLength())
+        final long end = (tailPosition & -segments.segmentLength()) + segments.segmentLength();
+        boolean isSuccessorUnused = false;
+        for (Segment later = scanned.at(end); later != null; later = scanned.after(later))
         {
-            segments.growing(new GrowingSegment(storage, segments, fileLength));
+            isSuccessorUnused |= SegmentDescriptor.beganShort(later.buffer);
         }
-        else if (segments.count() == 1)
+        while (isSuccessorUnused && segments.contains(end))
         {
-            segments.filledLimit(segments.firstPosition());
+            scanned.close();
+            storage.delete(SegmentDescriptor.nameOf(lastBasePosition()));
+            storage.forceDirectory();
+            segments.forgetLast();
         }
+        final Segment last = scanned.at(lastBasePosition());
+        onFound(last.length, segments.count() == 1 || SegmentDescriptor.beganShort(last.buffer));
+    }
+
+    private void onFound(final int lastFileLength, final boolean mayLackBlocks)
+    {
+        if (lastFileLength < segments.segmentLength())
+        {
+            new GrowingSegment(storage, segments, lastBasePosition(), lastFileLength).begin();
+        }
+        else if (mayLackBlocks)
+        {
+            segments.filledLimit(lastBasePosition());
+        }
+    }
+
+    private long lastBasePosition()
+    {
+        return segments.nextBasePosition() - segments.segmentLength();
     }
 
     /**
@@ -91,8 +143,8 @@ final class FirstSegment
         {
             return false;
         }
-        final String name = SegmentDescriptor.nameOf(segments.firstPosition());
-        final int offset = (int)(position - segments.firstPosition());
+        final String name = SegmentDescriptor.nameOf(lastBasePosition());
+        final int offset = (int)(position - lastBasePosition());
         final boolean isShort = segments.growing() != null;
         final int length = isShort ? (int)(segments.filledLimit() - position) : segments.segmentLength() - offset;
         refuseNoRoom(storage.fill(name, offset, length, SegmentMaker.PIECE_LENGTH), name);

@@ -4,8 +4,9 @@ package io.synod.journal;
 import org.agrona.BitUtil;
 
 /**
- * The first segment of a small journal, while its file is shorter than a segment. The writer doubles the file when a
- * record needs the space. That takes no fsync: until the records are durable, the new length need not be.
+ * The last segment of a small journal, while its file is shorter than a segment: the first one, or the successor of one
+ * that was closed early. The writer doubles the file when a record needs the space. That takes no fsync: until the
+ * records are durable, the new length need not be.
  * <p>
  * The syncer takes over in two cases. It fills the second half, which is too long for the writer to wait for, and
  * it retries a step that a full disk has refused. Only one of the two threads extends the file at a time.
@@ -17,21 +18,36 @@ final class GrowingSegment
     private static final int WRITERS_TURN = 0;
 
     final String name;
+    final long basePosition;
     private final Storage storage;
     private final Segments segments;
-    private final long basePosition;
+    private final int initialLength;
 
     /** The length to which the syncer extends the file, or {@link #WRITERS_TURN}. */
     private volatile int wantedLength;
 
-    GrowingSegment(final Storage storage, final Segments segments, final int fileLength)
+    GrowingSegment(final Storage storage, final Segments segments, final long basePosition, final int fileLength)
     {
         this.storage = storage;
         this.segments = segments;
-        this.basePosition = segments.firstPosition();
+        this.basePosition = basePosition;
         this.name = SegmentDescriptor.nameOf(basePosition);
-        segments.filledLimit(basePosition + fileLength);
-        passTurn(fileLength);
+        this.initialLength = fileLength;
+    }
+
+    /** Makes this the file that the writer appends to. */
+    void begin()
+    {
+        passTurn(initialLength);
+        segments.growing(this);
+        segments.filledLimit(basePosition + initialLength);
+    }
+
+    /** Makes room for a last record. The syncer no longer extends a file that has a successor. */
+    boolean extendFor(final long position, final int length)
+    {
+        return storage.makeRoomToTruncate(length) &&
+            storage.fill(name, (int)(position - basePosition), length, SegmentMaker.PIECE_LENGTH);
     }
 
     /** The length of the file in a new journal. */

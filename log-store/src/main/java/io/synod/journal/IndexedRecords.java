@@ -17,6 +17,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     final StagedSlots staged = new StagedSlots();
     private long lastRecord;
     private boolean isLastFaulty;
+    private long droppedPosition;
 
     IndexedRecords(final Segments files, final SegmentView segments, final Storage storage, final int indexPageSlots)
     {
@@ -33,6 +34,24 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     {
         lastRecord = position;
         isLastFaulty = isFaulty;
+    }
+
+    /** To be called for each padding that is replayed. */
+    void onPadding(final long position, final int length)
+    {
+        // Only a journal that is appended to measures its length.
+    }
+
+    /** The record at a position belongs to a truncated slot. */
+    void onDropped(final long position)
+    {
+        droppedPosition = Math.max(droppedPosition, position);
+    }
+
+    /** The position of the last record of a truncated slot; 0 if none is known. */
+    long droppedPosition()
+    {
+        return droppedPosition;
     }
 
     @Override
@@ -87,6 +106,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     @Override
     public void dropThrough(final long slot)
     {
+        onDropped(slots.positionOfAny(slots.lastSlotBelow(Math.min(slot, lastSlot()) + 1)));
         slots.dropThrough(slot);
     }
 

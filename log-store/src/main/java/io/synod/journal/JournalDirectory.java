@@ -68,7 +68,6 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             mark.isMemoryKept(mark.bootId() == storage.bootId()) && !mark.isForceInDoubt();
         try (SegmentView scanned = checkedView(storage, identity, segments, storage.mappedSegments()))
         {
-            first.onFound(scanned.at(segments.firstPosition()).length);
             final Recovery recovery = recover(segments, scanned, first);
             final long durablePosition =
                 isEnoughInMemory ? recovery.durablePosition() : forceAnew(scanned, recovery.tailPosition());
@@ -196,13 +195,33 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         try
         {
             file.readThrough(SegmentDescriptor.basePositionOf(name));
-            SegmentDescriptor.check(name, file.buffer(), segments, identity.incarnation());
+            final int length = segments.segmentLength();
+            final long end = SegmentDescriptor.basePositionOf(name) + length;
+            final boolean mayBeShort = file.buffer().capacity() < length && mayBeShort(storage, segments, end);
+            if (mayBeShort && segments.contains(end))
+            {
+                segments.onClosedEarly(end);
+            }
+            SegmentDescriptor.check(name, file.buffer(), length, mayBeShort, identity.incarnation());
             return new Segment(name, file);
         }
         catch (final RuntimeException refused)
         {
             file.close();
             throw refused;
+        }
+    }
+
+    /** A segment can be short if it is the last one, or was closed early: then the next one began short too. */
+    private static boolean mayBeShort(final Storage storage, final Segments segments, final long nextBasePosition)
+    {
+        if (!segments.contains(nextBasePosition))
+        {
+            return true;
+        }
+        try (Segment next = Segment.open(storage, SegmentDescriptor.nameOf(nextBasePosition)))
+        {
+            return SegmentDescriptor.beganShort(next.buffer);
         }
     }
 
@@ -219,6 +238,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     {
         final Recovery recovery = new Recovery(
             files, segments, identity, mark, mark.bootId() == storage.bootId()).run();
+        first.onRecovered(segments, recovery.tailPosition());
         if (mark.isCutting() || recovery.firstByteBehindTail() >= 0)
         {
             final boolean wasBegun = mark.isCutting();

@@ -13,6 +13,7 @@ final class JournalTail
     /** Promises leave this part of the reserve: without a snapshot a full log can never be truncated. */
     private static final int SNAPSHOT_PART = 4;
 
+    final Paddings paddings = new Paddings();
     private final SegmentView segments;
     private final Runnable onNextMissed;
     private final RecordDraft draft;
@@ -22,6 +23,11 @@ final class JournalTail
     private final int reserveLength;
     private Segment segment;
     private long position;
+
+    /** Whether the segment is closed at the first opportunity, and whether a short file follows it then. */
+    private boolean isClosing;
+    private boolean isShortNext;
+    private long skippedBytes;
 
     JournalTail(
         final SegmentView segments,
@@ -60,7 +66,7 @@ final class JournalTail
      */
     boolean prepareRoomForEntry(final int recordLength)
     {
-        if (segments.isGrownByWriter())
+        if (segments.isGrownByWriter() || canClose())
         {
             return true;
         }
@@ -101,6 +107,43 @@ final class JournalTail
         return makeRoom(recordLength, 0);
     }
 
+    /** Has the next record, or a later one, begin a new segment although this one has room. */
+    void closeEarly(final boolean isSmall)
+    {
+        if (isClosing)
+        {
+            return;
+        }
+        isClosing = true;
+        isShortNext = isSmall;
+        if (isSmall)
+        {
+            segments.files().wantSuccessor();
+        }
+        else if (!canClose())
+        {
+            onNextMissed.run();
+        }
+    }
+
+    /** Whether the next record will close the segment early. */
+    boolean canClose()
+    {
+        if (!isClosing)
+        {
+            return false;
+        }
+        final GrowingSegment successor = segments.files().successor();
+        return isShortNext ? successor != null && segments.files().contains(successor.basePosition) :
+            segments.files().contains(segment.limit());
+    }
+
+    /** The bytes of the segments that were left unused by closing them early, since the journal was opened. */
+    long skippedBytes()
+    {
+        return skippedBytes;
+    }
+
     Segment segment()
     {
         return segment;
@@ -118,12 +161,45 @@ final class JournalTail
         final int written = kind == RecordDescriptor.PADDING ? RecordDescriptor.HEADER_LENGTH : length;
         draft.end(segment, position, encoder.durable(durable.getAcquire()).complete(position, kind, length), written);
         position += RecordDescriptor.alignedLength(length);
-        tail.setRelease(position);
+        // Nobody may copy the range of a padding, which can extend beyond the end of a short file.
+        if (kind != RecordDescriptor.PADDING)
+        {
+            tail.setRelease(position);
+        }
         return position;
+    }
+
+    /** Returns false if the next file is not ready, or if a full disk has no block for the padding. */
+    private boolean tryClose()
+    {
+        final Segments files = segments.files();
+        if (!canClose() || position + RecordDescriptor.HEADER_LENGTH > files.filledLimit() &&
+            !files.growing().extendFor(position, RecordDescriptor.HEADER_LENGTH))
+        {
+            return false;
+        }
+        final long from = position;
+        // Files of full length that were prepared before the successor stay empty.
+        final long basePosition = isShortNext ? files.successor().basePosition : segment.limit();
+        while (segment.basePosition < basePosition)
+        {
+            roll(segments.at(segment.limit()));
+        }
+        if (isShortNext)
+        {
+            files.takeSuccessor();
+        }
+        isClosing = false;
+        skippedBytes += position - from;
+        return true;
     }
 
     private boolean makeRoom(final int recordLength, final int reserve)
     {
+        if (isClosing)
+        {
+            tryClose();
+        }
         final long neededLimit = position + recordLength + reserve;
         if (neededLimit > segments.filledLimit() && !segments.grow(neededLimit))
         {
@@ -140,6 +216,11 @@ final class JournalTail
         {
             onNextMissed.run();
             return false;
+        }
+        if (canClose())
+        {
+            // The next file has appeared just now, and may be short.
+            return tryClose() && makeRoom(recordLength, reserve);
         }
         if (recordLength <= left)
         {
@@ -160,6 +241,7 @@ final class JournalTail
         final long left = segment.limit() - position;
         if (left >= RecordDescriptor.HEADER_LENGTH)
         {
+            paddings.add(position, left);
             encoder.mark(0, 0).body(position);
             commit(RecordDescriptor.PADDING, (int)left);
         }

@@ -211,7 +211,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public boolean isStateDue()
     {
         final long basePosition = tail.segment().basePosition;
-        return basePosition > files.firstPosition() && cutPoints.isMissingAt(basePosition);
+        return basePosition > files.firstPosition() && cutPoints.isMissingAt(basePosition) || tail.canClose();
     }
 
     @Override
@@ -293,7 +293,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
             return false;
         }
         final int point = cutPoints.find(throughSlot, neededPosition, durablePosition());
-        slots.dropThrough(cutPoints.lastSlot(point));
+        dropThrough(cutPoints.lastSlot(point));
+        tail.paddings.removeBefore(cutPoints.basePosition(point));
         segments.truncate(cutPoints.basePosition(point));
         files.truncate(cutPoints.basePosition(point));
         cutPoints.removeBefore(point);
@@ -305,6 +306,66 @@ public final class MappedJournal extends IndexedRecords implements Journal
     {
         final int point = cutPoints.find(throughSlot, neededPosition, durablePosition());
         return point >= 0 && cutPoints.basePosition(point) > files.neededFrom();
+    }
+
+    /** As {@link #firstPosition}, without the files that are truncated but not removed yet. */
+    public long firstPositionKept()
+    {
+        return Math.max(files.neededFrom(), files.firstPosition());
+    }
+
+    /** Whether a file that is not truncated has records of truncated slots. */
+    public boolean hasDroppedRecords()
+    {
+        return droppedPosition() > firstPositionKept();
+    }
+
+    /**
+     * If the file that is appended to has such records, continues in a new one as soon as that is ready;
+     * {@link #isStateDue} then asks for its first record. In a small journal the new file is short.
+     */
+    public void closeFileWithDroppedRecords()
+    {
+        if (droppedPosition() > tail.segment().basePosition)
+        {
+            tail.closeEarly(isSmall);
+        }
+    }
+
+    /** Has the syncer delete all copies of truncated records: in files for recycling, and in the write-ahead file. */
+    public void eraseTruncated()
+    {
+        files.erase(firstPositionKept());
+    }
+
+    /** Tries to make room on the disk for a file that a truncation needs. May wait for the disk. For any thread. */
+    public void makeRoomToTruncate(final long length)
+    {
+        directory.storage().makeRoomToTruncate(length);
+    }
+
+    /** The position after which the records take this many bytes, without padding; negative if all take fewer. */
+    public long positionKeeping(final long bytes)
+    {
+        return tail.paddings.positionKeeping(bytes, tail.position());
+    }
+
+    /** The position of a slot's record; 0 if there is none. */
+    public long positionOf(final long slot)
+    {
+        return slots.positionOfAny(slot);
+    }
+
+    /** Grows like {@link #tailPosition}, except when a file is closed early. */
+    public long appendedBytes()
+    {
+        return tail.position() - tail.skippedBytes();
+    }
+
+    @Override
+    void onPadding(final long position, final int length)
+    {
+        tail.paddings.add(position, length);
     }
 
     /** Bytes of each file; a directory keeps what it was made with. */

@@ -57,7 +57,7 @@ final class RecordScanner
     /** Checks what is at the present position. Goes on to the next segment first if no header fits into this one. */
     Found look()
     {
-        final long limit = segment().limit();
+        final long limit = segments.endOf(segment());
         if (limit - position < RecordDescriptor.HEADER_LENGTH)
         {
             final Segment next = segments.after(segment());
@@ -150,6 +150,11 @@ final class RecordScanner
     {
         final UnsafeBuffer buffer = in.buffer;
         final int offset = in.offset(at);
+        if (in.limit() - at < RecordDescriptor.HEADER_LENGTH)
+        {
+            // The file is short.
+            return false;
+        }
         if (RecordDescriptor.position(buffer, offset) != at)
         {
             return false;
@@ -158,7 +163,8 @@ final class RecordScanner
         final byte kind = RecordDescriptor.kind(buffer, offset);
         final int foundLife = RecordDescriptor.life(buffer, offset);
         final long bodyPosition = RecordDescriptor.bodyPosition(buffer, offset);
-        return length >= RecordDescriptor.HEADER_LENGTH && length <= in.limit() - at &&
+        final long limit = kind == RecordDescriptor.PADDING ? segments.endOf(in) : in.limit();
+        return length >= RecordDescriptor.HEADER_LENGTH && length <= limit - at &&
             kind >= RecordDescriptor.ACCEPT && kind <= RecordDescriptor.SNAPSHOT &&
             foundLife >= life && foundLife <= greatestLife &&
             RecordDescriptor.group(buffer, offset) == group &&

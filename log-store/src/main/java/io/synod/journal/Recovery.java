@@ -119,11 +119,7 @@ final class Recovery
                 }
                 if (!returnIfAppended(from))
                 {
-                    damages.add(new Damage(
-                        from,
-                        scanner.position(),
-                        true,
-                        isUnwritten(segments.at(from), from, from + RecordDescriptor.HEADER_LENGTH)));
+                    damages.add(new Damage(from, scanner.position(), true, isGapUnwritten(from, scanner.position())));
                     isWanted = observer.onGap(from, scanner.position());
                 }
             }
@@ -283,6 +279,14 @@ final class Recovery
         final long inFile = files.contains(position) ? position : position - 1;
         final String file = SegmentDescriptor.nameOf(inFile & -files.segmentLength());
         return new JournalDamage(file, kind, position, limit, meaning);
+    }
+
+    /** A gap that extends beyond the end of a short file may be a new length that never reached the disk. */
+    private boolean isGapUnwritten(final long from, final long limit)
+    {
+        final Segment segment = segments.at(from);
+        return segment.limit() < segments.endOf(segment) && limit > segment.limit() ||
+            isUnwritten(segment, from, from + RecordDescriptor.HEADER_LENGTH);
     }
 
     /** Whether a sector in the range has only zeros, so that it may never have been written. */

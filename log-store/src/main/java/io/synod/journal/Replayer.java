@@ -51,14 +51,19 @@ final class Replayer
             final int offset = segment.offset(position);
             final int length = RecordDescriptor.length(segment.buffer, offset);
             final byte kind = RecordDescriptor.kind(segment.buffer, offset);
+            final long end = records.segments.endOf(segment);
             if (kind != RecordDescriptor.PADDING)
             {
                 onRecord(kind, segment, position);
             }
-            position += RecordDescriptor.alignedLength(length);
-            if (segment.limit() - position < RecordDescriptor.HEADER_LENGTH)
+            else
             {
-                position = segment.limit() + SegmentDescriptor.HEADER_LENGTH;
+                records.onPadding(position, length);
+            }
+            position += RecordDescriptor.alignedLength(length);
+            if (end - position < RecordDescriptor.HEADER_LENGTH)
+            {
+                position = end + SegmentDescriptor.HEADER_LENGTH;
             }
         }
         records.slots.endReplay();
@@ -86,6 +91,10 @@ final class Replayer
             isBegun = true;
             records.dropThrough(RecordDescriptor.firstSequence(buffer, offset));
             handler.onStateRecord(stateAt(buffer, offset));
+        }
+        else if (RecordDescriptor.hasBody(kind))
+        {
+            records.onDropped(position);
         }
         if (isState)
         {

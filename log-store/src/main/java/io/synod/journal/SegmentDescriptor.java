@@ -75,13 +75,16 @@ final class SegmentDescriptor
         return buffer;
     }
 
-    /** Refuses a file that is not the segment that its name says. Only the sole segment of a journal may be short. */
+    /** Refuses a file that is not the segment that its name says. Only a growing segment can be short. */
     static void check(
-        final String name, final UnsafeBuffer buffer, final Segments segments, final Incarnation incarnation)
+        final String name,
+        final UnsafeBuffer buffer,
+        final int length,
+        final boolean mayBeShort,
+        final Incarnation incarnation)
     {
         SmallFile.refuseNewer(name, buffer, 0, MAGIC, GROWING_FORMAT);
-        final int length = segments.segmentLength();
-        if (buffer.capacity() != length && !(segments.count() == 1 && isGrowing(buffer, length)))
+        if (buffer.capacity() != length && !(mayBeShort && isGrowing(buffer, length)))
         {
             throw new StorageFault(name, "is " + buffer.capacity() + " bytes long instead of " + length +
                 ": it is truncated, or is not a segment of this journal. Restore the complete file, or replace the " +
@@ -112,7 +115,12 @@ final class SegmentDescriptor
 
     private static boolean isGrowing(final UnsafeBuffer file, final int length)
     {
-        return file.capacity() >= HEADER_LENGTH && file.capacity() < length &&
-            file.capacity() % RecordDescriptor.ALIGNMENT == 0 && SmallFile.formatVersion(file) >= GROWING_FORMAT;
+        return file.capacity() < length && file.capacity() % RecordDescriptor.ALIGNMENT == 0 && beganShort(file);
+    }
+
+    /** Whether a file was created as a {@link GrowingSegment}, whatever its length is now. */
+    static boolean beganShort(final UnsafeBuffer file)
+    {
+        return file.capacity() >= HEADER_LENGTH && SmallFile.formatVersion(file) >= GROWING_FORMAT;
     }
 }

@@ -55,6 +55,9 @@ final class SegmentMaker implements AutoCloseable
     private int ahead;
     private boolean isLate;
     private boolean isRefused;
+    private boolean isRecycling;
+    private long successorRetryNs = Long.MIN_VALUE;
+    private int erasures;
 
     SegmentMaker(
         final Storage storage,
@@ -81,13 +84,71 @@ final class SegmentMaker implements AutoCloseable
     /** Removes truncated segments, and does one step if too few new ones are ready. Returns 0 if it did nothing. */
     int work(final long tailPosition, final long nowNs)
     {
-        final int removed = remover.work();
+        final int removed = remover.work() + erase();
         // The files that were removed are room for a new one.
         if (removed > 0)
         {
             retryNs = Long.MIN_VALUE;
         }
-        return removed + make(tailPosition, nowNs);
+        if (segments.successor() != null)
+        {
+            return removed;
+        }
+        return removed + (makeSuccessor(nowNs) ? 1 : make(tailPosition, nowNs));
+    }
+
+    /** A recycled file has old records until it is filled, and so may one that an earlier process has left. */
+    private int erase()
+    {
+        if (!remover.erase())
+        {
+            return 0;
+        }
+        if (isRecycling || making == null && !isWhole)
+        {
+            discardUnfinished();
+        }
+        storage.forceDirectory();
+        erasures++;
+        return 1;
+    }
+
+    private void discardUnfinished()
+    {
+        close();
+        making = null;
+        isWhole = false;
+        isRecycling = false;
+        if (storage.list().contains(SegmentDescriptor.NEW_NAME))
+        {
+            storage.delete(SegmentDescriptor.NEW_NAME);
+        }
+    }
+
+    /** How often the remains of truncated segments were deleted at the writer's request. */
+    int erasures()
+    {
+        return erasures;
+    }
+
+    /** A file of full length that lacks blocks is filled first, because a startup fills only the last one. */
+    private boolean makeSuccessor(final long nowNs)
+    {
+        if (!segments.isSuccessorWanted() || nowNs < successorRetryNs ||
+            !first.isFilled() && segments.growing() == null)
+        {
+            return false;
+        }
+        discardUnfinished();
+        if (!storage.makeRoomToTruncate(GrowingSegment.firstLength(segmentLength)) || !first.makeSuccessor(incarnation))
+        {
+            successorRetryNs = nowNs + RETRY_NS * RETRY_SPREAD;
+            return false;
+        }
+        isOutOfRoom = false;
+        isLate = false;
+        ahead = leastAhead();
+        return true;
     }
 
     private int make(final long tailPosition, final long nowNs)
@@ -196,7 +257,8 @@ final class SegmentMaker implements AutoCloseable
     private Storage.NewFile newFile()
     {
         final String spare = remover.takeSpare();
-        if (spare != null && storage.rename(spare, SegmentDescriptor.NEW_NAME))
+        isRecycling = spare != null && storage.rename(spare, SegmentDescriptor.NEW_NAME);
+        if (isRecycling)
         {
             return storage.reuse(SegmentDescriptor.NEW_NAME, segmentLength, PIECE_LENGTH);
         }
@@ -232,6 +294,7 @@ final class SegmentMaker implements AutoCloseable
         making.finish();
         making = null;
         isWhole = true;
+        isRecycling = false;
     }
 
     private UnsafeBuffer header()

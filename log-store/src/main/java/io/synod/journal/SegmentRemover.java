@@ -22,6 +22,7 @@ final class SegmentRemover
     private final Mark mark;
     private final boolean isForced;
     private final Deque<String> spare = new ArrayDeque<>();
+    private long erasedBefore = -1;
 
     SegmentRemover(final Storage storage, final Segments segments, final Mark mark, final Durability durability)
     {
@@ -43,7 +44,9 @@ final class SegmentRemover
         while (segments.firstPosition() < firstPosition)
         {
             final String name = SegmentDescriptor.nameOf(segments.firstPosition());
-            if (segments.removeFirst() && spare.size() < Math.max(1, Math.min(MAX_SPARE, segments.count() / 2)))
+            final boolean isWhole = segments.isWhole(segments.firstPosition());
+            if (segments.removeFirst() && isWhole &&
+                spare.size() < Math.max(1, Math.min(MAX_SPARE, segments.count() / 2)))
             {
                 spare.add(name);
             }
@@ -53,6 +56,24 @@ final class SegmentRemover
             }
         }
         return 1;
+    }
+
+    /** Deletes the spare files, if the writer wants that and its truncation is done. Returns false otherwise. */
+    boolean erase()
+    {
+        final long wanted = segments.erasedBefore();
+        if (wanted == erasedBefore || wanted > segments.firstPosition())
+        {
+            return false;
+        }
+        erasedBefore = wanted;
+        spare.clear();
+        // The list also has a spare file that could not be renamed.
+        storage.list().stream()
+            .filter(name -> SegmentDescriptor.isName(name) &&
+                SegmentDescriptor.basePositionOf(name) < segments.firstPosition())
+            .forEach(storage::delete);
+        return true;
     }
 
     /** A file that may be used for another segment; null if there is none. */

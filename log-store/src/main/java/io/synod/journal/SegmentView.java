@@ -64,7 +64,19 @@ final class SegmentView implements AutoCloseable
     /** The segment after one, whose file may be short; null if there is none. */
     Segment after(final Segment segment)
     {
-        return at(segment.basePosition + (1L << shift));
+        return at(endOf(segment));
+    }
+
+    /** Where the next segment begins: beyond {@link Segment#limit} if the file is short. */
+    long endOf(final Segment segment)
+    {
+        return segment.basePosition + (1L << shift);
+    }
+
+    /** The files that this view maps. */
+    Segments files()
+    {
+        return segments;
     }
 
     boolean isGrownByWriter()
@@ -144,7 +156,7 @@ final class SegmentView implements AutoCloseable
         {
             final Segment segment = at(position);
             segment.force(position, limit);
-            position = segment.limit();
+            position = endOf(segment);
         }
     }
 
@@ -157,7 +169,7 @@ final class SegmentView implements AutoCloseable
             final Segment segment = at(position);
             segment.rewrite(position, limit);
             segment.force(position, limit);
-            position = segment.limit();
+            position = endOf(segment);
         }
     }
 

@@ -50,8 +50,20 @@ final class Segments implements AutoCloseable
     /** Whether the writer needs the segment after the last one. */
     private volatile boolean isNextMissed;
 
-    /** Null unless the file of the first segment was short at the start. */
-    private GrowingSegment growing;
+    /** The last file that was short when the writer began with it; null if there is none. */
+    private volatile GrowingSegment growing;
+
+    /** Whether the writer wants to close its segment early, and to continue in a short file. */
+    private volatile boolean isSuccessorWanted;
+
+    /** That file, until the writer has moved to it; otherwise null. */
+    private volatile GrowingSegment successor;
+
+    /** Files before this position may be short, and are not recycled. */
+    private volatile long shortBefore;
+
+    /** The greatest position before which the writer wants no bytes left on the disk; -1 before the first request. */
+    private volatile long erasedBefore = -1;
     private Runnable onNeeded = () ->
     {
         // A syncer with a thread of its own looks for work by itself.
@@ -72,6 +84,18 @@ final class Segments implements AutoCloseable
     {
         checkNext(name);
         shared = new Shared(shared.fromNumber + 1, shared.mapped);
+    }
+
+    /** Forgets the last file, which was deleted before any was mapped. */
+    void forgetLast()
+    {
+        shared = new Shared(shared.fromNumber - 1);
+    }
+
+    /** The file before a position may stay short. */
+    void onClosedEarly(final long nextBasePosition)
+    {
+        shortBefore = Math.max(shortBefore, nextBasePosition);
     }
 
     /** Maps the segment that contains a position, where the writer will go on, and all after it. */
@@ -109,8 +133,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Sets the position after which zeros may lack disk blocks: {@link FirstSegment}. Never decreases while there is a
-     * writer.
+     * Sets the position after which zeros may lack disk blocks: {@link FirstSegment}. While there is a writer, it
+     * decreases only when that moves to a successor.
      */
     void filledLimit(final long newFilledLimit)
     {
@@ -145,6 +169,28 @@ final class Segments implements AutoCloseable
         return !isMapped;
     }
 
+    void offer(final GrowingSegment newSuccessor)
+    {
+        onClosedEarly(newSuccessor.basePosition);
+        successor = newSuccessor;
+    }
+
+    boolean isSuccessorWanted()
+    {
+        return isSuccessorWanted;
+    }
+
+    /** Whether a truncated file has the full length that recycling needs. */
+    boolean isWhole(final long basePosition)
+    {
+        return basePosition >= shortBefore;
+    }
+
+    long erasedBefore()
+    {
+        return erasedBefore;
+    }
+
     /** Records before this position are truncated. */
     long neededFrom()
     {
@@ -169,6 +215,29 @@ final class Segments implements AutoCloseable
     void truncate(final long position)
     {
         neededFrom.setRelease(position);
+    }
+
+    /** Has the syncer delete what is left of the segments before a position, instead of recycling it. */
+    void erase(final long position)
+    {
+        // Otherwise the writer's last shared mapping of a truncated file is given up only with its next segment.
+        keepFrom(Math.max(keptFrom.getPlain(), position));
+        erasedBefore = position;
+        wakeSyncer();
+    }
+
+    void wantSuccessor()
+    {
+        isSuccessorWanted = true;
+        wakeSyncer();
+    }
+
+    /** The writer has moved to the successor. The syncer does not fill or add files before the last store here. */
+    void takeSuccessor()
+    {
+        successor.begin();
+        isSuccessorWanted = false;
+        successor = null;
     }
 
     /** The writer cannot go on without the next segment. */
@@ -206,7 +275,12 @@ final class Segments implements AutoCloseable
         return growing;
     }
 
-    /** Whether the writer extends the only file itself when it needs space. */
+    GrowingSegment successor()
+    {
+        return successor;
+    }
+
+    /** Whether the writer extends the last file itself when it needs space. */
     boolean isGrownByWriter()
     {
         return growing != null && growing.isWritersTurn();

@@ -3,51 +3,52 @@ package io.synod.journal;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One mapping of a growing file for all threads. Java extends a file to the length that is mapped, so the file is cut
- * back afterwards, which is safe only while nobody else has it open. Thread-safe.
+ * One mapping of each growing file for all threads. Java extends a file to the length that is mapped, so the file is
+ * cut back afterwards, which is safe only while nobody else has it open. Thread-safe.
  */
 final class SharedMapping
 {
     private final SharedDescriptors descriptors;
-    private DiskMapping mapping;
-    private int users;
+    private final Map<Path, DiskMapping> mappings = new HashMap<>(2);
+    private final Map<Path, Integer> users = new HashMap<>(2);
 
     SharedMapping(final SharedDescriptors descriptors)
     {
         this.descriptors = descriptors;
     }
 
-    /** All calls must name the same file. It is unmapped when the last result is closed. */
+    /** A file is unmapped when the last result for it is closed. */
     synchronized Storage.MappedFile open(final Path path, final int length)
     {
-        if (users == 0)
-        {
-            mapping = DiskMapping.openGrowing(path, length).sharing(descriptors);
-        }
-        users++;
-        return new Use(mapping);
+        final DiskMapping mapping =
+            mappings.computeIfAbsent(path, unmapped -> DiskMapping.openGrowing(path, length).sharing(descriptors));
+        users.merge(path, 1, Integer::sum);
+        return new Use(path, mapping);
     }
 
-    private synchronized void release()
+    private synchronized void release(final Path path)
     {
-        if (--users == 0)
+        if (users.computeIfPresent(path, (mapped, count) -> count == 1 ? null : count - 1) == null)
         {
-            mapping.close();
-            mapping = null;
+            mappings.remove(path).close();
         }
     }
 
     private final class Use implements Storage.MappedFile
     {
+        private final Path path;
         private final DiskMapping file;
         private final UnsafeBuffer buffer;
 
-        private Use(final DiskMapping file)
+        private Use(final Path path, final DiskMapping file)
         {
+            this.path = path;
             this.file = file;
             this.buffer = new UnsafeBuffer(file.buffer());
         }
@@ -94,7 +95,7 @@ final class SharedMapping
             if (buffer.capacity() > 0)
             {
                 buffer.wrap(0, 0);
-                release();
+                release(path);
             }
         }
     }

@@ -37,7 +37,7 @@ public interface Storage extends AutoCloseable
     /**
      * Maps a file that may be shorter than the mapping, and that {@link #fill} extends. Bytes after the end of the file
      * must not be accessed. A crash during this call may leave the file with the length of the mapping, padded with
-     * zeros that have no disk blocks. A directory has at most one such file.
+     * zeros that have no disk blocks.
      */
     default MappedFile openGrowing(final String name, final int length)
     {
@@ -82,6 +82,12 @@ public interface Storage extends AutoCloseable
     default boolean hasRoomFor(final long length)
     {
         return hasRoomFor((int)Math.min(Integer.MAX_VALUE, length));
+    }
+
+    /** As {@link #hasRoomFor}, for a file that lets the journal be truncated. It may use space reserved for that. */
+    default boolean makeRoomToTruncate(final long length)
+    {
+        return hasRoomFor(length);
     }
 
     /** The reason of the last failure for lack of room. For the thread that creates files. */

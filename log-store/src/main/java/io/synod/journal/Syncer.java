@@ -180,8 +180,13 @@ public final class Syncer
         unmapPassed();
         // Stays set if the call throws: a file whose force failed must not be forced again and then used.
         isFailed = true;
+        final int erasures = maker.erasures();
         final int workCount = maker.work(tail.getAcquire(), nowNs);
         isFailed = false;
+        if (shared != null && maker.erasures() != erasures)
+        {
+            shared.file.wantWipe();
+        }
         return workCount + index.work();
     }
 

@@ -30,6 +30,10 @@ public final class WriteAhead implements AutoCloseable
     /** A checkpoint begins when half of the ring is used, and ends before this part more is. */
     private static final int CHECKPOINT_PART = 4;
 
+    /** The pause after a wipe: this long at least, and longer if its checkpoint has forced many journals. */
+    private static final long WIPE_PAUSE_NS = 2_000_000_000L;
+    private static final long WIPE_PAUSE_PER_JOURNAL_NS = 30_000_000L;
+
     private final Storage storage;
     private final WriteAheadFile file;
     private final ByteBuffer bytes;
@@ -45,11 +49,21 @@ public final class WriteAhead implements AutoCloseable
     private int checkpointCount;
     private boolean isFailed;
 
+    /** Frames before the first position are overwritten; those before the others must be, now and in the next wipe. */
+    private long wipedPosition;
+    private long wipingPosition;
+    private long wantedPosition;
+    private long nextWipeNs = Long.MIN_VALUE;
+
     private WriteAhead(final Storage storage, final WriteAheadFile file)
     {
         this.storage = storage;
         this.file = file;
         position = file.start();
+        // An earlier life may have left frames anywhere in the ring.
+        wipedPosition = position - file.ringLength();
+        wipingPosition = wipedPosition;
+        wantedPosition = wipedPosition;
         bytes = ByteBuffer.allocateDirect(Math.min(MAX_FRAME_LENGTH, file.ringLength() / FRAME_PART));
         frame = new UnsafeBuffer(bytes);
     }
@@ -142,6 +156,36 @@ public final class WriteAhead implements AutoCloseable
         return workCount;
     }
 
+    /** Has {@link #work(long)} overwrite all present frames, because they may have copies of expired records. */
+    void wantWipe()
+    {
+        wantedPosition = position;
+    }
+
+    /** As {@link #work()}, and does one step of overwriting frames with expired records. */
+    public int work(final long nowNs)
+    {
+        final int workCount = work();
+        if (wipedPosition >= wipingPosition && wipedPosition < wantedPosition && nowNs >= nextWipeNs)
+        {
+            wipingPosition = position;
+            nextWipeNs = nowNs + Math.max(WIPE_PAUSE_NS, WIPE_PAUSE_PER_JOURNAL_NS * listed.size());
+        }
+        if (wipedPosition >= wipingPosition)
+        {
+            return workCount;
+        }
+        isFailed = true;
+        if (file.start() >= wipingPosition)
+        {
+            // Newer frames have replaced everything that is more than a ring behind.
+            final long from = Math.max(wipedPosition, position - file.ringLength());
+            wipedPosition = from < wipingPosition ? file.wipe(from, wipingPosition, bytes, frame) : from;
+        }
+        isFailed = false;
+        return workCount + 1;
+    }
+
     private void commit()
     {
         final long startNs = System.nanoTime();
@@ -167,7 +211,7 @@ public final class WriteAhead implements AutoCloseable
     {
         if (unforced.isEmpty())
         {
-            if (position - file.start() < file.ringLength() / 2)
+            if (position - file.start() < file.ringLength() / 2 && file.start() >= wipingPosition)
             {
                 return 0;
             }

@@ -226,6 +226,20 @@ final class WriteAheadFile implements AutoCloseable
         return position + aligned;
     }
 
+    /**
+     * Overwrites the first part of a range of frames that are not needed with zeros, and forces them. Both buffers show
+     * the same memory. Returns the end of that part.
+     */
+    long wipe(final long from, final long limit, final ByteBuffer bytes, final UnsafeBuffer zeros)
+    {
+        final int offset = offsetOf(from);
+        final int length = (int)Math.min(limit - from, Math.min(zeros.capacity(), RING_OFFSET + ringLength - offset));
+        zeros.setMemory(0, length, (byte)0);
+        file.writeThrough(offset, bytes.limit(length).position(0));
+        file.force(offset, length);
+        return from + length;
+    }
+
     /** Gives up the frames before a position. Both copies are forced, because either may be the one that is left. */
     void start(final long newStart)
     {

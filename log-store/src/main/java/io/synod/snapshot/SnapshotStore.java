@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 import io.synod.journal.StorageFault;
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
@@ -36,6 +37,10 @@ public final class SnapshotStore implements AutoCloseable
     private String receiving;
     private boolean isClosed;
     private StorageFault fault;
+    private volatile LongConsumer roomMaker = length ->
+    {
+        // There is no reserve but this store's own.
+    };
 
     private SnapshotStore(final SnapshotStorage storage, final boolean isForced, final boolean isReadOnly)
     {
@@ -262,6 +267,12 @@ public final class SnapshotStore implements AutoCloseable
         reserve.want(length);
     }
 
+    /** Announces the expected length of each new file, 0 if unknown, to somebody who can free space for it. */
+    public void beforeEachFile(final LongConsumer newRoomMaker)
+    {
+        roomMaker = newRoomMaker;
+    }
+
     /** Makes the reserve if it is missing and there is room for it. Waits for the disk. */
     public synchronized void makeReserve()
     {
@@ -320,6 +331,7 @@ public final class SnapshotStore implements AutoCloseable
     private synchronized void giveUpReserveFor(final long length) throws IOException
     {
         reserve.giveUpFor(length);
+        roomMaker.accept(length);
     }
 
     private synchronized void beginReceiving(final String name)

@@ -28,10 +28,10 @@ final class StorageMutants
             "        final int workCount"),
         Mutant.of("Only the last segment of a range is forced", "durable", "journal/SegmentView.java",
             "            segment.force(position, limit);\n" +
-                "            position = segment.limit();\n        }\n    }\n\n" +
+                "            position = endOf(segment);\n        }\n    }\n\n" +
                 "    /** Forces a range of positions, whether",
             "            if (segment.limit() >= limit) { segment.force(position, limit); }\n" +
-                "            position = segment.limit();\n        }\n    }\n\n" +
+                "            position = endOf(segment);\n        }\n    }\n\n" +
                 "    /** Forces a range of positions, whether"),
         Mutant.of("A member at FLUSHED vouches for what is written", "durability", "journal/Syncer.java",
             "return durability == Durability.WRITTEN ? tailPosition : durable.getAcquire();",

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import org.agrona.collections.LongArrayList;
+
+/** The unused ends of segments, which count for positions but not for a log's size. For the writer's thread. */
+final class Paddings
+{
+    /** The position and the length of each, oldest first. */
+    private final LongArrayList fields = new LongArrayList();
+
+    void add(final long position, final long length)
+    {
+        fields.addLong(position);
+        fields.addLong(length);
+    }
+
+    /** The position after which the records take this many bytes; negative if all of them take fewer. */
+    long positionKeeping(final long bytes, final long tailPosition)
+    {
+        long position = tailPosition - Math.min(bytes, tailPosition + 1);
+        for (int i = fields.size() - 2; i >= 0 && fields.getLong(i) + fields.getLong(i + 1) > position; i -= 2)
+        {
+            position -= fields.getLong(i + 1);
+        }
+        return position;
+    }
+
+    void removeBefore(final long position)
+    {
+        int removed = 0;
+        while (removed < fields.size() && fields.getLong(removed) < position)
+        {
+            removed += 2;
+        }
+        for (int from = removed; from < fields.size(); from++)
+        {
+            fields.setLong(from - removed, fields.getLong(from));
+        }
+        for (int i = 0; i < removed; i++)
+        {
+            fields.removeAt(fields.size() - 1);
+        }
+    }
+}
