@@ -39,6 +39,7 @@ public final class LogOptions
     private static final String MAX_BYTES = "retention.maxBytes";
     private static final String LEADER = "leader";
     private static final int MAX_MEMBER_ID = 63;
+    private static final long LEAST_MAX_BYTES = 16L << 20;
     private static final String AGE = "retention.ageNs";
     private static final String INTERVAL = "retention.snapshotInterval";
     private static final String PROPERTY = "property.";
@@ -162,11 +163,16 @@ public final class LogOptions
     /**
      * Deletes the oldest commands when the log exceeds this size, even if another option would retain them.
      *
-     * @param bytes 1 or more.
+     * @param bytes 16 MiB or more, because a log is deleted in files of 8 MiB.
      */
     public LogOptions withRetentionMaxBytes(final long bytes)
     {
-        return with(MAX_BYTES, atLeast(MAX_BYTES, bytes, 1));
+        if (bytes < LEAST_MAX_BYTES)
+        {
+            throw new IllegalArgumentException(MAX_BYTES + "=" + bytes + " must be at least " + LEAST_MAX_BYTES +
+                " (16 MiB), because a log is deleted in files of 8 MiB: raise it, or set an age");
+        }
+        return with(MAX_BYTES, Long.toString(bytes));
     }
 
     /** Removes the size that {@link #withRetentionBytes} has set. */

@@ -98,7 +98,7 @@ public final class HostedLog
     {
         final NanoClock clock = SystemNanoClock.INSTANCE;
         isRestored = RestoreMark.read(config.directory()).origin() != 0;
-        journal = Member.openJournal(config);
+        journal = Member.openJournal(config, threads.reserves, plan.id() == LogPlan.CATALOG);
         journal.shareForces(threads.writeAhead, replica::wake);
         journal.syncer().onNeeded(syncer::wake);
         member = new Member(config, journal, metrics,

@@ -39,6 +39,7 @@ import io.synod.transport.client.NamedLogsStatus;
 public final class LogHost
 {
     private static final long CLOSE_TIMEOUT_S = 60;
+    private static final int PLAN_LENGTH = 8 << 10;
     private static final long START_NS = 30_000_000_000L;
 
     private final HostContext context;
@@ -112,6 +113,7 @@ public final class LogHost
             DiskStorage.makeDirectory(directories.of(LogPlan.CATALOG).getParent());
             directories.finishDeletions();
             threads.writeAhead = directories.openWriteAhead(context.node().journal().segmentLength());
+            threads.reserves = NamedConfig.reserves(context.node(), directories.of(LogPlan.CATALOG).getParent());
             for (final int id : directories.ids())
             {
                 startStored(id);
@@ -223,6 +225,7 @@ public final class LogHost
             try
             {
                 log.alter(newOptions, options);
+                threads.reserves.makeRoomToTruncate(PLAN_LENGTH);
                 directories.write(log.plan());
             }
             catch (final IOException | StorageFault ex)

@@ -14,6 +14,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
+import io.synod.journal.DiskReserves;
 import io.synod.journal.WriteAhead;
 import io.synod.member.SnapshotThreads;
 import io.synod.transport.aeron.Daemon;
@@ -52,6 +53,7 @@ public final class LogThreads
 
     /** Null until the host starts. */
     volatile WriteAhead writeAhead;
+    volatile DiskReserves reserves;
 
     LogThreads(final HostContext context)
     {
@@ -61,8 +63,8 @@ public final class LogThreads
             new ApplierThreads(applier.scheduler, applier, "synod-logs-applier-" + memberId, context.nodeFaults());
         snapshots = new SnapshotThreads(memberId);
         background = ReplicaExecutor.newThread(memberId);
-        feeders = addThread("feeder", () -> 0);
-        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work());
+        feeders = addThread("feeder", () -> reserves == null ? 0 : reserves.refill());
+        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work(clock.nanoTime()));
         disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(), task -> newDiskThread(task, context),
             // When the node closes, it closes all logs itself.

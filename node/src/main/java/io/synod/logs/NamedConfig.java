@@ -9,6 +9,7 @@ import java.util.List;
 import org.agrona.BitUtil;
 
 import io.synod.LogOptions;
+import io.synod.journal.DiskReserves;
 import io.synod.journal.JournalConfig;
 import io.synod.member.LiveOptions;
 import io.synod.member.Member;
@@ -30,6 +31,9 @@ public final class NamedConfig
     private static final long ALL_MEMBERS = -1;
     private static final int SEGMENT_LENGTH = 4 << 20;
     private static final int INDEX_PAGE_SLOTS = 1 << 13;
+
+    /** The minimum size of an atomic appender's target that has no retention. It must not override a later age. */
+    private static final long EVERYTHING = 1L << 60;
 
     private NamedConfig()
     {
@@ -68,11 +72,21 @@ public final class NamedConfig
             node.durability(), 0, Math.min(node.indexPageSlots(), INDEX_PAGE_SLOTS));
     }
 
+    /** The space that a node reserves in the directory of its named logs. */
+    static DiskReserves reserves(final MemberConfig node, final Path directory)
+    {
+        return new DiskReserves(
+            directory, journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
+    }
+
     /** The node's options with the log's own retention. */
     static LiveOptions live(final LiveOptions node, final LogOptions options)
     {
-        return node.withRetention(new RetentionConfig(
-            options.retentionBytes().orElse(RetentionConfig.ALL),
+        final long bytes = options.retentionBytes().orElse(RetentionConfig.ALL);
+        final boolean isPlaceholder = bytes >= EVERYTHING && options.retentionAge().isPresent();
+        final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL));
+        return capped.withRetention(new RetentionConfig(
+            isPlaceholder ? RetentionConfig.ALL : bytes,
             options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),
             options.snapshotInterval().orElse(RetentionConfig.all().snapshotInterval())));
     }

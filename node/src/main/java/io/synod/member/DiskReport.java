@@ -111,14 +111,15 @@ final class DiskReport
         }
         final long startNs = System.nanoTime();
         reader.releaseTruncated();
-        if (config.isNamed() && metrics.get(Metric.TAIL_POSITION) > config.journal().segmentLength())
+        final long journalBytes = lengthOf(config.directory().resolve(Member.JOURNAL));
+        if (config.isNamed() && journalBytes > config.journal().segmentLength())
         {
             store.reserve(NAMED_RESERVE_LENGTH);
         }
         store.makeReserve();
         final long snapshotBytes = lengthOf(config.directory().resolve("snapshots")) - store.reservedBytes();
         final long freeBytes = freeBytes();
-        metrics.set(Metric.JOURNAL_BYTES, lengthOf(config.directory().resolve(Member.JOURNAL)));
+        metrics.set(Metric.JOURNAL_BYTES, journalBytes);
         metrics.set(Metric.SNAPSHOT_BYTES, snapshotBytes);
         metrics.set(Metric.FREE_BYTES, freeBytes);
         final long tail = metrics.get(Metric.TAIL_POSITION);

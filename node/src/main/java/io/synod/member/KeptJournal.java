@@ -15,6 +15,72 @@ record KeptJournal(MappedJournal journal, Entry probe) implements KeptLog
     }
 
     @Override
+    public long durablePosition()
+    {
+        return journal.durablePosition();
+    }
+
+    @Override
+    public long firstPosition()
+    {
+        return journal.firstPositionKept();
+    }
+
+    @Override
+    public int segmentLength()
+    {
+        return journal.segmentLength();
+    }
+
+    @Override
+    public long appendedBytes()
+    {
+        return journal.appendedBytes();
+    }
+
+    @Override
+    public long positionKeeping(final long bytes)
+    {
+        return journal.positionKeeping(bytes);
+    }
+
+    @Override
+    public long positionOf(final long slot)
+    {
+        return journal.positionOf(slot);
+    }
+
+    @Override
+    public boolean readHeader(final long slot, final Entry into)
+    {
+        return journal.readHeader(slot, into);
+    }
+
+    @Override
+    public void dropThrough(final long slot)
+    {
+        journal.dropThrough(slot);
+    }
+
+    @Override
+    public boolean hasDroppedRecords()
+    {
+        return journal.hasDroppedRecords();
+    }
+
+    @Override
+    public void closeFileWithDroppedRecords()
+    {
+        journal.closeFileWithDroppedRecords();
+    }
+
+    @Override
+    public void eraseTruncated()
+    {
+        journal.eraseTruncated();
+    }
+
+    @Override
     public long firstSlotKept()
     {
         return journal.firstSlotKept();

@@ -4,23 +4,32 @@ package io.synod.member;
 import io.synod.retention.RetentionConfig;
 import io.synod.server.ClientLimits;
 
-/** Options that may change while a member runs: what it keeps, how much clients may append, and what it logs. */
-public record LiveOptions(RetentionConfig retention, ClientLimits clients, LogLevel logLevel)
+/**
+ * Options that may change while a member runs: what it keeps, how much clients may append, and what it logs.
+ * {@code maxBytes} caps the log's size, unless it is {@link RetentionConfig#ALL}.
+ */
+public record LiveOptions(RetentionConfig retention, long maxBytes, ClientLimits clients, LogLevel logLevel)
 {
-    public static final LiveOptions DEFAULT = new LiveOptions(RetentionConfig.all(), ClientLimits.NONE, LogLevel.INFO);
+    public static final LiveOptions DEFAULT =
+        new LiveOptions(RetentionConfig.all(), RetentionConfig.ALL, ClientLimits.NONE, LogLevel.INFO);
 
     public LiveOptions withRetention(final RetentionConfig newRetention)
     {
-        return new LiveOptions(newRetention, clients, logLevel);
+        return new LiveOptions(newRetention, maxBytes, clients, logLevel);
+    }
+
+    public LiveOptions withMaxBytes(final long newMaxBytes)
+    {
+        return new LiveOptions(retention, newMaxBytes, clients, logLevel);
     }
 
     public LiveOptions withClients(final ClientLimits newClients)
     {
-        return new LiveOptions(retention, newClients, logLevel);
+        return new LiveOptions(retention, maxBytes, newClients, logLevel);
     }
 
     public LiveOptions withLogLevel(final LogLevel newLevel)
     {
-        return new LiveOptions(retention, clients, newLevel);
+        return new LiveOptions(retention, maxBytes, clients, newLevel);
     }
 }

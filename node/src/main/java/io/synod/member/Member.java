@@ -21,6 +21,7 @@ import io.synod.handle.OpenHandles;
 import io.synod.hosting.ApplierAgent;
 import io.synod.hosting.ApplierMailbox;
 import io.synod.hosting.DivergenceReports;
+import io.synod.journal.DiskReserves;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.Incarnation;
 import io.synod.journal.JournalReader;
@@ -29,6 +30,7 @@ import io.synod.machine.SkipList;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.retention.LowWater;
+import io.synod.retention.SizeCap;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.GreetingEncoder;
 import io.synod.transport.aeron.Sleeper;
@@ -47,6 +49,9 @@ public final class Member implements AutoCloseable
      * and again.
      */
     private static final int FEEDER_PLACES = 8;
+
+    /** The space that a snapshot is given if its length is unknown. */
+    private static final int SHORT_SNAPSHOT_LENGTH = 128 << 10;
 
     final MemberConfig config;
     final MappedJournal journal;
@@ -79,6 +84,7 @@ public final class Member implements AutoCloseable
         snapshots = new MemberSnapshots(config, wiring.writers(), wiring.reports());
         // The syncer's thread may make a file before the replica's thread says so.
         journal.syncer().leave(snapshots.store.lackingReserve());
+        snapshots.store.beforeEachFile(length -> journal.makeRoomToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }
 
     /** Returns the members with which the replica in a directory has formed its log; empty if it has not. */
@@ -99,11 +105,19 @@ public final class Member implements AutoCloseable
      */
     public static MappedJournal openJournal(final MemberConfig config)
     {
+        return openJournal(config, null, false);
+    }
+
+    /** As {@link #openJournal(MemberConfig)}, for a named log that shares the reserves of its node. */
+    public static MappedJournal openJournal(
+        final MemberConfig config, final DiskReserves reserves, final boolean isCatalog)
+    {
         RestoreMark.refuseUnfinished(config.directory());
         final SecureRandom random = new SecureRandom();
         final Path directory = config.directory().resolve(JOURNAL);
-        return MappedJournal.open(
-            config.isNamed() ? DiskStorage.openSmall(directory, OpenFiles.OF_NAMED_LOGS) : DiskStorage.open(directory),
+        final DiskStorage storage =
+            config.isNamed() ? DiskStorage.openSmall(directory, OpenFiles.OF_NAMED_LOGS) : DiskStorage.open(directory);
+        return MappedJournal.open(storage.reserving(reserves, isCatalog),
             config.journal(), new Incarnation(random.nextLong(), random.nextLong()));
     }
 
@@ -191,8 +205,8 @@ public final class Member implements AutoCloseable
     private DiskReport newDiskReport(final boolean hostsMachine, final JournalReader feeders)
     {
         final LowWater lowWater = new LowWater(journal.segmentLength(), snapshots.diskBytes());
-        return new DiskReport(config, snapshots.store, () -> options.retention(), feeders, lowWater,
-            hostsMachine, metrics);
+        return new DiskReport(config, snapshots.store,
+            () -> SizeCap.forecast(options.retention(), options.maxBytes()), feeders, lowWater, hostsMachine, metrics);
     }
 
     private JournalEntries entries(final JournalReader reader)

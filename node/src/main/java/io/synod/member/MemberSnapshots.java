@@ -20,6 +20,7 @@ import io.synod.retention.RetentionConfig;
 import io.synod.retention.SnapshotCourier;
 import io.synod.retention.SnapshotMailbox;
 import io.synod.retention.SnapshotSections;
+import io.synod.retention.SnapshotTurns;
 import io.synod.role.Limits;
 import io.synod.session.LogState;
 import io.synod.snapshot.DiskSnapshotStorage;
@@ -42,6 +43,7 @@ final class MemberSnapshots implements AutoCloseable
     final SnapshotStore store;
     private final SnapshotMailbox mailbox = new SnapshotMailbox();
     final SnapshotThreads.Lane writer;
+    private final SnapshotTurns turns;
     /** Last sequence that the application needs no longer. */
     final AtomicLong released = new AtomicLong();
 
@@ -53,6 +55,7 @@ final class MemberSnapshots implements AutoCloseable
         store = SnapshotStore.open(
             new DiskSnapshotStorage(config.directory()), config.journal().durability() == Durability.FLUSHED);
         writer = writers.newLane(reports);
+        turns = writers.turns;
         // DiskReport sets the reserve of a named log, once the log is long enough to be truncated.
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
@@ -117,11 +120,13 @@ final class MemberSnapshots implements AutoCloseable
         final PeerIdentity identity,
         final FrameSink peers)
     {
-        return new LogKeeper(
+        final LogKeeper keeper = new LogKeeper(
             retention,
             new LogKeeper.Parts(replica, new KeptJournal(journal, new Entry()), machine, store, mailbox,
                 new SnapshotEncoder(identity, peers), writer, reports),
             config.replica().timing().leaderTimeoutNs());
+        keeper.share(turns);
+        return keeper;
     }
 
     /** The threads of the member must have stopped. */

@@ -194,7 +194,7 @@ final class ReplicaState
         final LiveOptions options = changedOptions.get();
         if (options != null)
         {
-            keeper.retain(options.retention());
+            keeper.retain(options.retention(), options.maxBytes());
             service.limits(options.clients());
         }
         keeper.release(released.get());

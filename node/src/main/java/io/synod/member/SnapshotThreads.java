@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.synod.flight.FlightEvents;
+import io.synod.retention.SnapshotTurns;
 import io.synod.retention.SnapshotWork;
 import io.synod.transport.aeron.Daemon;
 
@@ -26,6 +27,7 @@ public final class SnapshotThreads
 
     private static final long PATIENCE_MS = TimeUnit.SECONDS.toMillis(5);
 
+    final SnapshotTurns turns = new SnapshotTurns();
     private final Daemon threads;
     private final Deque<Job> waiting = new ArrayDeque<>();
     private final List<Job> running = new ArrayList<>();

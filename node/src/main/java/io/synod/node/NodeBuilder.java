@@ -180,6 +180,15 @@ public final class NodeBuilder
         return setDuration(NodeOptions.RETENTION_AGE, age);
     }
 
+    /**
+     * Deletes the oldest commands when the log exceeds this size, even if other options or named subscriptions would
+     * keep them. The size must be at least twice the segment length.
+     */
+    public NodeBuilder retainAtMostBytes(final long bytes)
+    {
+        return set(NodeOptions.RETENTION_MAX_BYTES, bytes);
+    }
+
     /** Asks an existing cluster to admit this node if its directory is empty; see {@link NodeSetup#withJoining}. */
     public NodeBuilder join()
     {

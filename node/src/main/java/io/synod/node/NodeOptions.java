@@ -193,6 +193,9 @@ final class NodeOptions
     static final Option<Long> RETENTION_AGE = member(Option.of("retention.age", DURATION,
         "Keeps commands at least this long. With both options, the one that keeps more applies.")
         .byDefault(RETENTION.ageNs()).atLeast("0s").reloadable());
+    static final Option<Long> RETENTION_MAX_BYTES = member(Option.of("retention.maxBytes", LONG_SIZE,
+        "Deletes the oldest commands beyond this size, even if other options or named subscriptions would keep them.")
+        .byDefault(RetentionConfig.ALL).constraint("at least twice `segmentLength`").reloadable());
     static final Option<Long> SNAPSHOT_INTERVAL = member(Option.of("retention.snapshotInterval", LONG_SIZE,
         "Log growth between snapshots. Capped at an eighth of the disk and, without a state machine, at half of " +
         "`retention.bytes`.")

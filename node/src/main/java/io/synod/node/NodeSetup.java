@@ -13,6 +13,7 @@ import io.synod.options.Option;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
+import io.synod.retention.SizeCap;
 import io.synod.transport.aeron.ListenAddress;
 
 /**
@@ -43,6 +44,7 @@ public final class NodeSetup
             throw new ConfigException("clients.commandsPerSecond and clients.bytesPerSecond need keys, because " +
                 "clients have no names without them: create a key file with 'synod keys new'");
         }
+        SizeCap.check(setup.live.maxBytes(), setup.config.journalConfig().segmentLength());
         return setup.withReadLease(setup.readLease()).withListen(setup.listen());
     }
 

@@ -48,6 +48,7 @@ final class OptionViews
                 values.get(NodeOptions.RETENTION_AGE),
                 values.get(NodeOptions.SNAPSHOT_INTERVAL),
                 values.get(NodeOptions.SUBSCRIPTION_BYTES)),
+            values.get(NodeOptions.RETENTION_MAX_BYTES),
             new ClientLimits(values.get(NodeOptions.COMMAND_RATES), values.get(NodeOptions.BYTE_RATES)),
             values.get(NodeOptions.LOG_LEVEL));
     }

@@ -16,7 +16,8 @@ import io.synod.transport.client.SnapshotOutcome;
 
 /**
  * The replica thread's part of keeping the log short: takes snapshots, truncates the log behind the older of the two
- * newest ones, and gets a snapshot from a peer if the log of none reaches back far enough.
+ * newest ones or, if that would take too long, behind one that was read back, and gets a snapshot from a peer if the
+ * log of none reaches back far enough.
  */
 @Internal
 public final class LogKeeper extends KeeperPart
@@ -31,6 +32,8 @@ public final class LogKeeper extends KeeperPart
     private final ReleasedCommands released;
     private final Truncation truncation;
     private final FullDisk fullDisk;
+    private final SnapshotCover cover;
+    private final Cleaner cleaner;
     private long leftBytes = -1;
     private LogHold hold = LogHold.NOTHING;
     private long heldNs = Long.MIN_VALUE / 2;
@@ -64,15 +67,27 @@ public final class LogKeeper extends KeeperPart
         order = new SnapshotOrder(taker, store);
         truncation = new Truncation(config, parts, released);
         fullDisk = new FullDisk(parts, truncation, taker);
+        cover = new SnapshotCover(parts, taker);
+        cleaner = new Cleaner(parts, truncation, cover);
+        cleaner.retain(config.ageNs(), false);
     }
 
-    /** Keeps more or less of the log from now on. */
-    public void retain(final RetentionConfig newConfig)
+    /** Takes turns with the other logs of a node for the snapshots that only serve to delete records. */
+    public void share(final SnapshotTurns turns)
     {
-        config = newConfig;
-        fetch.allowReplacingLog(config.isLimited() || machine != null);
+        cover.share(turns);
+    }
+
+    /** Keeps more or less of the log from now on, and at most {@code maxBytes}: see {@link SizeCap}. */
+    public void retain(final RetentionConfig newConfig, final long maxBytes)
+    {
+        // A state machine keeps the safety of two snapshots unless an operator has changed the limits.
+        final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
+        config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
+        truncation.retain(config, maxBytes);
+        fetch.allowReplacingLog(isLimited() || machine != null);
         taker.interval(config.snapshotInterval());
-        truncation.retain(config);
+        cleaner.retain(config.ageNs(), config.isLimited() && (isChanged || machine == null));
         lookedSnapshots = List.of();
         heldNs -= HOLD_INTERVAL_NS;
     }
@@ -91,7 +106,8 @@ public final class LogKeeper extends KeeperPart
         final boolean isTruncating = isTruncating();
         final int workCount = fetch.work(nowNs) + taker.work(isTruncating);
         order.work();
-        return workCount + findHold(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0);
+        return workCount + findHold(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
+            cleaner.work(nowNs);
     }
 
     /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
@@ -104,7 +120,9 @@ public final class LogKeeper extends KeeperPart
         }
         // A full disk is looked at, a released sequence repeated, and the hold brought up to date, once a second.
         final boolean isHoldOld = heldPosition != log.tailPosition();
-        return log.isOutOfRoom() || released.isRepeated() || isHoldOld ? HOLD_INTERVAL_NS : Replica.UNTIL_WOKEN;
+        final long restNs =
+            log.isOutOfRoom() || released.isRepeated() || isHoldOld ? HOLD_INTERVAL_NS : Replica.UNTIL_WOKEN;
+        return Math.min(restNs, cleaner.restNs());
     }
 
     /**
@@ -170,13 +188,18 @@ public final class LogKeeper extends KeeperPart
 
     private boolean isTruncating()
     {
-        return config.isLimited() || machine != null || released.throughSequence() > 0;
+        return isLimited() || machine != null || released.throughSequence() > 0;
+    }
+
+    private boolean isLimited()
+    {
+        return config.isLimited() || truncation.isCapped();
     }
 
     /** Number of snapshots that were due since the last one succeeded; 0 if none are wanted. */
     public long missedSnapshots()
     {
-        final boolean isWanted = config.isLimited() || released.throughSequence() > 0 ||
+        final boolean isWanted = isLimited() || released.throughSequence() > 0 ||
             machine != null && !machine.isUnsupported();
         return isWanted ? taker.missed() : 0;
     }

@@ -43,7 +43,7 @@ final class SnapshotTaker extends KeeperPart
         super(parts);
         this.fetch = fetch;
         this.interval = interval;
-        coveredPosition = log.tailPosition();
+        coveredPosition = log.appendedBytes();
         duePosition = nextDue(coveredPosition);
     }
 
@@ -78,7 +78,7 @@ final class SnapshotTaker extends KeeperPart
         {
             return gather();
         }
-        return isWanted && log.tailPosition() >= duePosition && (copy() || start()) ? 1 : 0;
+        return isWanted && log.appendedBytes() >= duePosition && (copy() || start()) ? 1 : 0;
     }
 
     /** Asks for a follower's snapshot. If the one before has not come, this member takes its own. */
@@ -91,7 +91,7 @@ final class SnapshotTaker extends KeeperPart
             final List<SnapshotInfo> known = store.list();
             fetch.copy(known.isEmpty() ? 1 : known.get(0).head().slot() + 1);
             isCopyDue = true;
-            begunPosition = log.tailPosition();
+            begunPosition = log.appendedBytes();
             duePosition = nextDue(begunPosition);
         }
         return isBetter;
@@ -115,7 +115,7 @@ final class SnapshotTaker extends KeeperPart
     /** Number of snapshots that were due since the last one succeeded, without the one that is due now. */
     long missed()
     {
-        return Math.max(0, (log.tailPosition() - coveredPosition) / interval - 1);
+        return Math.max(0, (log.appendedBytes() - coveredPosition) / interval - 1);
     }
 
     /** What became of the last attempt. */
@@ -151,7 +151,7 @@ final class SnapshotTaker extends KeeperPart
             return false;
         }
         outcome = SnapshotOutcome.UNDER_WAY;
-        begunPosition = log.tailPosition();
+        begunPosition = log.appendedBytes();
         duePosition = nextDue(begunPosition);
         if (machine != null)
         {

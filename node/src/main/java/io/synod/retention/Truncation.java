@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.protocol.SlotSearch;
 
 /** Truncates the log behind a snapshot, as far as nobody needs it. */
 final class Truncation extends KeeperPart
@@ -13,8 +14,12 @@ final class Truncation extends KeeperPart
 
     private final ReleasedCommands released;
     private RetentionConfig config;
+    private long maxBytes = RetentionConfig.ALL;
     private final Cut removal;
     private final Cut query;
+    private final Expiry expiry;
+    private final SlotSearch before = new SlotSearch(this::endsBeforeSearched);
+    private long searchedPosition;
 
     Truncation(final RetentionConfig config, final LogKeeper.Parts parts, final ReleasedCommands released)
     {
@@ -23,11 +28,50 @@ final class Truncation extends KeeperPart
         this.released = released;
         removal = log::truncate;
         query = log::isTruncatable;
+        expiry = new Expiry(parts);
     }
 
-    void retain(final RetentionConfig newConfig)
+    void retain(final RetentionConfig newConfig, final long newMaxBytes)
     {
         config = newConfig;
+        maxBytes = Math.max(newMaxBytes, SizeCap.least(log.segmentLength()));
+    }
+
+    boolean isCapped()
+    {
+        return maxBytes != RetentionConfig.ALL;
+    }
+
+    /** Whether the files with records take more than the cap. */
+    boolean isOverCap()
+    {
+        return isCapped() && log.firstPosition() < log.tailPosition() - maxBytes;
+    }
+
+    /** The last slot, at most the given one, that no minimum size, subscription, backup or state machine needs. */
+    long unneededThrough(final long slot)
+    {
+        final long needed = positionForBytes();
+        final long throughSlot = lastSlotBefore(needed, throughSlot(slot));
+        final long held = log.positionKeeping(config.subscriptionBytes());
+        return Math.max(replica.snapshots().unneededThrough(throughSlot), lastSlotBefore(held, throughSlot));
+    }
+
+    /** A record that ends after the position is needed, so the next one must begin at or before it. */
+    private long lastSlotBefore(final long position, final long slot)
+    {
+        if (position >= log.tailPosition())
+        {
+            return slot;
+        }
+        searchedPosition = position;
+        return Math.min(slot, before.last(log.firstSlotKept(), slot));
+    }
+
+    private boolean endsBeforeSearched(final long slot)
+    {
+        final long next = log.positionOf(slot + 1);
+        return next != 0 && next <= searchedPosition;
     }
 
     /** Returns false if there was nothing to remove. */
@@ -54,36 +98,51 @@ final class Truncation extends KeeperPart
         {
             return LogHold.LAST_FILES;
         }
-        return log.isTruncatable(decided, neededPosition()) ? LogHold.READERS : LogHold.OPTIONS;
+        final boolean isOnlyCapped = isCapped() && !config.isLimited() && machine == null;
+        return !isOnlyCapped && log.isTruncatable(decided, neededPosition()) ? LogHold.READERS : LogHold.OPTIONS;
     }
 
-    /** Named subscriptions hold the log only up to a length. */
+    /** Named subscriptions hold the log only up to a length. The cap wins over them, and over all other options. */
     private boolean cut(final long snapshotSlot, final Cut how)
     {
-        final long throughSlot = throughSlot(snapshotSlot);
+        // The time of a file is that of its last decided entry, but undecided ones may have followed much later.
+        final long expired =
+            config.ageNs() == RetentionConfig.ALL ? snapshotSlot : expiry.expiredThrough(config.ageNs());
+        final long throughSlot = throughSlot(Math.min(snapshotSlot, expired));
         final long neededPosition = neededPosition();
-        final long heldPosition = Math.min(neededPosition, log.tailPosition() - config.subscriptionBytes());
+        final long heldPosition = Math.min(neededPosition, log.positionKeeping(config.subscriptionBytes()));
         final boolean isCut = how.apply(replica.snapshots().unneededThrough(throughSlot), neededPosition);
-        return how.apply(throughSlot, heldPosition) || isCut;
+        final boolean isCutToCap = isCapped() &&
+            how.apply(safeThrough(snapshotSlot), log.tailPosition() - maxBytes + log.segmentLength());
+        return how.apply(throughSlot, heldPosition) || isCut || isCutToCap;
     }
 
     private long throughSlot(final long snapshotSlot)
+    {
+        final long slot = safeThrough(snapshotSlot);
+        final boolean isReleased = !config.isLimited() && machine == null;
+        return isReleased ? released.throughSlot(slot) : slot;
+    }
+
+    /** The last slot that this member can do without, whatever its options are. */
+    private long safeThrough(final long snapshotSlot)
     {
         // A slow machine may be behind snapshots that were copied from peers.
         final long applied = machine == null ? Long.MAX_VALUE : machine.appliedThrough();
         // The replica may not have taken over a peer's snapshot that is here already.
         final long taken = Math.min(snapshotSlot, replica.decidedThrough());
-        final long slot = Math.min(applied, Math.min(taken, mailbox.backupSlot - 1));
-        final boolean isReleased = !config.isLimited() && machine == null;
-        return isReleased ? released.throughSlot(slot) : slot;
+        return Math.min(applied, Math.min(taken, mailbox.backupSlot - 1));
     }
 
     private long neededPosition()
     {
-        final long byBytes = config.bytes() == RetentionConfig.ALL ?
-            Long.MAX_VALUE : log.tailPosition() - config.bytes();
         final long byAge = config.ageNs() == RetentionConfig.ALL ?
             Long.MAX_VALUE : log.positionFrom(replica.timeNs() - config.ageNs());
-        return Math.min(byBytes, byAge);
+        return Math.min(positionForBytes(), byAge);
+    }
+
+    private long positionForBytes()
+    {
+        return config.bytes() == RetentionConfig.ALL ? Long.MAX_VALUE : log.positionKeeping(config.bytes());
     }
 }

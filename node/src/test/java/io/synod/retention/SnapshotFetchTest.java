@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
@@ -44,6 +45,72 @@ final class SnapshotFetchTest
         public long tailPosition()
         {
             return 1;
+        }
+
+        @Override
+        public long durablePosition()
+        {
+            return 1;
+        }
+
+        @Override
+        public long firstPosition()
+        {
+            return 0;
+        }
+
+        @Override
+        public int segmentLength()
+        {
+            return 1 << 20;
+        }
+
+        @Override
+        public long appendedBytes()
+        {
+            return 1;
+        }
+
+        @Override
+        public long positionKeeping(final long bytes)
+        {
+            return 1 - bytes;
+        }
+
+        @Override
+        public long positionOf(final long slot)
+        {
+            return 0;
+        }
+
+        @Override
+        public boolean readHeader(final long slot, final Entry into)
+        {
+            return false;
+        }
+
+        @Override
+        public void dropThrough(final long slot)
+        {
+            throw new AssertionError("a whole log is not truncated");
+        }
+
+        @Override
+        public boolean hasDroppedRecords()
+        {
+            return false;
+        }
+
+        @Override
+        public void closeFileWithDroppedRecords()
+        {
+            // It has none.
+        }
+
+        @Override
+        public void eraseTruncated()
+        {
+            // Nothing is truncated.
         }
 
         @Override

@@ -125,6 +125,16 @@ final class IdleChecks
             .forEach(log -> log.membersOf(running).forEach(member -> checkDone(log, member, running)));
     }
 
+    /** Logs that have fallen asleep have no step for a while. */
+    void keepSleeping(final long durationNs)
+    {
+        final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();
+        final long before = logs.stream().mapToLong(IdleChecks::stepsOf).sum();
+        nodes.pass(durationNs);
+        Violation.check(logs.stream().mapToLong(IdleChecks::stepsOf).sum() == before, "E4",
+            "a log wakes up although nothing expires");
+    }
+
     private boolean hasPriorities()
     {
         return options.priorityOf(1) != 0;

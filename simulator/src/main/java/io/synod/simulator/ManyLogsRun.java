@@ -28,9 +28,12 @@ public final class ManyLogsRun
     private final IdleChecks checks;
     private final long everybody;
 
-    private ManyLogsRun(final long seed, final Consumer<String> lines)
+    /** Null if nobody alters the retention. */
+    private final RetentionSteps retention;
+
+    private ManyLogsRun(final long seed, final boolean isAltering, final Consumer<String> lines)
     {
-        options = options(seed);
+        options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
         // Rot is placed by the journal's own durable position, which the write-ahead file leaves behind.
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
@@ -49,6 +52,15 @@ public final class ManyLogsRun
         }
         nodes.logs.get(1).clients.areRare = true;
         nodes.logs.get(2).clients.finish();
+        retention = isAltering ? new RetentionSteps(options, nodes) : null;
+    }
+
+    /** The clients must expect a truncated log, and {@link Rot} knows only files of full length. */
+    private static SimOptions truncating(final SimOptions drawn)
+    {
+        final DiskOptions disks = drawn.disks();
+        return drawn.withDisks(new DiskOptions(
+            disks.segmentLength(), disks.durability(), 0, 0, 0, disks.snapshotInterval(), disks.heldLength()));
     }
 
     /** Named logs have few replicas, and the cost of a run grows with the square of their number. */
@@ -71,7 +83,13 @@ public final class ManyLogsRun
     /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
     static SimReport run(final long seed, final Consumer<String> lines)
     {
-        final ManyLogsRun run = new ManyLogsRun(seed, lines);
+        return run(seed, false, lines);
+    }
+
+    /** As {@link #run(long, Consumer)}; with {@code isAltering}, an operator changes the retention of the logs. */
+    static SimReport run(final long seed, final boolean isAltering, final Consumer<String> lines)
+    {
+        final ManyLogsRun run = new ManyLogsRun(seed, isAltering, lines);
         return run.nodes.report(seed, SimRun.failureOf(run::runPhases));
     }
 
@@ -127,6 +145,10 @@ public final class ManyLogsRun
         nodes.logs.forEach(log -> log.clients.checkEnd());
         checks.keepSessions();
         nodes.logs.forEach(log -> log.clients.leave());
+        if (retention != null)
+        {
+            retention.emptyIdleLogs(checks, everybody);
+        }
         checks.awaitSleep(everybody);
         for (int i = 0; i < ROUNDS; i++)
         {

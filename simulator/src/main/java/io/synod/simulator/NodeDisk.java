@@ -106,7 +106,7 @@ final class NodeDisk extends SimPart
                 storage.failNextForce();
             }
             journals.forEach(SimDisk::stage);
-            file.work();
+            file.work(events.nowNs());
         }
         catch (final StorageFault | CrashNow died)
         {

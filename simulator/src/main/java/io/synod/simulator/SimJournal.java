@@ -170,6 +170,11 @@ final class SimJournal implements Journal
         memory.dropThrough(slot);
     }
 
+    MappedJournal mapped()
+    {
+        return mapped;
+    }
+
     boolean isTruncatable(final long throughSlot, final long neededPosition)
     {
         return mapped.isTruncatable(throughSlot, neededPosition);

@@ -57,6 +57,9 @@ final class SimSnapshots extends SimPart
     private SnapshotStore store;
     private SnapshotMailbox mailbox;
 
+    /** The limits that an operator has set while the member ran; null if there are none. */
+    private RetentionSteps.Limits altered;
+
     SimSnapshots(final int memberId, final SimOptions options, final EventQueue events, final CrashPoint crashPoint)
     {
         super(options, events, new SimRandom(options.seed(), "snapshots" + memberId));
@@ -117,6 +120,33 @@ final class SimSnapshots extends SimPart
             options.timing().leaderTimeoutNs());
         courier = new SnapshotCourier(store, mailbox, machine != null, problem -> {});
         adapter = new SnapshotAdapter(identity, keeper.inbox());
+        if (isAltered())
+        {
+            alter(altered);
+        }
+    }
+
+    /** Gives the running member other limits, which its later lives keep. */
+    void alter(final RetentionSteps.Limits limits)
+    {
+        altered = limits;
+        keeper.retain(new RetentionConfig(limits.bytes(), limits.ageNs(), options.disks().snapshotInterval(),
+            options.disks().heldLength()), limits.maxBytes());
+    }
+
+    RetentionSteps.Limits altered()
+    {
+        return altered;
+    }
+
+    private boolean isAltered()
+    {
+        return altered != null;
+    }
+
+    SimJournal journal()
+    {
+        return journal;
     }
 
     /** A backup of the member as it is now; null if it cannot give one. */
@@ -204,12 +234,18 @@ final class SimSnapshots extends SimPart
             // The process died while it wrote a snapshot.
             throw new CrashNow();
         }
-        if (options.disks().isLimited())
+        if (options.disks().isLimited() || isAltered())
         {
             store.makeReserve();
             damageNewest();
         }
-        return keeper.work(nowNs) + courier.work(nowNs);
+        return keeper.work(nowNs) + courier.work(nowNs) + (isAltered() ? workAsSyncer() : 0);
+    }
+
+    /** A real syncer continues while the replica sleeps, and wakes it after each step with work. */
+    private int workAsSyncer()
+    {
+        return journal.mapped().syncer().makeSegment(events.nowNs());
     }
 
     long restNs()
@@ -281,6 +317,74 @@ final class SimSnapshots extends SimPart
         }
 
         @Override
+        public long durablePosition()
+        {
+            return journal.mapped().durablePosition();
+        }
+
+        @Override
+        public long firstPosition()
+        {
+            return journal.mapped().firstPositionKept();
+        }
+
+        @Override
+        public int segmentLength()
+        {
+            return journal.mapped().segmentLength();
+        }
+
+        @Override
+        public long appendedBytes()
+        {
+            return journal.mapped().appendedBytes();
+        }
+
+        @Override
+        public long positionKeeping(final long bytes)
+        {
+            // The pinned seeds without such limits were found with the paddings counted.
+            return isAltered() ? journal.mapped().positionKeeping(bytes) : tailPosition() - bytes;
+        }
+
+        @Override
+        public long positionOf(final long slot)
+        {
+            return journal.mapped().positionOf(slot);
+        }
+
+        @Override
+        public boolean readHeader(final long slot, final Entry into)
+        {
+            return journal.readHeader(slot, into);
+        }
+
+        @Override
+        public void dropThrough(final long slot)
+        {
+            final long next = positionOf(slot + 1);
+            truncating(() -> journal.dropThrough(slot), next == 0 ? Long.MAX_VALUE : next);
+        }
+
+        @Override
+        public boolean hasDroppedRecords()
+        {
+            return journal.mapped().hasDroppedRecords();
+        }
+
+        @Override
+        public void closeFileWithDroppedRecords()
+        {
+            journal.mapped().closeFileWithDroppedRecords();
+        }
+
+        @Override
+        public void eraseTruncated()
+        {
+            journal.mapped().eraseTruncated();
+        }
+
+        @Override
         public long firstSlotKept()
         {
             return journal.firstSlotKept();
@@ -289,7 +393,7 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionFrom(final long timeNs)
         {
-            return 0;
+            return journal.mapped().positionFrom(timeNs);
         }
 
         @Override
@@ -319,11 +423,20 @@ final class SimSnapshots extends SimPart
         @Override
         public boolean truncate(final long throughSlot, final long neededPosition)
         {
+            return truncating(() -> journal.truncate(throughSlot, neededPosition), neededPosition);
+        }
+
+        private boolean truncating(final Runnable truncation, final long neededPosition)
+        {
+            final long keptFrom =
+                isAltered() ? RetentionSteps.firstSlotNeeded(altered, replica, journal) : Long.MAX_VALUE;
             final long before = journal.firstSlotKept();
             final long sequenceBefore = firstSequence();
             final boolean wasFull = isOutOfRoom();
-            journal.truncate(throughSlot, neededPosition);
-            Violation.check(journal.firstSlotKept() == before || isCovered(wasFull),
+            truncation.run();
+            Violation.check(journal.firstSlotKept() <= keptFrom, "E1", "truncated what the retention keeps",
+                memberId, keptFrom, journal.firstSlotKept());
+            Violation.check(journal.firstSlotKept() == before || isCovered(wasFull || isAltered()),
                 "I10", "truncated what two snapshots do not stand for", memberId, journal.firstSlotKept());
             checkPositions(neededPosition, sequenceBefore);
             Violation.check(
@@ -334,7 +447,7 @@ final class SimSnapshots extends SimPart
             return journal.firstSlotKept() > before;
         }
 
-        /** While the disk is full, one sound snapshot is enough. */
+        /** While the disk is full, and for limits that an operator has set, one sound snapshot is enough. */
         private boolean isCovered(final boolean wasFull)
         {
             final List<SnapshotInfo> snapshots = store.list();
@@ -346,7 +459,8 @@ final class SimSnapshots extends SimPart
 
         private long firstSequence()
         {
-            return journal.readHeader(journal.firstSlotKept(), probe) ?
+            final long first = journal.firstSlotKept();
+            return first <= replica.decidedThrough() && journal.readHeader(first, probe) ?
                 probe.firstSequence() : replica.decidedSequence() + 1;
         }
 
@@ -358,7 +472,9 @@ final class SimSnapshots extends SimPart
             {
                 final long position = positions.nextSequence(i);
                 final boolean isCutOff = position >= sequenceBefore && position < first;
-                Violation.check(!isCutOff || neededPosition <= tailPosition() - options.disks().heldLength(), "I15",
+                final boolean isCapped = isAltered() && altered.maxBytes() != RetentionConfig.ALL;
+                Violation.check(
+                    !isCutOff || isCapped || neededPosition <= tailPosition() - options.disks().heldLength(), "I15",
                     "truncated what a named subscription needs", memberId, position, first);
             }
         }

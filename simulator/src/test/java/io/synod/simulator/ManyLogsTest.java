@@ -23,6 +23,16 @@ final class ManyLogsTest
     }
 
     @Test
+    void logsDeleteWhatTheirRetentionDoesNotKeepAndSleepInBetween()
+    {
+        final LongStream seeds = LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("synod.seeds", 6));
+        // Seeds 14 and 15 left a truncated file on the disk.
+        assertEquals(List.of(), LongStream.concat(seeds, LongStream.of(14, 15))
+            .mapToObj(RetentionRun::run).filter(SimReport::isFailure)
+            .map(report -> "\n-Dsynod.seed=" + report.seed() + ": " + report.failure()).toList());
+    }
+
+    @Test
     void seedsThatOnceFailedDoNotFailAgain()
     {
         assertEquals(List.of(), failures(LongStream.of(

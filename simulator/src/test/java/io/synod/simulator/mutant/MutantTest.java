@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.simulation.HostedLeases;
 import io.synod.simulation.HostedSeeds;
 import io.synod.simulator.ManyLogsRun;
+import io.synod.simulator.RetentionRun;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.WideAreaRun;
 
@@ -148,6 +149,13 @@ class MutantTest
         assertAllFound(IdleMutants.ALL, new MutantRunner(ManyLogsRun.class), MEDIAN_LIMIT);
     }
 
+    @Test
+    void findsEveryMistakeInDeletingByAgeAndCap() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        assertAllFound(ExpiryMutants.ALL, new MutantRunner(RetentionRun.class), MEDIAN_LIMIT);
+    }
+
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
         throws InterruptedException
     {
@@ -170,7 +178,7 @@ class MutantTest
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
             ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL,
-            WideAreaMutants.RARE, IdleMutants.ALL, List.of(FullDiskMutants.GREEDY_PROMISES))
+            WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, List.of(FullDiskMutants.GREEDY_PROMISES))
             .flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.retention;
+
+import io.synod.protocol.Slot;
+import io.synod.replica.Replica;
+
+/**
+ * Deletes what the retention no longer keeps in a log that grows too slowly for its regular snapshots: commands that
+ * have expired, files beyond the cap, and files that new options have made unnecessary.
+ * <p>
+ * Expired commands are first truncated for readers. Their file is closed if it is still appended to, and is removed
+ * when all its commands have expired. In between, the replica may sleep until {@link #restNs}.
+ */
+final class Cleaner extends KeeperPart
+{
+    /** Commands are deleted this long after the oldest has expired, and no more often, so that several go together. */
+    static final long DELAY_NS = 5_000_000_000L;
+
+    private static final long LOOK_NS = 100_000_000L;
+    private static final long LONG_AGO_NS = Long.MIN_VALUE / 2;
+
+    private final Truncation truncation;
+    private final SnapshotCover snapshots;
+    private final Expiry expiry;
+    private long ageNs = RetentionConfig.ALL;
+
+    /** New options have yet to be applied to the slots up to this one. */
+    private long reviewSlot = Slot.NONE;
+
+    /** The slot that a snapshot must cover before the next deletion. */
+    private long wantedSlot = Slot.NONE;
+    private boolean isErasing;
+    private long erasedPosition;
+    private long lookedState;
+    private long lookedNs = LONG_AGO_NS;
+    private long expiredNs = LONG_AGO_NS;
+    private long erasedNs = LONG_AGO_NS;
+    private long nowNs;
+
+    Cleaner(final LogKeeper.Parts parts, final Truncation truncation, final SnapshotCover snapshots)
+    {
+        super(parts);
+        this.truncation = truncation;
+        this.snapshots = snapshots;
+        expiry = new Expiry(parts);
+    }
+
+    /** With {@code isReviewDue}, deletes whatever the options do not keep without waiting for the log to grow. */
+    void retain(final long newAgeNs, final boolean isReviewDue)
+    {
+        ageNs = newAgeNs;
+        reviewSlot = isReviewDue ? replica.decidedThrough() : reviewSlot;
+        wantedSlot = Slot.NONE;
+        lookedState = -1;
+        expiredNs = LONG_AGO_NS;
+    }
+
+    private boolean isActive()
+    {
+        final boolean hasReason = isExpiring() || truncation.isCapped() || reviewSlot != Slot.NONE || isErasing;
+        return hasReason && !(machine != null && machine.isUnsupported());
+    }
+
+    private boolean isExpiring()
+    {
+        return ageNs != RetentionConfig.ALL;
+    }
+
+    int work(final long newNowNs)
+    {
+        nowNs = newNowNs;
+        if (nowNs - lookedNs < LOOK_NS || !isActive() || snapshots.isAtWork())
+        {
+            return 0;
+        }
+        lookedNs = nowNs;
+        lookedState = state();
+        if (wantedSlot == Slot.NONE)
+        {
+            wantedSlot = findWanted();
+        }
+        final boolean hasWorked = wantedSlot != Slot.NONE &&
+            (snapshots.coveredThrough() < wantedSlot ? snapshots.cover(wantedSlot, nowNs) : delete());
+        if (isExpiring())
+        {
+            log.closeFileWithDroppedRecords();
+        }
+        return erase() || hasWorked ? 1 : 0;
+    }
+
+    /** Changes with everything but time that can allow a deletion. */
+    private long state()
+    {
+        final long applied = machine == null ? 0 : machine.appliedThrough();
+        final long backupSlot = mailbox.backupSlot == SnapshotMailbox.NO_BACKUP ? 0 : mailbox.backupSlot + 1;
+        final long progress = replica.decidedThrough() + applied + log.durablePosition() + log.firstSlotKept();
+        return progress * 31 - backupSlot;
+    }
+
+    private long findWanted()
+    {
+        final long oversized = truncation.isOverCap() ? replica.decidedThrough() : reviewSlot;
+        if (oversized != Slot.NONE && truncation.isPossible(oversized))
+        {
+            final long newest = snapshots.newestSlot();
+            return newest < oversized && truncation.isPossible(newest) ? newest : oversized;
+        }
+        if (machine == null || machine.appliedThrough() >= reviewSlot)
+        {
+            reviewSlot = Slot.NONE;
+        }
+        if (isExpiring() && untilExpiryNs() == 0)
+        {
+            final long expired = truncation.unneededThrough(expiry.expiredThrough(ageNs));
+            if (expired > expiry.emptyThrough())
+            {
+                return expired;
+            }
+        }
+        return isExpiring() && log.hasDroppedRecords() ? slotOfEmptyFiles() : Slot.NONE;
+    }
+
+    /** A slot whose truncation removes a file but no command, if possible one that needs no new snapshot. */
+    private long slotOfEmptyFiles()
+    {
+        final long empty = truncation.unneededThrough(expiry.emptyThrough());
+        final long covered = Math.min(empty, snapshots.coveredThrough());
+        if (log.isTruncatable(covered, Long.MAX_VALUE))
+        {
+            return covered;
+        }
+        return log.isTruncatable(empty, Long.MAX_VALUE) ? empty : Slot.NONE;
+    }
+
+    /** The time until expired commands are deleted; {@link Replica#UNTIL_WOKEN} if the log has no commands. */
+    private long untilExpiryNs()
+    {
+        final long oldestNs = expiry.oldestAgeNs();
+        if (oldestNs < 0)
+        {
+            return Replica.UNTIL_WOKEN;
+        }
+        final long leftNs = Math.min(ageNs - oldestNs, Long.MAX_VALUE / 2) + DELAY_NS;
+        return Math.max(0, Math.max(leftNs, expiredNs + DELAY_NS - nowNs));
+    }
+
+    private boolean delete()
+    {
+        final long covered = snapshots.coveredThrough();
+        wantedSlot = Slot.NONE;
+        isErasing |= truncation.run(covered);
+        if (isExpiring() && untilExpiryNs() == 0)
+        {
+            final long expired = truncation.unneededThrough(Math.min(covered, expiry.expiredThrough(ageNs)));
+            if (expired > expiry.emptyThrough())
+            {
+                log.dropThrough(expired);
+                expiredNs = nowNs;
+            }
+        }
+        if (isExpiring())
+        {
+            log.truncate(truncation.unneededThrough(Math.min(covered, expiry.emptyThrough())), Long.MAX_VALUE);
+        }
+        // More may be possible now.
+        lookedState = -1;
+        return true;
+    }
+
+    /** A busy log recycles its files, and loses that advantage only once in each delay. */
+    private boolean erase()
+    {
+        if (untilErasureNs() > 0)
+        {
+            return false;
+        }
+        log.eraseTruncated();
+        erasedPosition = log.firstPosition();
+        erasedNs = nowNs;
+        isErasing = false;
+        return true;
+    }
+
+    private long untilErasureNs()
+    {
+        if (!isErasing && (!isExpiring() || erasedPosition == log.firstPosition()))
+        {
+            return Replica.UNTIL_WOKEN;
+        }
+        return isErasing ? 0 : Math.max(0, erasedNs + DELAY_NS - nowNs);
+    }
+
+    /** For how long {@link #work} need not be called if nothing arrives. */
+    long restNs()
+    {
+        if (!isActive())
+        {
+            return Replica.UNTIL_WOKEN;
+        }
+        if (wantedSlot != Slot.NONE)
+        {
+            final boolean needsSnapshot = snapshots.newestSlot() < wantedSlot;
+            return Math.max(LOOK_NS, needsSnapshot ? snapshots.waitNs(nowNs) : 0);
+        }
+        if (lookedState != state())
+        {
+            return LOOK_NS;
+        }
+        return Math.max(LOOK_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
+    }
+
+    /** Expired commands that something holds need no deadline, because whatever releases them wakes the replica. */
+    private long restUntilExpiryNs()
+    {
+        final long untilNs = untilExpiryNs();
+        final boolean isHeld =
+            untilNs == 0 && truncation.unneededThrough(expiry.expiredThrough(ageNs)) <= expiry.emptyThrough();
+        return isHeld ? Replica.UNTIL_WOKEN : untilNs;
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.retention;
+
+import io.synod.protocol.Entry;
+import io.synod.protocol.Slot;
+import io.synod.protocol.SlotSearch;
+
+/**
+ * Finds the commands that are older than {@code retention.age}. Entries without commands, such as those of elections
+ * and sessions, never expire by themselves: they are deleted with the commands around them.
+ */
+final class Expiry extends KeeperPart
+{
+    private final Entry entry = new Entry();
+    private final SlotSearch older = new SlotSearch(this::isOlder);
+    private final SlotSearch withoutCommands = new SlotSearch(this::addsNoCommand);
+    private long searchedTimeNs;
+    private long searchedSequence;
+
+    /** The time of the oldest command while the log begins at this slot. */
+    private long knownFirstSlot = Slot.NONE;
+    private long oldestTimeNs;
+
+    Expiry(final LogKeeper.Parts parts)
+    {
+        super(parts);
+    }
+
+    /** The age of the oldest decided command; negative if there is none. */
+    long oldestAgeNs()
+    {
+        if (knownFirstSlot != log.firstSlotKept())
+        {
+            final long slot = emptyThrough() + 1;
+            if (slot > replica.decidedThrough() || !log.readHeader(slot, entry))
+            {
+                return -1;
+            }
+            knownFirstSlot = log.firstSlotKept();
+            oldestTimeNs = entry.timeNs();
+        }
+        return Math.max(0, replica.timeNs() - oldestTimeNs);
+    }
+
+    /** The last decided slot before the oldest command. */
+    long emptyThrough()
+    {
+        final long first = log.firstSlotKept();
+        return log.readHeader(first, entry) ? lastBefore(entry.firstSequence()) : first - 1;
+    }
+
+    /** The last decided slot before the first command that is younger than an age. */
+    long expiredThrough(final long ageNs)
+    {
+        searchedTimeNs = replica.timeNs() - ageNs;
+        final long slot = older.last(log.firstSlotKept(), replica.decidedThrough());
+        return log.readHeader(slot, entry) ? lastBefore(entry.nextSequence()) : emptyThrough();
+    }
+
+    private long lastBefore(final long sequence)
+    {
+        searchedSequence = sequence;
+        return withoutCommands.last(log.firstSlotKept(), replica.decidedThrough());
+    }
+
+    private boolean isOlder(final long slot)
+    {
+        return log.readHeader(slot, entry) && entry.timeNs() < searchedTimeNs;
+    }
+
+    private boolean addsNoCommand(final long slot)
+    {
+        return log.readHeader(slot, entry) && entry.nextSequence() <= searchedSequence;
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.retention;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.ConfigException;
+
+/** The rules for {@code retention.maxBytes}. {@link RetentionConfig#ALL} stands for no cap. */
+@Internal
+public final class SizeCap
+{
+    /** One file is written while the one before it waits for a snapshot. */
+    private static final int LEAST_FILES = 2;
+
+    /** The log reaches back to the older of two snapshots, which must be well within the cap. */
+    private static final int INTERVALS = 4;
+
+    private SizeCap()
+    {
+    }
+
+    /** The smallest cap that a log with such files can keep. */
+    static long least(final int segmentLength)
+    {
+        return (long)LEAST_FILES * segmentLength;
+    }
+
+    /** Throws {@link ConfigException} for a cap that a log with such files cannot keep. */
+    public static void check(final long maxBytes, final int segmentLength)
+    {
+        if (maxBytes < least(segmentLength))
+        {
+            throw new ConfigException("retention.maxBytes=" + maxBytes + " must be at least " + least(segmentLength) +
+                ", twice segmentLength, because whole segment files are deleted: raise it");
+        }
+    }
+
+    /** Shortens the snapshot interval as far as a cap needs. */
+    public static RetentionConfig fit(final RetentionConfig config, final long maxBytes, final int segmentLength)
+    {
+        final long most = Math.max(maxBytes, least(segmentLength)) / INTERVALS;
+        return new RetentionConfig(
+            config.bytes(), config.ageNs(), Math.min(config.snapshotInterval(), most), config.subscriptionBytes());
+    }
+
+    /** A configuration without a cap whose log grows at least as large as with these options, for forecasts. */
+    public static RetentionConfig forecast(final RetentionConfig config, final long maxBytes)
+    {
+        final boolean isSmaller = config.ageNs() == RetentionConfig.ALL && config.bytes() <= maxBytes;
+        return maxBytes == RetentionConfig.ALL || isSmaller ? config :
+            new RetentionConfig(maxBytes, RetentionConfig.ALL, config.snapshotInterval(), config.subscriptionBytes());
+    }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.annotation.Internal;
+
+/** A {@link ManyLogsRun} in which commands expire, logs have caps, and an operator alters both. */
+@Internal
+public final class RetentionRun
+{
+    private RetentionRun()
+    {
+    }
+
+    /** Runs a seed. */
+    public static SimReport run(final long seed)
+    {
+        return ManyLogsRun.run(seed, true, null);
+    }
+}

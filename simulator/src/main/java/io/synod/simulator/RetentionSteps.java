@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.journal.MappedJournal;
+import io.synod.protocol.Entry;
+import io.synod.replica.Replica;
+import io.synod.retention.RetentionConfig;
+import io.synod.simulator.check.Violation;
+
+/**
+ * An operator who alters the retention of running logs, and the rules for what they keep:
+ * <ul>
+ * <li>E1: no command is deleted while the age or the minimum size keeps it, unless the cap needs that.
+ * <li>E2: a log at rest is within its cap, and has no file that its minimum size does not need.
+ * <li>E3: expired commands are deleted also from an idle log, with every file that has one.
+ * <li>E4: a log sleeps until a command expires, and for good if it has none.
+ * </ul>
+ */
+final class RetentionSteps
+{
+    private static final long ALL = RetentionConfig.ALL;
+    private static final long SECOND_NS = 1_000_000_000L;
+
+    /** Longer than the differences between the simulated wall clocks. */
+    private static final long DAY_NS = 86_400 * SECOND_NS;
+
+    /** Replicated time may run at half its pace, clocks may be slow, and a snapshot may be damaged. */
+    private static final long DELETION_NS = 60 * SECOND_NS;
+
+    /** The options {@code retention.bytes}, {@code retention.age} and {@code retention.maxBytes}. */
+    record Limits(long bytes, long ageNs, long maxBytes)
+    {
+    }
+
+    private final SimNodes nodes;
+    private final SimRandom random;
+    private final long segmentLength;
+    private Limits limits;
+
+    RetentionSteps(final SimOptions options, final SimNodes nodes)
+    {
+        this.nodes = nodes;
+        random = new SimRandom(options.seed(), "retention");
+        segmentLength = options.disks().segmentLength();
+        limits = switch (random.between(0, 4))
+        {
+            case 0 -> new Limits(ALL, DAY_NS, ALL);
+            case 1 -> new Limits(1L << 40, DAY_NS, segmentLength * random.between(2, 4));
+            case 2 -> new Limits(segmentLength / 2, SECOND_NS / 10, ALL);
+            default -> new Limits(ALL, random.between(0L, SECOND_NS), ALL);
+        };
+        follow();
+    }
+
+    /** As the catalog's agents do, brings each running replica up to date. */
+    private void follow()
+    {
+        nodes.logs.forEach(log -> log.members.stream()
+            .filter(member -> member.isAlive() && !limits.equals(member.snapshots.altered()))
+            .forEach(member -> member.input(() -> member.snapshots.alter(limits))));
+        nodes.events.after(SECOND_NS / 10, this::follow);
+    }
+
+    /** Lowers the retention of logs without clients and faults step by step, until they are empty. */
+    void emptyIdleLogs(final IdleChecks checks, final long everybody)
+    {
+        rest(checks, everybody);
+        if (random.chance(0.5))
+        {
+            limits = new Limits(0, ALL, ALL);
+            rest(checks, everybody);
+        }
+        limits = new Limits(ALL, SECOND_NS, ALL);
+        if (random.chance(0.5))
+        {
+            nodes.pass(random.between(0L, SECOND_NS));
+            final SimNode node = nodes.all.get(random.between(0, nodes.all.size() - 1));
+            node.crash(SECOND_NS);
+        }
+        rest(checks, everybody);
+    }
+
+    private void rest(final IdleChecks checks, final long everybody)
+    {
+        nodes.pass(DELETION_NS);
+        nodes.logs.forEach(log -> log.members.stream().filter(SimMember::isAlive).forEach(this::checkDeleted));
+        checks.awaitSleep(everybody);
+        checks.keepSleeping(DELETION_NS / 4);
+    }
+
+    private void checkDeleted(final SimMember member)
+    {
+        final Replica replica = member.replica();
+        final MappedJournal journal = member.snapshots.journal().mapped();
+        final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
+        // A file can be removed only after the slots that were undecided when the next one began.
+        final boolean isOverCap = journal.tailPosition() - journal.firstPosition() > limits.maxBytes() &&
+            journal.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
+        Violation.check(!isOverCap, "E2", "a log at rest exceeds its cap", member.memberId);
+        Violation.check(limits.bytes() != 0 || !journal.isTruncatable(unneeded, Long.MAX_VALUE), "E2",
+            "a log at rest keeps files that its new retention does not need", member.memberId);
+        if (limits.bytes() == ALL && limits.ageNs() <= SECOND_NS)
+        {
+            final Entry entry = new Entry();
+            for (long slot = journal.firstSlotKept(); slot <= unneeded; slot++)
+            {
+                Violation.check(!journal.readHeader(slot, entry) || entry.commandCount() == 0, "E3",
+                    "an idle log keeps an expired command", member.memberId, slot);
+            }
+            Violation.check(unneeded < replica.decidedThrough() || !journal.hasDroppedRecords(), "E3",
+                "a file with expired commands is still in use", member.memberId);
+            final long files = member.disk.storage().namesEnding(".segment").stream()
+                .filter(name -> Long.parseLong(name.substring(0, name.indexOf('.')), 16) < journal.firstPositionKept())
+                .count();
+            Violation.check(files == 0, "E3", "truncated files are still on the disk", member.memberId, files);
+        }
+    }
+
+    /** The first slot with a command that these limits do not let a member delete now. */
+    static long firstSlotNeeded(final Limits limits, final Replica replica, final SimJournal simulated)
+    {
+        final MappedJournal journal = simulated.mapped();
+        final long cappedBefore = journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
+        final long keptFrom = limits.bytes() == ALL ? Long.MAX_VALUE : journal.positionKeeping(limits.bytes());
+        final Entry entry = new Entry();
+        long needed = Long.MAX_VALUE;
+        long filePosition = Long.MAX_VALUE;
+        for (long slot = journal.lastSlot(); slot >= journal.firstSlotKept(); slot--)
+        {
+            if (!journal.readHeader(slot, entry))
+            {
+                continue;
+            }
+            // Sizes are measured in files, and a slot that was filled in late counts with the slots after it.
+            filePosition = Math.min(filePosition, journal.positionOf(slot) & -journal.segmentLength());
+            final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= replica.timeNs() - limits.ageNs();
+            final boolean isKept = filePosition > cappedBefore && (filePosition > keptFrom || isYoung);
+            needed = isKept && entry.commandCount() > 0 && slot <= replica.decidedThrough() ? slot : needed;
+        }
+        return needed;
+    }
+}
