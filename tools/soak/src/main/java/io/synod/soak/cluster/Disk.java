@@ -4,6 +4,7 @@ package io.synod.soak.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import io.synod.testkit.JavaProcess;
 
@@ -49,6 +50,19 @@ public final class Disk
     public Path replica(final int logId)
     {
         return data().resolve("logs").resolve(Integer.toString(logId));
+    }
+
+    /** The bytes that are free now. */
+    public long freeBytes()
+    {
+        return path.toFile().getUsableSpace();
+    }
+
+    /** The files of the member that contain a text. */
+    public List<String> filesWith(final String text) throws IOException
+    {
+        final ProcessBuilder grep = new ProcessBuilder("grep", "-rlsF", text, data().toString());
+        return shell.run(grep, "grep").output().lines().toList();
     }
 
     Path data()

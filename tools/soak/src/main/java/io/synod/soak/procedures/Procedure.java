@@ -19,6 +19,7 @@ public interface Procedure
             new DamageReplica(), new RecoverLog(),
             new RestoreTopic(),
             new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(), new ResetGroup(),
+            new AlterFullTopic(), new ExpireTopic(),
             new AlterTopic(), new AddPartitions(),
             new Split(), new CrashDatabase(), new ExceedRights(), new SetZones());
     }
