@@ -7,11 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,11 +70,12 @@ final class ZonesTest
 
     private static void await(final String what, final BooleanSupplier condition)
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(50);
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean())
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), what);
-            LockSupport.parkNanos(50_000_000L);
+            idle.idle();
         }
     }
 
