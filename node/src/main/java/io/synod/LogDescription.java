@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param info          the log's options and state, from the catalog.
  * @param replicas      the members that have a replica or should have one, in ascending order.
- * @param isInfoCurrent false if the catalog had no leader, so that {@code info} comes from one member's copy.
+ * @param isInfoCurrent false if no leader of the catalog responded, so that {@code info} is from one member's copy.
  */
 public record LogDescription(LogInfo info, List<ReplicaInfo> replicas, boolean isInfoCurrent)
 {

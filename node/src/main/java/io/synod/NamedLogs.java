@@ -153,7 +153,7 @@ public interface NamedLogs
 
     /**
      * Asks each replica of a log for its role, size and sequences. This works without a leader of the log, and after
-     * three seconds also without a leader of the catalog. A replica that does not respond within some seconds is listed
+     * four seconds also without a leader of the catalog. A replica that does not respond within some seconds is listed
      * as such.
      *
      * @param name the log's name.

@@ -46,9 +46,6 @@ public final class LogSurvey implements Runnable
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
 
-    /** A replica is behind if it lacks what its leader had decided this long ago. */
-    private static final long BEHIND_NS = 10_000_000_000L;
-
     /** The parts of a topic have a property that starts with this. */
     private static final String TOPIC_PROPERTY = "topic.";
 
@@ -68,17 +65,12 @@ public final class LogSurvey implements Runnable
     {
     }
 
-    /** A slot that a replica's leader had decided at some time. */
-    private record Goal(long slot, long sinceNs)
-    {
-    }
-
     private final LogHost host;
     private final LongFunction<CatalogView> catalog;
     private final LogEvents events;
+    private final ReplicaLags replicaLags = new ReplicaLags();
     private final ReplicaTotal commands = new ReplicaTotal(Metric.COMMANDS);
     private Map<Integer, Long> leaderlessSinceNs = Map.of();
-    private Map<Integer, Goal> goals = Map.of();
     private long intervalNs = INTERVAL_NS;
     private long surveyedNs = System.nanoTime() - INTERVAL_NS;
     private volatile String unreadiness = "the member's named logs are starting";
@@ -172,24 +164,17 @@ public final class LogSurvey implements Runnable
 
     private void lookAtLags(final List<HostedLog> running, final List<LogNote> notes, final long nowNs)
     {
-        final Map<Integer, Goal> unreached = new HashMap<>();
         for (final HostedLog log : running)
         {
             final long leadersSlot = log.metrics().get(Metric.LEADER_DECIDED_THROUGH);
             final long slot = log.metrics().get(Metric.DECIDED_THROUGH);
-            final Goal old = goals.get(log.plan().id());
-            final Goal goal = old != null && slot < old.slot ? old : new Goal(leadersSlot, nowNs);
-            if (slot < leadersSlot)
+            if (replicaLags.isBehind(log.plan().id(), slot, leadersSlot, nowNs))
             {
-                unreached.put(log.plan().id(), goal);
-                if (nowNs - goal.sinceNs >= BEHIND_NS)
-                {
-                    notes.add(new LogNote(
-                        LogNote.Kind.BEHIND, log.plan().name(), "by " + (leadersSlot - slot) + " slots", 0));
-                }
+                notes.add(
+                    new LogNote(LogNote.Kind.BEHIND, log.plan().name(), "by " + (leadersSlot - slot) + " slots", 0));
             }
         }
-        goals = unreached;
+        replicaLags.endRound();
     }
 
     /** Adds up the parts of each topic, because many partitions that are each small may fill the disk. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,7 +37,8 @@ final class LogDescriber
 {
     /** The number of logs that are asked at once. */
     private static final int LANES = 128;
-    private static final long REPEAT_NS = 200_000_000L;
+    private static final long REPEAT_NS = 1_000_000_000L;
+    private static final long CATALOG_WAIT_NS = 2_000_000_000L;
     /** A replica counts as silent when no replica has responded for this long, so a busy cluster gets more time. */
     private static final long PATIENCE_NS = 3_000_000_000L;
     /** A member that is cut off may be the first to respond, so the others always get this long. */
@@ -100,12 +102,14 @@ final class LogDescriber
     {
         final CompletableFuture<Listing> found =
             lookup.apply(new CatalogClient(link, () -> 0)).thenApply(entries -> new Listing(entries, true));
-        CompletableFuture.delayedExecutor(PATIENCE_NS, TimeUnit.NANOSECONDS).execute(() ->
+        final Executor later = CompletableFuture.delayedExecutor(CATALOG_WAIT_NS, TimeUnit.NANOSECONDS);
+        later.execute(() ->
         {
             if (!found.isDone())
             {
+                // The first wait may have been spent on connecting, so the leader gets as long again.
                 final CompletableFuture<Boolean> unused = lookup.apply(new CatalogClient(new LocalLink(link), () -> 0))
-                    .thenApply(entries -> !entries.isEmpty() && found.complete(new Listing(entries, false)));
+                    .thenApplyAsync(copy -> !copy.isEmpty() && found.complete(new Listing(copy, false)), later);
             }
         });
         return found;

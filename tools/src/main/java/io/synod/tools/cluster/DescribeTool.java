@@ -76,7 +76,7 @@ abstract class DescribeTool extends LogsTool
         final List<String> problems = new ArrayList<>();
         if (!logs.stream().allMatch(LogDescription::isInfoCurrent))
         {
-            problems.add("the catalog did not confirm the options and members, which may be outdated");
+            complain("warning: the catalog did not confirm the options and members, which may be outdated");
         }
         addIfAny("no leader: ", logs.stream().filter(log -> log.leader().isEmpty()), problems);
         addIfAny("a replica is missing or does not respond: ",

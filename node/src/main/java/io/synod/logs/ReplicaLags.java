@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Finds the replicas that lack what their leader had decided ten seconds ago. A busy log always lags a little. */
+final class ReplicaLags
+{
+    static final long BEHIND_NS = 10_000_000_000L;
+
+    /** A slot that a replica's leader had decided at some time. */
+    private record Goal(long slot, long sinceNs)
+    {
+    }
+
+    private Map<Integer, Goal> goals = Map.of();
+    private Map<Integer, Goal> unreached = new HashMap<>();
+
+    /** Takes the last decided slots of a replica and of its leader, once in each round. */
+    boolean isBehind(final int id, final long slot, final long leadersSlot, final long nowNs)
+    {
+        if (slot >= leadersSlot)
+        {
+            return false;
+        }
+        final Goal old = goals.get(id);
+        final Goal goal = old != null && slot < old.slot ? old : new Goal(leadersSlot, nowNs);
+        unreached.put(id, goal);
+        return nowNs - goal.sinceNs >= BEHIND_NS;
+    }
+
+    /** Forgets the replicas that have caught up or are gone. */
+    void endRound()
+    {
+        goals = unreached;
+        unreached = new HashMap<>();
+    }
+}
