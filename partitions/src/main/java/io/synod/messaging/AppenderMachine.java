@@ -3,11 +3,13 @@ package io.synod.messaging;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.synod.LogPosition;
 import io.synod.StateLimit;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
@@ -121,7 +123,7 @@ final class AppenderMachine implements MessagingMachine
         for (final AtomicBatch.Append append : batch.appends)
         {
             outbox.send(append.log(), append.command());
-            sent.merge(append.log(), 1L, Long::sum);
+            sent.put(append.log(), outbox.lastNumber(append.log()));
         }
         return new FieldWriter().putByte(DONE).putInt(logId)
             .putAll(targets, (target, to) -> to.putText(target).putLong(sent.get(target)));
@@ -130,6 +132,22 @@ final class AppenderMachine implements MessagingMachine
     private static boolean wouldOverflow(final Map<String, Long> known, final Set<String> names)
     {
         return known.size() + names.stream().filter(name -> !known.containsKey(name)).count() > MAX_NAMES;
+    }
+
+    /** Returns the offsets that are positions in a known log, by name. */
+    Map<String, LogPosition> positions()
+    {
+        final Map<String, LogPosition> positions = new TreeMap<>();
+        offsets.forEach((name, sequence) ->
+        {
+            final List<String> names = StoredPosition.namesOf(name);
+            if (sequence > 0 && offsets.containsKey(names.get(2)))
+            {
+                positions.put(name,
+                    new StoredPosition(sequence, offsetOf(names.get(1)), offsetOf(names.get(2))).toPosition(name));
+            }
+        });
+        return positions;
     }
 
     private long offsetOf(final String name)

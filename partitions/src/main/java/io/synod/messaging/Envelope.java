@@ -21,6 +21,8 @@ import io.synod.messaging.codec.FieldWriter;
  *   RECEIVED     sender's id, and since 0.2.0 its name; a query                          -&gt; last number received
  *   ARRIVED      sender's id, number; a query of a {@link TargetMachine}, which waits    -&gt; last number received
  *   COUNTS       sequence; a query of a {@link TargetMachine}                            -&gt; 0 if it was dropped
+ *   RENUMBER     target, last number to discard, number after which the other messages continue; from a recovery
+ *   INJECT       sender's name, a message without a number; from a recovery
  * </pre>
  * A reply is the magic number, {@link #RESULT} and a number; or the magic number, {@link #REFUSED} and a text.
  */
@@ -37,6 +39,8 @@ final class Envelope
     static final int REFUSED = 7;
     static final int ARRIVED = 8;
     static final int COUNTS = 9;
+    static final int RENUMBER = 10;
+    static final int INJECT = 11;
 
     private Envelope()
     {

@@ -44,6 +44,21 @@ final class MessagingHost implements ReplicatedStateMachine
         context.onClose(courier::close);
     }
 
+    MessagingMachine machine()
+    {
+        return machine;
+    }
+
+    OutboxState outbox()
+    {
+        return outbox;
+    }
+
+    Map<Integer, Long> received()
+    {
+        return received;
+    }
+
     @Override
     public void onStart(final Timers timers)
     {
@@ -102,7 +117,30 @@ final class MessagingHost implements ReplicatedStateMachine
             final long token = in.getLong();
             return () -> (kind == Envelope.HOLD ? outbox.hold(token, timeNs) : outbox.release(token)) ? 1 : 0;
         }
+        if (kind == Envelope.RENUMBER || kind == Envelope.INJECT)
+        {
+            return decodeRepair(kind, in, timeNs);
+        }
         throw unknown(kind);
+    }
+
+    private LongSupplier decodeRepair(final int kind, final FieldReader in, final long timeNs)
+    {
+        final String other = in.getText();
+        FieldReader.require(OutboxState.isName(other), "the name of a log is invalid");
+        if (kind == Envelope.RENUMBER)
+        {
+            final long discardedThrough = in.getLong();
+            final long last = in.getLong();
+            FieldReader.require(last >= 0, "the number of a message is negative");
+            return () -> outbox.renumber(other, discardedThrough, last);
+        }
+        final byte[] message = in.getBytes();
+        return () ->
+        {
+            machine.onMessage(other, message, timeNs);
+            return 0;
+        };
     }
 
     private static MalformedException unknown(final int kind)
@@ -111,29 +149,21 @@ final class MessagingHost implements ReplicatedStateMachine
             "a messaging request of kind " + kind + " is not known to this release");
     }
 
-    private record Batch(int senderId, String sender, long acknowledged, long firstNumber, List<byte[]> messages)
-    {
-        static Batch read(final FieldReader in)
-        {
-            return new Batch(in.getInt(), in.getText(), in.getLong(), in.getLong(), in.getAll(FieldReader::getBytes));
-        }
-    }
-
     private long deliver(final Batch batch, final long timeNs)
     {
         // The sender is ahead only if an earlier log of this name received its first messages.
-        long last = Math.max(received.getOrDefault(batch.senderId, 0L), batch.acknowledged);
-        long number = batch.firstNumber;
-        for (final byte[] message : batch.messages)
+        long last = Math.max(received.getOrDefault(batch.senderId(), 0L), batch.acknowledged());
+        long number = batch.firstNumber();
+        for (final byte[] message : batch.messages())
         {
             if (number == last + 1)
             {
                 last = number;
-                machine.onMessage(batch.sender, message, timeNs);
+                machine.onMessage(batch.sender(), message, timeNs);
             }
             number++;
         }
-        received.put(batch.senderId, last);
+        received.put(batch.senderId(), last);
         return last;
     }
 
@@ -167,7 +197,7 @@ final class MessagingHost implements ReplicatedStateMachine
         {
             return false;
         }
-        final List<byte[]> messages = Batch.read(in).messages;
+        final List<byte[]> messages = Batch.read(in).messages();
         return messages.size() <= MAX_SHORT_MESSAGES && messages.stream().allMatch(machine::isShortMessage);
     }
 

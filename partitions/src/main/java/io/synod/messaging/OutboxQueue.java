@@ -75,6 +75,11 @@ final class OutboxQueue
         return head;
     }
 
+    long lastNumber()
+    {
+        return tail.number;
+    }
+
     long releasedThrough()
     {
         return releasedThrough;

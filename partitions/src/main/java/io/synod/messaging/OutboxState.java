@@ -137,6 +137,43 @@ final class OutboxState implements MessageOutbox
         }
     }
 
+    /**
+     * Discards the messages up to a number, and gives the others the numbers after {@code last}. The queue is replaced,
+     * so that the courier forgets the old numbers too. Returns the number of the last message.
+     */
+    long renumber(final String target, final long discardedThrough, final long last)
+    {
+        final OutboxQueue old = queueOf(target);
+        final OutboxQueue queue = new OutboxQueue(target, last);
+        for (OutboxQueue.Item item = old.head().next; item != null; item = item.next)
+        {
+            if (item.number > discardedThrough)
+            {
+                queue.add(item.message);
+            }
+        }
+        byTarget.put(target, queue);
+        queues = List.copyOf(byTarget.values());
+        count(queue.bytes() - old.bytes());
+        if (!isPaused())
+        {
+            queue.release();
+            hasNews = true;
+        }
+        return queue.lastNumber();
+    }
+
+    /** Returns the number of the last message to a target that has a queue. */
+    long lastNumber(final String target)
+    {
+        return byTarget.get(target).lastNumber();
+    }
+
+    long holder()
+    {
+        return holder;
+    }
+
     boolean hold(final long token, final long timeNs)
     {
         if (isPaused() || token == NOT_HELD)

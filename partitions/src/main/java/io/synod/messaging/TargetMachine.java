@@ -63,6 +63,11 @@ final class TargetMachine implements ReplicatedStateMachine
         send(Envelope.begin(Envelope.RESULT).putLong(delivery.advance(last)), reply);
     }
 
+    Map<Integer, Long> received()
+    {
+        return received;
+    }
+
     private void refuse(final Reply reply)
     {
         send(Envelope.begin(Envelope.REFUSED).putText("only the appender " + appender + " may write to it"), reply);

@@ -25,8 +25,8 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     final SimExecutor executor = new SimExecutor(this);
     /** The node on which it runs, or {@link WholeNodes#OUTSIDE}. */
     final int nodeId;
+    final SimulatedCatalog catalog;
     private final VirtualWorld world;
-    private final SimulatedCatalog catalog;
     private final String name;
     private final SimulatedCatalog.Client catalogClient;
     private final Map<SimulatedLog, VirtualConnection> connections = new LinkedHashMap<>();

@@ -555,6 +555,13 @@ public final class StoreMachine implements ReplicatedStateMachine
         reply.reply(answer.buffer, 0, answer.length());
     }
 
+    /** Returns the command that runs a step, for tools that append to a stopped store's log. */
+    @Internal
+    public static byte[] commandOf(final Op step)
+    {
+        return Request.of(Txn.of(step));
+    }
+
     /** Returns the state itself, for state machines that wrap a store and for tests. */
     @Internal
     public Keyspace keyspace()

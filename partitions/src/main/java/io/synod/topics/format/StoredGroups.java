@@ -33,6 +33,12 @@ public final class StoredGroups
         lists.forEach(list -> list.forEach(each -> stored.put(each.key(), each)));
     }
 
+    /** Takes keys that were read from a store in another way. */
+    public static StoredGroups of(final List<KeyValue> keys)
+    {
+        return new StoredGroups(List.of(keys));
+    }
+
     /** Reads the groups whose name, followed by a slash, starts with the prefix. */
     public static CompletableFuture<StoredGroups> read(
         final Store store, final String prefix, final Consistency consistency)

@@ -130,6 +130,16 @@ final class Coordinator
         participant.finish(txn, isCommitted);
     }
 
+    /** Ends a transaction as a recovery has decided. It sends nothing, because each partition gets its own order. */
+    void finishRecovered(final Prepared txn, final boolean isCommitted)
+    {
+        if (txn.coordinator == siblings.self)
+        {
+            outcomes.put(txn.id, isCommitted ? committed : own(Verdict.FENCED));
+        }
+        participant.finish(txn, isCommitted);
+    }
+
     Ruling outcomeOf(final Stamp id)
     {
         final Ruling ruling = outcomes.get(id);

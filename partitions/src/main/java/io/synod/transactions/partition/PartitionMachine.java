@@ -61,6 +61,26 @@ final class PartitionMachine implements MessagingMachine
         queries = new PartitionQueries(keys, locks, claims);
     }
 
+    PartitionKeys keys()
+    {
+        return keys;
+    }
+
+    LockTable locks()
+    {
+        return locks;
+    }
+
+    Splitter splitter()
+    {
+        return splitter;
+    }
+
+    Coordinator coordinator()
+    {
+        return coordinator;
+    }
+
     @Override
     public void onStart(final Timers newTimers)
     {
@@ -169,9 +189,21 @@ final class PartitionMachine implements MessagingMachine
                 participant.onPrepare(new Prepared(Stamp.read(in), Stamp.read(in), from, timeNs, TxnPart.read(in)));
             case Wire.VOTE -> coordinator.onVote(from, Stamp.read(in), Verdict.read(in));
             case Wire.DECISION -> participant.onDecision(from, Stamp.read(in), in.getBoolean());
+            case Wire.RECOVER -> recover(RecoveryOrder.read(in));
             default -> splitter.onMessage(from, kind, in);
         }
         endStep(hadLocks, timeNs);
+    }
+
+    /** The split ends first, because releasing the last lock would start its copy. */
+    private void recover(final RecoveryOrder order)
+    {
+        splitter.cancel();
+        for (final Prepared txn : List.copyOf(locks.all()))
+        {
+            coordinator.finishRecovered(txn, order.committed().contains(txn.id));
+        }
+        splitter.own(order.span(), order.next());
     }
 
     /** A partition without locks has no timer, so that its log can be idle. */

@@ -179,6 +179,33 @@ final class Splitter
         sweep();
     }
 
+    /** Gives up the split of which this partition is the source. */
+    void cancel()
+    {
+        phase = NONE;
+        target = Wire.NOBODY;
+    }
+
+    /** Takes the span that a recovery has assigned, and deletes the keys outside it. Null makes it unused again. */
+    void own(final Span span, final int next)
+    {
+        final boolean isSmaller = span != null && span.limit() != null &&
+            (keys.span == null || Span.isBelow(span.limit(), keys.span.limit()));
+        keys.span = span;
+        keys.next = next;
+        if (span == null)
+        {
+            final List<KeyWrite> deletes = new ArrayList<>();
+            keys.keyspace.scan(Span.ALL.from(), null, 0, version -> deletes.add(new KeyWrite(version.key(), null)));
+            keys.apply(deletes);
+            source = Wire.NOBODY;
+        }
+        else if (isSmaller)
+        {
+            sweep();
+        }
+    }
+
     /** Deletes some of the keys that were handed over. It drops the history, or watches would report deletions. */
     void sweep()
     {

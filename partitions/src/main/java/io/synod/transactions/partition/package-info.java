@@ -6,9 +6,11 @@
  *   PartitionMachine --&gt; Coordinator --&gt; Participant --&gt; LockTable, ClaimTable, PartitionKeys
  *                    --&gt; Splitter        OutcomeTable
  *                    --&gt; PartitionQueries
+ *   StoreRepair --&gt; SplitRepair, TransactionRepair --&gt; PartitionCopy, RecoveryOrder
  * </pre>
  *
- * May import: {@code io.synod.transactions.protocol}, messaging, the store and its engine, and the API of the node.
+ * May import: {@code io.synod.transactions.protocol}, {@code io.synod.recovery.copy}, messaging, the store and its
+ * engine, and the API of the node.
  */
 @Internal
 package io.synod.transactions.partition;

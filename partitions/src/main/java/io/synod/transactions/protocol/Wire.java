@@ -62,6 +62,8 @@ public final class Wire
     public static final int MORE = 7;
     /** Message: the source's revision, span, next partition. */
     public static final int HAND_OVER = 8;
+    /** Message that a recovery injects in the partition's own name: transactions to commit, span, next partition. */
+    public static final int RECOVER = 9;
 
     private static final String INFIX = "/partition-";
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,3}");

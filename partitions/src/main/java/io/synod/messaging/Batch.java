@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.List;
+
+import io.synod.messaging.codec.FieldReader;
+
+/** The fields of the command {@link Envelope#DELIVER}. */
+record Batch(int senderId, String sender, long acknowledged, long firstNumber, List<byte[]> messages)
+{
+    static Batch read(final FieldReader in)
+    {
+        return new Batch(in.getInt(), in.getText(), in.getLong(), in.getLong(), in.getAll(FieldReader::getBytes));
+    }
+}

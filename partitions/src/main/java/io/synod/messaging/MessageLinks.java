@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.messaging;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+import io.synod.LogPosition;
+import io.synod.MachineKind;
+import io.synod.ReplicatedStateMachine;
+import io.synod.annotation.Internal;
+import io.synod.recovery.copy.Finding;
+import io.synod.recovery.copy.LogCopy;
+import io.synod.recovery.copy.OfflineContext;
+
+/**
+ * Finds the {@link MessageLink}s between copies of logs. It scans each receiver for its numbers, replays each sender
+ * for its outbox and for the messages that a receiver lacks, and scans the receivers that are ahead once more.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public final class MessageLinks
+{
+    /** Approximates the heap that a kept message takes besides its bytes. */
+    private static final int OVERHEAD = 160;
+
+    private final Map<Integer, LogCopy> byId = new TreeMap<>();
+    private final Map<String, LogCopy> receivers = new TreeMap<>();
+    private final Map<LogCopy, ReplayedLog> scanned = new HashMap<>();
+    private final Map<LogCopy, MessagingHost> hosts = new LinkedHashMap<>();
+    private final List<MessageLink> links = new ArrayList<>();
+
+    /** Messages beyond this are reported as unreadable. */
+    private long heapLeft = Runtime.getRuntime().maxMemory() / 4;
+
+    /** Replays the copies, and reports the senders whose state machine cannot be replayed. It appends nothing. */
+    public MessageLinks(
+        final Collection<? extends LogCopy> copies,
+        final Map<String, MachineKind> kinds,
+        final Consumer<Finding> report)
+    {
+        copies.forEach(copy -> byId.put(copy.id(), copy));
+        copies.stream().filter(ReplayedLog::isReceiver).forEach(copy -> receivers.put(copy.name(), copy));
+        receivers.values().forEach(copy -> scanned.put(copy, ReplayedLog.scan(copy, new ReplayedLog.Listener()
+        {
+        })));
+        receivers.values().stream().filter(copy -> Messaging.hasOutbox(copy.options()))
+            .forEach(copy -> addLinksOf(copy, kinds.get(copy.options().machine().orElseThrow()), report));
+        final Map<LogCopy, Map<Integer, MessageLink>> ahead = new LinkedHashMap<>();
+        links.stream().filter(link -> link.received > link.acknowledged).forEach(
+            link -> ahead.computeIfAbsent(link.target, target -> new HashMap<>()).put(link.sender().id(), link));
+        ahead.forEach(this::readApplied);
+    }
+
+    /** Returns all links, in the order of their senders' and targets' names. */
+    public List<MessageLink> all()
+    {
+        return List.copyOf(links);
+    }
+
+    /** Returns the state machine at the end of a copy; empty if the log has no outbox, or cannot be replayed. */
+    public Optional<MessagingMachine> machineOf(final LogCopy copy)
+    {
+        return Optional.ofNullable(hosts.get(copy)).map(MessagingHost::machine);
+    }
+
+    /** Passes on each message that a copy has applied from a sender since its snapshot. */
+    public static void forEachApplied(final LogCopy copy, final String sender, final Consumer<byte[]> messages)
+    {
+        ReplayedLog.scan(copy, new ReplayedLog.Listener()
+        {
+            @Override
+            public void onApplied(final Batch batch, final long number, final long sequence)
+            {
+                if (batch.sender().equals(sender))
+                {
+                    messages.accept(batch.messages().get((int)(number - batch.firstNumber())));
+                }
+            }
+        });
+    }
+
+    /** Appends a command that passes a message without a number to a copy's state machine. */
+    public static void inject(final LogCopy target, final String sender, final byte[] message)
+    {
+        target.append(Envelope.begin(Envelope.INJECT).putText(sender).putBytes(message).toBytes());
+    }
+
+    private void addLinksOf(final LogCopy sender, final MachineKind kind, final Consumer<Finding> report)
+    {
+        final Map<String, MessageLink> own = new TreeMap<>();
+        ReplayedLog replayed = scanned.get(sender);
+        try
+        {
+            replayed = replay(sender, kind, own);
+            hosts.put(sender, replayed.host);
+        }
+        catch (final RuntimeException ex)
+        {
+            report.accept(new Finding(Finding.Kind.UNCHECKED, sender.name(), "the state machine of log " +
+                sender.name() + " cannot be replayed, so only the numbers of its messages are checked: " +
+                ex.getMessage()));
+            own.clear();
+        }
+        for (final OutboxQueue queue : replayed.host.outbox().queues())
+        {
+            final MessageLink link = linkOf(sender, queue.target, own);
+            link.acknowledged = queue.head().number;
+            link.sent = queue.lastNumber();
+            for (OutboxQueue.Item item = queue.head().next; item != null; item = item.next)
+            {
+                link.sentMessages.put(item.number, item.message);
+            }
+        }
+        if (!hosts.containsKey(sender))
+        {
+            replayed.acknowledged.forEach((target, number) -> acknowledge(linkOf(sender, target, own), number));
+        }
+        receivers.values().stream().filter(target -> scanned.get(target).received().containsKey(sender.id()))
+            .forEach(target -> linkOf(sender, target.name(), own));
+        for (final MessageLink link : own.values())
+        {
+            link.isExact = hosts.containsKey(sender);
+            link.received = link.target == null ? link.acknowledged : link.received;
+            links.add(link);
+        }
+    }
+
+    private static void acknowledge(final MessageLink link, final long number)
+    {
+        link.acknowledged = Math.max(link.acknowledged, number);
+        link.sent = Math.max(link.sent, number);
+        link.sentMessages.clear();
+    }
+
+    private ReplayedLog replay(final LogCopy sender, final MachineKind kind, final Map<String, MessageLink> own)
+    {
+        final ReplicatedStateMachine machine = kind == null ? null : kind.create(new OfflineContext(sender));
+        if (!(machine instanceof MessagingHost))
+        {
+            throw new IllegalStateException("the kind " + sender.options().machine().orElseThrow() + (kind == null ?
+                " is not a service provider on the class path" : " wraps the result of Messaging.host"));
+        }
+        return ReplayedLog.replay(sender, machine, new ReplayedLog.Listener()
+        {
+            @Override
+            public void onAcknowledged(final String target, final OutboxQueue.Item item)
+            {
+                final MessageLink link = linkOf(sender, target, own);
+                if (link.target != null && item.number > link.received && fits(item.message))
+                {
+                    link.sentMessages.put(item.number, item.message);
+                }
+            }
+
+            @Override
+            public void onRenumbered(final String target)
+            {
+                own.remove(target);
+            }
+        });
+    }
+
+    private MessageLink linkOf(final LogCopy sender, final String target, final Map<String, MessageLink> own)
+    {
+        return own.computeIfAbsent(target, name ->
+        {
+            final MessageLink link = new MessageLink(sender, name, receivers.get(name));
+            link.received = link.target == null ? 0 : scanned.get(link.target).received().getOrDefault(sender.id(), 0L);
+            return link;
+        });
+    }
+
+    private void readApplied(final LogCopy target, final Map<Integer, MessageLink> bySender)
+    {
+        ReplayedLog.scan(target, new ReplayedLog.Listener()
+        {
+            @Override
+            public void onApplied(final Batch batch, final long number, final long sequence)
+            {
+                final MessageLink link = bySender.get(batch.senderId());
+                final byte[] message = batch.messages().get((int)(number - batch.firstNumber()));
+                if (link != null && number > link.acknowledged && fits(message))
+                {
+                    link.appliedMessages.put(number, message);
+                    link.appliedSequences.put(number, sequence);
+                }
+            }
+        });
+    }
+
+    private boolean fits(final byte[] message)
+    {
+        heapLeft -= OVERHEAD + message.length;
+        return heapLeft >= 0;
+    }
+
+    /** Moves each position of an atomic appender that lies beyond the end of its log back to that end. */
+    public void repairPositions(final Consumer<Finding> report)
+    {
+        hosts.forEach((copy, host) ->
+        {
+            if (host.machine() instanceof AppenderMachine appender)
+            {
+                if (host.outbox().isPaused())
+                {
+                    // A backup was taking its cut, during which an appender rejects batches.
+                    copy.append(Envelope.begin(Envelope.RELEASE).putLong(host.outbox().holder()).toBytes());
+                }
+                appender.positions().forEach((name, position) -> repairPosition(copy, name, position, report));
+            }
+        });
+    }
+
+    private void repairPosition(
+        final LogCopy appender, final String name, final LogPosition position, final Consumer<Finding> report)
+    {
+        final LogCopy source = byId.get(position.logId());
+        if (source != null && position.nextSequence() > source.lastSequence() + 1)
+        {
+            final LogPosition end = new LogPosition(source.id(), source.lastSequence() + 1, LogPosition.UNKNOWN_TIME);
+            appender.append(new AtomicBatch().moveOffset(name, position, end).toBytes());
+            report.accept(new Finding(Finding.Kind.OFFSET, appender.name(), "appender " + appender.name() +
+                " had processed lost commands of log " + source.name() + ". Its position '" + name +
+                "' was moved back from " + position.nextSequence() + " to " + end.nextSequence() + "."));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.recovery;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+import io.synod.MachineKind;
+import io.synod.messaging.MessageLink;
+import io.synod.messaging.MessageLinks;
+import io.synod.recovery.copy.Finding;
+import io.synod.recovery.copy.LogCopy;
+import io.synod.transactions.partition.StoreRepair;
+
+/**
+ * Replays copies of logs that end at different points in time, and appends the commands that let them work together
+ * again. It never removes a command.
+ */
+public final class Resolution
+{
+    private Resolution()
+    {
+    }
+
+    /**
+     * Repairs the copies, and returns what it has found and done, the most serious first.
+     *
+     * @param copies have different names and ids.
+     * @param kinds  the kinds of state machine, by name. Links from a log of another kind are repaired unchecked.
+     */
+    public static List<Finding> resolve(
+        final Collection<? extends LogCopy> copies, final Map<String, MachineKind> kinds)
+    {
+        final List<Finding> findings = new ArrayList<>();
+        final MessageLinks links = new MessageLinks(copies, kinds, findings::add);
+        for (final MessageLink link : StoreRepair.repairAll(copies, links, findings::add))
+        {
+            link.repair(findings::add);
+        }
+        links.repairPositions(findings::add);
+        GroupRepair.repairAll(copies, kinds, findings::add);
+        findings.sort(Comparator.comparing(Finding::kind));
+        return findings;
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.recovery.copy;
+
+import java.util.Locale;
+
+/**
+ * One line of a recovery's report.
+ *
+ * @param subject the id of a transaction, or the name of a log.
+ * @param text    what happened, for the operator.
+ */
+public record Finding(Kind kind, String subject, String text)
+{
+    /** The first word of the line. */
+    public enum Kind
+    {
+        /** A transaction was applied in some partitions, and its writes to others are lost. */
+        PARTIAL,
+        /** One log has effects whose cause another has lost, or the reverse. They cannot be named one by one. */
+        GAP,
+        /** A check was not possible. */
+        UNCHECKED,
+        /** A prepared transaction was committed, because its decision survived. */
+        COMMITTED,
+        /** A prepared transaction was aborted. */
+        ABORTED,
+        /** A split was completed or cancelled. */
+        SPLIT,
+        /** Messages that only their target had lost were delivered again. */
+        RESENT,
+        /** An offset beyond the end of its log was moved back. */
+        OFFSET;
+
+        /** Whether the application's data may be inconsistent. */
+        public boolean needsReview()
+        {
+            return this == PARTIAL || this == GAP || this == UNCHECKED;
+        }
+    }
+
+    @Override
+    public String toString()
+    {
+        return kind.name().toLowerCase(Locale.ROOT) + ": " + text;
+    }
+}

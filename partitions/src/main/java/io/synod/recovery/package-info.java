@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Makes a survivor's copies of the logs fit together again, for {@code synod recover}. It has no threads, files or
+ * clocks, so simulations run it too.
+ *
+ * <pre>
+ *   Resolution --&gt; MessageLinks, MessageLink, StoreRepair, GroupRepair --&gt; LogCopy
+ * </pre>
+ *
+ * May import: {@code io.synod.recovery.copy}, messaging, the partitions' state machine, the format of topics, the
+ * store, and the API of the node.
+ */
+@Internal
+package io.synod.recovery;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.synod.messaging.MessageLink;
+import io.synod.recovery.copy.LogCopy;
+import io.synod.transactions.protocol.Span;
+import io.synod.transactions.protocol.Stamp;
+
+/** A replayed partition, and what the recovery has decided for it so far. */
+final class PartitionCopy
+{
+    final LogCopy log;
+    final int number;
+    final PartitionMachine machine;
+    /** The links from this partition, by the number of the target. */
+    final Map<Integer, MessageLink> links = new TreeMap<>();
+    final List<Stamp> committed = new ArrayList<>();
+
+    Span span;
+    int next;
+    boolean needsOrder;
+
+    PartitionCopy(final LogCopy log, final int number, final PartitionMachine machine)
+    {
+        this.log = log;
+        this.number = number;
+        this.machine = machine;
+        span = machine.keys().span;
+        next = machine.keys().next;
+    }
+
+    void own(final Span newSpan, final int newNext)
+    {
+        span = newSpan;
+        next = newNext;
+        needsOrder = true;
+    }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+import io.synod.messaging.MessageLink;
+import io.synod.messaging.MessageLinks;
+import io.synod.messaging.codec.FieldReader;
+import io.synod.recovery.copy.Finding;
+import io.synod.transactions.protocol.Span;
+import io.synod.transactions.protocol.Wire;
+
+/** Gives each key of a store one owner. A split is completed if either side has its hand-over, and else cancelled. */
+final class SplitRepair
+{
+    private final String prefix;
+    private final Map<Integer, PartitionCopy> store;
+    private final Consumer<Finding> report;
+    /** By their first key, which never changes. */
+    private final NavigableMap<byte[], PartitionCopy> owners = new TreeMap<>(Arrays::compareUnsigned);
+
+    SplitRepair(final String name, final Map<Integer, PartitionCopy> store, final Consumer<Finding> report)
+    {
+        prefix = Wire.prefixOf(name);
+        this.store = store;
+        this.report = report;
+    }
+
+    void repair()
+    {
+        for (final PartitionCopy partition : store.values())
+        {
+            final PartitionCopy rival =
+                partition.span == null ? null : owners.putIfAbsent(partition.span.from(), partition);
+            if (rival != null)
+            {
+                report(Finding.Kind.GAP, partition, "logs " + rival.log.name() + " and " + partition.log.name() +
+                    " both own the keys from " + StoreRepair.quote(partition.span.from()) + " on. Restore this store " +
+                    "from a backup.");
+            }
+        }
+        for (byte[] from = owners.ceilingKey(new byte[0]); from != null; from = owners.higherKey(from))
+        {
+            final Map.Entry<byte[], PartitionCopy> following = owners.higherEntry(from);
+            fit(owners.get(from), following == null ? null : following.getValue());
+        }
+        store.values().forEach(this::cancel);
+    }
+
+    private void fit(final PartitionCopy owner, final PartitionCopy following)
+    {
+        final byte[] limit = owner.span.limit();
+        final byte[] start = following == null ? null : following.span.from();
+        if (start != null && Span.isBelow(start, limit))
+        {
+            owner.own(new Span(owner.span.from(), start), following.number);
+            report(Finding.Kind.GAP, owner, "log " + owner.log.name() + " has lost the split at key " +
+                StoreRepair.quote(start) + ", which was completed. The keys from there on are newer than its other " +
+                "keys, so transactions before the split may be applied only in part.");
+        }
+        else if (limit != null && Span.isBelow(limit, start))
+        {
+            final PartitionCopy heir = store.get(owner.next);
+            if (heir == null || heir.span != null)
+            {
+                report(Finding.Kind.GAP, owner, "no log has the keys from " + StoreRepair.quote(limit) + " on, which " +
+                    "were in log " + prefix + owner.next + ". Restore this store from a backup.");
+                return;
+            }
+            heir.own(new Span(limit, start), following == null ? Wire.NOBODY : following.number);
+            owners.put(limit, heir);
+            handOver(owner, heir);
+        }
+    }
+
+    /** The source has deleted the keys, but its replay has shown the messages that carried them. */
+    private void handOver(final PartitionCopy source, final PartitionCopy heir)
+    {
+        // The log that names the heir may have received that name from the source.
+        final MessageLink link = store.values().stream().map(partition -> partition.links.get(heir.number))
+            .filter(found -> found != null && found.missed().stream().anyMatch(message -> message[0] == Wire.HAND_OVER))
+            .findFirst().orElse(null);
+        for (final byte[] message : link == null ? List.<byte[]>of() : link.missed())
+        {
+            final FieldReader in = new FieldReader(message);
+            final int kind = in.getByte();
+            if (kind == Wire.KEYS || kind == Wire.HAND_OVER)
+            {
+                // The heir may have lost the offer too, and ignores a second one.
+                MessageLinks.inject(heir.log, link.sender().name(), Wire.begin(Wire.OFFER).toBytes());
+                MessageLinks.inject(heir.log, link.sender().name(), message);
+            }
+            if (kind == Wire.HAND_OVER)
+            {
+                in.getLong();
+                heir.own(Span.read(in), in.getInt());
+            }
+        }
+        final boolean isWhole = link != null && link.unreadable() == 0;
+        report(isWhole ? Finding.Kind.SPLIT : Finding.Kind.GAP, heir, "the split of log " + source.log.name() +
+            " at key " + StoreRepair.quote(heir.span.from()) + " was completed" +
+            (isWhole ? "." : ", but keys that it had moved to log " + heir.log.name() + " may be lost."));
+    }
+
+    private void cancel(final PartitionCopy partition)
+    {
+        final Splitter splitter = partition.machine.splitter();
+        final PartitionCopy target = store.get(splitter.target());
+        partition.needsOrder |= splitter.target() != Wire.NOBODY || partition.span == null && !splitter.isUnused();
+        if (splitter.target() != Wire.NOBODY && (target == null || target.span == null))
+        {
+            report(Finding.Kind.SPLIT, partition, "the split of log " + partition.log.name() + " into log " + prefix +
+                splitter.target() + " was cancelled.");
+        }
+        else if (partition.span == null && !splitter.isUnused())
+        {
+            report(Finding.Kind.SPLIT, partition, "log " + partition.log.name() + " was receiving keys from a split " +
+                "that did not finish, and is empty now.");
+        }
+    }
+
+    private void report(final Finding.Kind kind, final PartitionCopy partition, final String text)
+    {
+        report.accept(new Finding(kind, partition.log.name(), text));
+    }
+}
