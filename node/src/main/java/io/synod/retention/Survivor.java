@@ -2,16 +2,28 @@
 package io.synod.retention;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.ReplicatedStateMachine;
 import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.backup.BackupWriter;
+import io.synod.journal.InspectedRecord;
+import io.synod.journal.InspectionHandler;
+import io.synod.journal.JournalDamage;
 import io.synod.journal.JournalInspection;
+import io.synod.machine.Applier;
+import io.synod.machine.DigestHistory;
+import io.synod.machine.KeptReplies;
+import io.synod.machine.ReplySink;
+import io.synod.machine.SkipList;
 import io.synod.port.JournalRecords;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Entry;
@@ -31,6 +43,7 @@ public final class Survivor implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 1 << 16;
 
+    private final Path directory;
     private final JournalInspection files;
     private final JournalRecords journal;
     private final Acceptor acceptor;
@@ -40,9 +53,12 @@ public final class Survivor implements AutoCloseable
     private long lastSlot;
     private long lastSequence;
     private long certainSequence;
+    private long certainSlot;
+    private long lastBallot;
 
-    private Survivor(final JournalInspection files, final SnapshotStore snapshots)
+    private Survivor(final Path directory, final JournalInspection files, final SnapshotStore snapshots)
     {
+        this.directory = directory;
         this.files = files;
         this.snapshots = snapshots;
         journal = files.recall();
@@ -82,7 +98,7 @@ public final class Survivor implements AutoCloseable
             {
                 throw new ConfigException("dataDirectory=" + dataDirectory + " has no log: its member never started");
             }
-            opened = new Survivor(files, SnapshotStore.inspect(new DiskSnapshotStorage(dataDirectory)));
+            opened = new Survivor(dataDirectory, files, SnapshotStore.inspect(new DiskSnapshotStorage(dataDirectory)));
             return opened;
         }
         finally
@@ -115,6 +131,7 @@ public final class Survivor implements AutoCloseable
             if (isThere && isInOrder)
             {
                 lastSlot = slot;
+                lastBallot = entry.ballot();
                 origin = entry.originBallot();
                 nextSequence = entry.nextSequence();
                 lastSequence = nextSequence - 1;
@@ -137,8 +154,10 @@ public final class Survivor implements AutoCloseable
             firstSlot = newest + 1;
             lastSlot = newest;
         }
+        certainSlot = Math.max(newest, Math.min(decided, lastSlot));
         if (newest > 0)
         {
+            lastBallot = Math.max(lastBallot, snapshots.list().get(0).head().ballot());
             certainSequence = Math.max(certainSequence, snapshots.list().get(0).head().nextSequence() - 1);
             lastSequence = Math.max(lastSequence, certainSequence);
         }
@@ -147,6 +166,111 @@ public final class Survivor implements AutoCloseable
     public int memberId()
     {
         return files.memberId();
+    }
+
+    public long clusterId()
+    {
+        return files.clusterId();
+    }
+
+    /** How far a copy of a log reaches. */
+    public record Reach(long certainSlot, long lastBallot, long lastSlot)
+    {
+        /** Whether this copy has more than another copy of the same log, or newer entries. */
+        public boolean isBeyond(final Reach other)
+        {
+            if (other.certainSlot >= lastSlot || certainSlot >= other.lastSlot)
+            {
+                return other.certainSlot < lastSlot;
+            }
+            return lastBallot != other.lastBallot ? lastBallot > other.lastBallot : lastSlot > other.lastSlot;
+        }
+    }
+
+    /** Unlike {@link #acceptedThrough()}, this leaves out the entries after damage or a hole. */
+    public Reach reach()
+    {
+        return new Reach(certainSlot, lastBallot, lastSlot);
+    }
+
+    /** Whether damage has cost entries at the end of the log. This reads the whole journal. */
+    public boolean isCutShort()
+    {
+        files.scan(new InspectionHandler()
+        {
+            @Override
+            public boolean onRecord(final InspectedRecord record)
+            {
+                return true;
+            }
+
+            @Override
+            public boolean onGap(final long position, final long limit)
+            {
+                return true;
+            }
+        });
+        return files.damages().stream().anyMatch(damage -> damage.kind() == JournalDamage.Kind.MEMBER_LOST ||
+            damage.kind() == JournalDamage.Kind.ENTRY_LOST && lastSlot < acceptedThrough());
+    }
+
+    /**
+     * Checks that the log can be copied.
+     *
+     * @throws IOException if a snapshot is needed and there is none.
+     */
+    public void checkSnapshot() throws IOException
+    {
+        CloseHelper.close(openSnapshot());
+    }
+
+    /**
+     * Passes the log to a new state machine, beginning with the snapshot that {@link #copy} takes.
+     *
+     * @throws IOException if the snapshot or an entry cannot be read.
+     */
+    public void replay(final ReplicatedStateMachine machine) throws IOException
+    {
+        final Applier applier = new Applier(journal::read, machine, new NoReplies(), DigestHistory.small(),
+            SkipList.read(directory), new KeptReplies(1));
+        try (SnapshotReader snapshot = openSnapshot())
+        {
+            if (snapshot != null)
+            {
+                try (InputStream state = snapshot.section(SnapshotSections.MACHINE))
+                {
+                    applier.restore(state);
+                }
+            }
+        }
+        while (applier.appliedThrough() < lastSlot)
+        {
+            if (applier.work(lastSlot, Integer.MAX_VALUE) == 0)
+            {
+                throw new IOException("slot " + (applier.appliedThrough() + 1) + " cannot be read");
+            }
+        }
+    }
+
+    private static final class NoReplies implements ReplySink
+    {
+        @Override
+        public boolean makeRoom()
+        {
+            return true;
+        }
+
+        @Override
+        public void onResult(
+            final long sessionId,
+            final long requestId,
+            final long sequence,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length)
+        {
+            // No client waits for them.
+        }
     }
 
     /** Sequence of the last command that is left; 0 if there is none. */
@@ -184,17 +308,19 @@ public final class Survivor implements AutoCloseable
      */
     public void copy(final BackupWriter into) throws IOException
     {
-        final SnapshotReader snapshot =
-            BackupSnapshot.open(snapshots, firstSlot, lastSlot, hasMachine(), damaged -> {});
-        if (snapshot == null && firstSlot > 1)
-        {
-            throw new IOException("there is no snapshot for the slots before " + firstSlot +
-                ", which were truncated or are damaged");
-        }
-        final BackupHead head = new BackupHead(files.clusterId(), System.currentTimeMillis(), firstSlot, lastSlot,
+        copy(into, List.of());
+    }
+
+    /** Like {@link #copy(BackupWriter)}, and adds commands after the last entry. */
+    public void copy(final BackupWriter into, final List<byte[]> commands) throws IOException
+    {
+        final SnapshotReader snapshot = openSnapshot();
+        final ExtendedLog log =
+            new ExtendedLog(journal::read, lastSlot, snapshot == null ? null : snapshot.head(), commands);
+        final BackupHead head = new BackupHead(files.clusterId(), System.currentTimeMillis(), firstSlot, log.lastSlot(),
             snapshot == null ? null : snapshot.info());
         final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
-        try (BackupSource source = new BackupSource(head, snapshot, journal::read))
+        try (BackupSource source = new BackupSource(head, snapshot, log))
         {
             int length = source.read(piece, 0, PIECE_LENGTH);
             while (length > 0)
@@ -203,6 +329,19 @@ public final class Survivor implements AutoCloseable
                 length = source.read(piece, 0, PIECE_LENGTH);
             }
         }
+    }
+
+    /** Returns null if there is none, and none is needed. */
+    private SnapshotReader openSnapshot() throws IOException
+    {
+        final SnapshotReader snapshot =
+            BackupSnapshot.open(snapshots, firstSlot, lastSlot, hasMachine(), damaged -> {});
+        if (snapshot == null && firstSlot > 1)
+        {
+            throw new IOException("there is no snapshot for the slots before " + firstSlot +
+                ", which were truncated or are damaged");
+        }
+        return snapshot;
     }
 
     /** Whether the member hosted a state machine, so that a snapshot without its state is of no use. */
