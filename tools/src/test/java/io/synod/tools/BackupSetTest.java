@@ -182,7 +182,7 @@ final class BackupSetTest
         final LogPosition lost = read.get(2).logPosition();
         old.close();
 
-        assertHolds(synod(0, "recover --check " + directory.resolve("old")), "only the main log is recovered");
+        assertHolds(synod(0, "recover --check " + directory.resolve("old")), "t/0: commands up to 3");
         assertHolds(synod(0, "restore " + backup + " --id 0 --members " + members + " --dir " +
             directory.resolve("new")), "consumers receive again");
         keep(SynodNode.builder(0, members, directory.resolve("new")).namedLogs().start());

@@ -8,7 +8,7 @@
  *   StatusCommand, DoctorCommand --&gt; ClusterAdmin, NodeReport
  *   BackupCommand --&gt; ClusterBackup --&gt; SourceCatalog, SourceSurvey, BackupCut, LogCopier --&gt; BackupClient
  *   RestoreCommand --&gt; StoredBackup, RestorePoints, SetRestore --&gt; io.synod.backup
- *   RecoverCommand --&gt; Survivor
+ *   RecoverCommand --&gt; SurvivingLogs, Survivor, Resolution
  *   SnapshotCommand --&gt; ClusterAdmin, SnapshotStore
  * </pre>
  *

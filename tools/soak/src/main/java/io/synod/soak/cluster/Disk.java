@@ -65,7 +65,8 @@ public final class Disk
         return shell.run(grep, "grep").output().lines().toList();
     }
 
-    Path data()
+    /** The member's data directory. */
+    public Path data()
     {
         return path.resolve("data");
     }

@@ -16,7 +16,7 @@ public interface Procedure
             new PauseClients(), new RollingRestart(), new TransferLeader(), new ReplaceMember(), new MoveMember(),
             new ChangeAddress(), new RotateCredentials(), new RevokeClient(), new Restore(), new LoseMajority(),
             new RestoreStream(), new RestoreThrough(),
-            new DamageReplica(), new RecoverLog(),
+            new DamageReplica(), new RecoverLog(), new Recover(),
             new RestoreTopic(),
             new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(), new ResetGroup(),
             new AlterFullTopic(), new ExpireTopic(),

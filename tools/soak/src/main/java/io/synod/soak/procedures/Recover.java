@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.soak.cluster.Member;
+import io.synod.soak.cluster.Outcome;
+import io.synod.soak.rig.Rig;
+
+/**
+ * Two of the three members are lost for good under load, and the operator recovers from the survivor, as
+ * docs/operating/recovery.md says. The workloads cannot correct partial transactions or batches, so if the report lists
+ * any, the operator restores a backup instead.
+ */
+final class Recover implements Procedure
+{
+    /** The ledger excuses only what was confirmed this long before the loss, or later. */
+    private static final int MOST_LAG_SECONDS = 10;
+    private static final int INCOMPLETE = 5;
+
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        rig.awaitNoMoves();
+        final String backup = rig.newName("backup");
+        final long backupNs = System.nanoTime();
+        rig.insist("backup " + backup);
+        rig.idle(MOST_LAG_SECONDS + 2, MOST_LAG_SECONDS + 6);
+
+        final Member survivor = rig.anyMember();
+        final List<Member> lost = rig.cluster().members().stream().filter(member -> !member.equals(survivor)).toList();
+        final long laggingNs = System.nanoTime() - TimeUnit.SECONDS.toNanos(MOST_LAG_SECONDS);
+        lost.forEach(Member::kill);
+        rig.expectUnhealthy("a majority is lost");
+        survivor.stop();
+        final long stoppedNs = System.nanoTime();
+
+        final String left = rig.newName("left");
+        final Outcome recovery = rig.cluster().local("recover " + survivor.disk().data() + " " + left);
+        final boolean needsReview = recovery.exitCode() == INCOMPLETE && !recovery.output().contains(" is missing: ") &&
+            recovery.output().lines().anyMatch(line -> line.startsWith("partial: ") || line.startsWith("gap: "));
+        if (needsReview)
+        {
+            rig.shell().say("  the report lists work that is applied only in part; restoring the backup instead");
+        }
+        else
+        {
+            recovery.orThrow();
+        }
+        for (final Member member : rig.cluster().members())
+        {
+            member.loseData();
+            rig.cluster().local("restore " + (needsReview ? backup : left) + " --config " + member.configure())
+                .orThrow();
+        }
+        rig.onRestored(needsReview ? backupNs : laggingNs, stoppedNs);
+        rig.cluster().startAll();
+    }
+}
