@@ -79,7 +79,7 @@ public final class RecoveredStoreSeeds
                 .thenCompose(store -> audit(host, store)));
     }
 
-    private static CompletableFuture<PartitionedStore> open(final LogsHost host)
+    static CompletableFuture<PartitionedStore> open(final LogsHost host)
     {
         return PartitionedStore.open(host.logs(), "s", host.executor(), host.clock(), host.random());
     }

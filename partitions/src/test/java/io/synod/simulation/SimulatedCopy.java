@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -102,6 +103,17 @@ public final class SimulatedCopy implements LogCopy
             ends.put(copy.name(), copy.log.lastSequence());
         }
         host.restore(ends);
+    }
+
+    /** Ends this copy before the last command that matches. */
+    public void endBeforeLast(final Predicate<byte[]> test)
+    {
+        VirtualEntry removed;
+        do
+        {
+            removed = entries.remove(entries.size() - 1);
+        }
+        while (removed.command == null || !test.test(removed.command.bytes));
     }
 
     /** All commands of the real log, including those that this copy has lost. */
