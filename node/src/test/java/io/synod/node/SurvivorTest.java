@@ -26,6 +26,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.retention.Survivor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -113,6 +114,7 @@ final class SurvivorTest
             {
                 assertTrue(survivor.certainSequence() <= COUNT, "certain " + survivor.certainSequence());
                 assertEquals(COUNT, survivor.lastSequence());
+                assertFalse(survivor.isCutShort());
                 assertEquals(COUNT, recover(survivor).lastSequence());
             }
         }
@@ -144,6 +146,22 @@ final class SurvivorTest
             {
                 final BackupSummary rest = recover(survivor);
                 assertTrue(rest.lastSequence() > 500 && rest.lastSequence() < 1100, "left " + rest.lastSequence());
+                assertTrue(survivor.isCutShort());
+            }
+        }
+    }
+
+    @Test
+    void decidedEntriesCountMostThenTheBallotAndThenTheLength()
+    {
+        final List<Survivor.Reach> ascending = List.of(new Survivor.Reach(5, 9, 8), new Survivor.Reach(8, 2, 30),
+            new Survivor.Reach(8, 3, 10), new Survivor.Reach(8, 3, 11), new Survivor.Reach(30, 1, 31));
+
+        for (int i = 0; i < ascending.size(); i++)
+        {
+            for (int j = 0; j < ascending.size(); j++)
+            {
+                assertEquals(i > j, ascending.get(i).isBeyond(ascending.get(j)), i + " against " + j);
             }
         }
     }

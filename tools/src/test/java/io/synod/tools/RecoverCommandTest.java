@@ -27,6 +27,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
+import io.synod.messaging.Messaging;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.tools.Processes.Run;
@@ -129,6 +130,7 @@ final class RecoverCommandTest
         final NamedLogs logs = keep(SynodClient.builder(members).connect()).logs();
         Topics.on(logs).create("t", 1).get();
         PartitionedStore.create(logs, "bank", LogOptions.defaults(), "m").get();
+        logs.create("appender", Messaging.options("atomic-appender").withSnapshotInterval(64)).get();
         logs.create("out", AtomicAppender.open(logs, "appender").get().targetOptions(LogOptions.defaults())).get();
         logs.create("plain", LogOptions.defaults()).get();
         logs.create("dropped", LogOptions.defaults()).get();
@@ -138,6 +140,7 @@ final class RecoverCommandTest
         nodes.get(2).close();
         logs.drop("dropped").get();
         work(logs, 1);
+        Processes.await("the appender's replay must begin with a snapshot", () -> hasSnapshot(survivor, "appender"));
         nodes.get(0).close();
         copy(survivor, early);
         start("old", 0, members);
@@ -189,6 +192,12 @@ final class RecoverCommandTest
     private Path replicaOf(final Path member, final String name)
     {
         return member.resolve("logs/" + ids.get(name));
+    }
+
+    private boolean hasSnapshot(final Path member, final String name)
+    {
+        final String[] files = replicaOf(member, name).resolve("snapshots").toFile().list();
+        return files != null && Stream.of(files).anyMatch(file -> file.endsWith(".snapshot"));
     }
 
     private static List<Path> walk(final Path root) throws IOException
