@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import org.agrona.concurrent.UnsafeBuffer;
+
 import io.synod.MachineKind;
 import io.synod.messaging.Messaging;
 import io.synod.messaging.codec.FieldReader;
@@ -136,10 +138,14 @@ public final class RecoveredStoreSeeds
         final Reports reports = host.shared(Reports.class, Reports::new);
         final List<SimulatedCopy> copies = Disasters.survive(host);
         copies.forEach(copy -> copy.decidedCommands().forEach(command -> noteMark(command, reports)));
+        final Set<String> aborted = new HashSet<>();
+        copies.forEach(copy -> copy.decidedCommands().forEach(command -> noteAborts(command, aborted)));
         for (final Finding finding : Disasters.recover(host, copies, Map.of(KIND.name(), KIND)))
         {
             seen.accept(finding);
             final String mark = reports.marksById.get(finding.subject());
+            check(finding.kind() == Finding.Kind.ABORTED || !aborted.contains(finding.subject().split("@", -1)[0]),
+                "the coordinator had aborted it: " + finding);
             switch (finding.kind())
             {
                 case COMMITTED -> reports.expectedKeys.put(mark, KEYS_PER_MARK);
@@ -151,6 +157,23 @@ public final class RecoveredStoreSeeds
             reports.mayLackBallast |= finding.text().endsWith("may be lost.");
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** The kind follows the magic number of an envelope, and 1 is a delivery. */
+    private static void noteAborts(final byte[] command, final Set<String> aborted)
+    {
+        if (Messaging.isReserved(new UnsafeBuffer(command), 0, command.length) && command[Long.BYTES] == 1)
+        {
+            final FieldReader in = new FieldReader(Arrays.copyOfRange(command, Long.BYTES + 1, command.length));
+            in.getInt();
+            in.getText();
+            in.getLong();
+            in.getLong();
+            in.getAll(FieldReader::getBytes).stream()
+                .filter(message -> message[0] == Wire.DECISION && message[message.length - 1] == 0)
+                .map(message -> new FieldReader(Arrays.copyOfRange(message, 1, message.length)))
+                .forEach(decision -> aborted.add(Stamp.read(decision).toString()));
+        }
     }
 
     private static void noteMark(final byte[] command, final Reports reports)

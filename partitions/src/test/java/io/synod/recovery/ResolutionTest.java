@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 @Tag("slow")
 final class ResolutionTest
 {
-    private static final Seeds SEEDS = Seeds.first(Integer.getInteger("synod.seeds", 12));
+    private static final int SEEDS = Integer.getInteger("synod.seeds", 12);
 
     private final Map<Kind, Integer> seen = new EnumMap<>(Kind.class);
 
@@ -42,7 +42,7 @@ final class ResolutionTest
     @Test
     void aStoreWorksAgainAndItsReportNamesEachTransactionThatIsNotAtomic()
     {
-        RecoveredStoreSeeds.simulation(this::count).run(SEEDS);
+        RecoveredStoreSeeds.simulation(this::count).run(Seeds.first(SEEDS));
 
         assertEquals(Set.of(Kind.COMMITTED, Kind.ABORTED, Kind.PARTIAL, Kind.SPLIT, Kind.GAP), seen.keySet());
     }
@@ -75,7 +75,8 @@ final class ResolutionTest
     @Test
     void anAppenderWorksAgainAndItsReportAccountsForEachCommand()
     {
-        RecoveredAppenderSeeds.simulation(this::count).run(SEEDS);
+        // These runs are shorter, and only few of them lack the appender's kind.
+        RecoveredAppenderSeeds.simulation(this::count).run(Seeds.first(3 * SEEDS));
 
         assertEquals(Set.of(Kind.RESENT, Kind.GAP, Kind.OFFSET, Kind.UNCHECKED), seen.keySet());
     }
