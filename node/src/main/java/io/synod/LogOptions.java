@@ -163,14 +163,14 @@ public final class LogOptions
     /**
      * Deletes the oldest commands when the log exceeds this size, even if another option would retain them.
      *
-     * @param bytes 16 MiB or more, because a log is deleted in files of 8 MiB.
+     * @param bytes 16 MiB or more, because a log is deleted in files of several MiB.
      */
     public LogOptions withRetentionMaxBytes(final long bytes)
     {
         if (bytes < LEAST_MAX_BYTES)
         {
             throw new IllegalArgumentException(MAX_BYTES + "=" + bytes + " must be at least " + LEAST_MAX_BYTES +
-                " (16 MiB), because a log is deleted in files of 8 MiB: raise it, or set an age");
+                " (16 MiB), because a log is deleted in whole files: raise it, or set an age");
         }
         return with(MAX_BYTES, Long.toString(bytes));
     }
