@@ -178,9 +178,9 @@ public final class Syncer
     {
         refuseAfterFailure();
         unmapPassed();
+        final int erasures = maker.erasures();
         // Stays set if the call throws: a file whose force failed must not be forced again and then used.
         isFailed = true;
-        final int erasures = maker.erasures();
         final int workCount = maker.work(tail.getAcquire(), nowNs);
         isFailed = false;
         if (shared != null && maker.erasures() != erasures)

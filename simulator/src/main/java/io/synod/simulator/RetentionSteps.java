@@ -12,7 +12,7 @@ import io.synod.simulator.check.Violation;
  * <ul>
  * <li>E1: no command is deleted while the age or the minimum size keeps it, unless the cap needs that.
  * <li>E2: a log at rest is within its cap, and has no file that its minimum size does not need.
- * <li>E3: expired commands are deleted also from an idle log, with every file that has one.
+ * <li>E3: expired commands are deleted also from an idle log, and so are their files, except for undecided slots.
  * <li>E4: a log sleeps until a command expires, and for good if it has none.
  * </ul>
  */
@@ -107,13 +107,21 @@ final class RetentionSteps
                 Violation.check(!journal.readHeader(slot, entry) || entry.commandCount() == 0, "E3",
                     "an idle log keeps an expired command", member.memberId, slot);
             }
-            Violation.check(unneeded < replica.decidedThrough() || !journal.hasDroppedRecords(), "E3",
+            final boolean hasUndecided = journal.isTruncatable(Long.MAX_VALUE, Long.MAX_VALUE) &&
+                !journal.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
+            Violation.check(unneeded < replica.decidedThrough() || hasUndecided || !journal.hasDroppedRecords(), "E3",
                 "a file with expired commands is still in use", member.memberId);
             final long files = member.disk.storage().namesEnding(".segment").stream()
                 .filter(name -> Long.parseLong(name.substring(0, name.indexOf('.')), 16) < journal.firstPositionKept())
                 .count();
             Violation.check(files == 0, "E3", "truncated files are still on the disk", member.memberId, files);
         }
+    }
+
+    /** Whether the cap needs the files before the first one to be gone, whatever slots had their bodies there. */
+    static boolean isCutToCap(final Limits limits, final MappedJournal journal)
+    {
+        return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
     }
 
     /** The first slot with a command that these limits do not let a member delete now. */

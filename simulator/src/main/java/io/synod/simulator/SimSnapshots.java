@@ -433,9 +433,12 @@ final class SimSnapshots extends SimPart
             final long before = journal.firstSlotKept();
             final long sequenceBefore = firstSequence();
             final boolean wasFull = isOutOfRoom();
+            final long positionBefore = firstPosition();
             truncation.run();
-            Violation.check(journal.firstSlotKept() <= keptFrom, "E1", "truncated what the retention keeps",
-                memberId, keptFrom, journal.firstSlotKept());
+            final boolean isCutToCap = isAltered() && firstPosition() > positionBefore &&
+                RetentionSteps.isCutToCap(altered, journal.mapped());
+            Violation.check(journal.firstSlotKept() <= keptFrom || isCutToCap, "E1",
+                "truncated what the retention keeps", memberId, keptFrom, journal.firstSlotKept());
             Violation.check(journal.firstSlotKept() == before || isCovered(wasFull || isAltered()),
                 "I10", "truncated what two snapshots do not stand for", memberId, journal.firstSlotKept());
             checkPositions(neededPosition, sequenceBefore);

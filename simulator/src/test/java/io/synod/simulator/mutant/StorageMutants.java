@@ -54,7 +54,7 @@ final class StorageMutants
         // Names.
         Mutant.of("The directory is not forced after a segment has got its name", "names; history 37",
             "journal/SegmentMaker.java",
-            "        storage.forceDirectory();\n",
+            "            storage.forceDirectory();\n",
             ""),
         Mutant.of("A start does not force the names it finds", "names; history 37", "journal/JournalDirectory.java",
             "        storage.forceDirectory();\n        final Identity",
