@@ -117,7 +117,8 @@ public interface NamedLogs
      * @param name     the log's name.
      * @param survivor the member whose replica continues, usually the {@linkplain LogSurvivors#best best} one.
      * @return a future that completes when the log has a leader, and so waits if the survivor goes down. It fails with
-     *         {@link io.synod.failure.Reason#MISUSE} if the log has a majority or the member has no readable replica.
+     *         {@link io.synod.failure.Reason#MISUSE} if the log has a majority or the member has no readable replica,
+     *         and with {@link io.synod.failure.Reason#UNSUPPORTED} if the log sends messages to other logs.
      */
     default CompletableFuture<LogInfo> recover(final String name, final int survivor)
     {

@@ -55,7 +55,7 @@ final class Recoverer
         final boolean isObsolete = local != null && recovery.isObsolete(local.roll());
         if (!recovery.isPending(entry))
         {
-            if (isObsolete)
+            if (isObsolete || mayBeObsolete(entry, recovery, local))
             {
                 salvage.setAside(entry.id(), "is obsolete, because the log was recovered from another replica");
                 return true;
@@ -83,6 +83,17 @@ final class Recoverer
         }
         respond(entry, recovery.inquiry(), local, updates);
         return !isContinued;
+    }
+
+    /**
+     * A replica that cannot open has no known epoch, but may hold commands that the survivor lacked. It must not be
+     * deleted like one that has moved away. A failed newcomer must not displace what was set aside before.
+     */
+    private boolean mayBeObsolete(final CatalogEntry entry, final Recovery recovery, final Replicas.Local local)
+    {
+        return recovery.order().firstEpoch() > 0 && local != null && local.fault() != null && !local.isAdmitted() &&
+            !MemberSet.contains(entry.nodes(), nodeId) &&
+            !(local.isJoining() && salvage.leftovers().contains(entry.id()));
     }
 
     private void respond(

@@ -4,6 +4,7 @@ package io.synod.catalog;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
+import io.synod.LogInfo;
 import io.synod.LogSurvivors;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -11,6 +12,9 @@ import io.synod.failure.Reason;
 /** An operator's requests for the {@link Recovery} of a log. Thread-safe; never blocks. */
 public final class RecoveryClient
 {
+    /** The property with which the module {@code partitions} marks its senders. */
+    private static final String OUTBOX = "outbox";
+
     private final CatalogClient catalog;
     private final LongSupplier tokens;
 
@@ -44,6 +48,19 @@ public final class RecoveryClient
         });
     }
 
+    /**
+     * Says why a log cannot be continued alone; null if it can. A log with an outbox would reuse the numbers of lost
+     * messages, and its targets would discard new messages as duplicates.
+     */
+    public static String obstacleOf(final LogInfo log)
+    {
+        final boolean hasOutbox =
+            log.options().machine().isPresent() && log.options().property(OUTBOX).orElse("").equals("true");
+        return !hasOutbox ? null : "the log '" + log.name() + "' cannot be recovered alone, because it sends messages " +
+            "to other logs, as a partitioned store or an atomic appender does: stop the cluster and use 'synod " +
+            "recover', which repairs all logs together, or drop the log";
+    }
+
     private static void check(final LogSurvivors survivors, final int survivor)
     {
         final String name = survivors.log().name();
@@ -51,6 +68,11 @@ public final class RecoveryClient
         {
             throw new SynodException(Reason.MISUSE, "the log '" + name + "' still has a majority, and is not " +
                 "recovered: if it does not work, run 'synod doctor'");
+        }
+        final String obstacle = obstacleOf(survivors.log());
+        if (obstacle != null)
+        {
+            throw new SynodException(Reason.UNSUPPORTED, obstacle);
         }
         if (survivors.replicas().stream().noneMatch(replica -> replica.isUsable() && replica.member() == survivor))
         {

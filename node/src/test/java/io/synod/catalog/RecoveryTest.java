@@ -6,6 +6,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -122,5 +124,24 @@ final class RecoveryTest
         update(new Update.Report(ID, new Roll(catalog.recovery(ID).order().firstEpoch(), 0b010, 0)));
         assertEquals(new Placement(0b010, 0, 1), catalog.entry(ID).wanted());
         assertTrue(catalog.entry(ID).isSettled());
+    }
+
+    @Test
+    void aReplicaThatCannotOpenIsKeptWhenTheLogContinuesWithoutIt()
+    {
+        apply(new Request.Recover("log", examine(finding(1, State.RUNNING, 7, 20)), 1, 9));
+        update(new Update.Report(ID, new Roll(catalog.recovery(ID).order().firstEpoch(), 0b010, 0)));
+        final List<String> calls = new ArrayList<>();
+        final Salvage salvage = (Salvage)Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {Salvage.class}, (proxy, method, arguments) ->
+            {
+                calls.add(method.getName());
+                return null;
+            });
+        final Replicas.Local failed = new Replicas.Local(false, false, 0b111, Roll.NONE, false, 0, "disk full", false);
+
+        assertTrue(new Recoverer(0, salvage).recover(catalog.entry(ID), catalog.recovery(ID), failed, List.of()));
+
+        assertEquals(List.of("setAside"), calls);
     }
 }

@@ -182,7 +182,6 @@ final class LogRepairTest
         final String plan = synod(1, "log recover pair");
         assertHolds(plan, "member " + lost + ": unreachable");
         assertHolds(plan, "Any commands after 2 are lost");
-        assertHolds(plan, "may exchange messages");
         assertHolds(plan, "add --yes");
         assertEquals(0, restores.get());
         assertHolds(synod(0, "log recover pair --yes"), "recovered pair/a from member " + log.replicas().get(1));
@@ -202,12 +201,19 @@ final class LogRepairTest
     {
         final LogInfo log = create("settings",
             THREE.withReplicas(2).withMachine("store").withSnapshotInterval(1 << 16));
+        final int lost = log.replicas().get(0);
+        create("sender", THREE.withReplicas(2).withLeader(lost).withMachine("own").withProperty("outbox", "true"));
         try (Store store = Store.on(client.log("settings")))
         {
             IntStream.range(0, 40).forEach(i -> get(store.put("key" + i, new byte[4096])));
         }
-        final int lost = log.replicas().get(0);
         lose(lost, "settings");
+        Processes.await("sender has no majority", () -> !get(logs.findSurvivors("sender")).hasMajority());
+        assertHolds(synod(1, "log recover sender --yes"), "cannot be recovered alone");
+        final int survivor = get(logs.findSurvivors("sender")).best().orElseThrow().member();
+        assertEquals(Reason.UNSUPPORTED, SynodException.failureOf(assertThrows(CompletionException.class,
+            () -> get(logs.recover("sender", survivor)))).orElseThrow().reason());
+        get(logs.drop("sender"));
         final Run refused = Processes.synod("member", "remove", "" + lost, "--members", members, "--timeout", "1s");
         assertNotEquals(0, refused.exitCode(), refused.out());
 

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogInfo;
 import io.synod.LogSurvivors;
 import io.synod.NamedLogs;
+import io.synod.catalog.RecoveryClient;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 
@@ -28,7 +29,7 @@ import io.synod.node.SynodClient;
     description = {
         "Continues logs that have lost their majority for good, each from its most recent surviving replica.",
         "Acknowledged commands that only the lost replicas had are lost. Logs that have a majority are never " +
-            "changed. The main log must be working; otherwise see 'synod recover'."
+            "changed. For the main log, a partitioned store or an atomic appender, see 'synod recover'."
     },
     footer = {
         "",
@@ -48,7 +49,7 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
     private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(arity = "0..1", paramLabel = "NAME", converter = LogNameOption.class,
-        description = "A log, topic or store. Includes all logs whose names start with NAME/.")
+        description = "A log or topic. Includes all logs whose names start with NAME/.")
     private String name;
 
     @Option(names = "--all", description = "Recovers every log that has lost its majority.")
@@ -124,6 +125,13 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
         final Map<LogInfo, Integer> chosen = new LinkedHashMap<>();
         for (final LogSurvivors found : lost)
         {
+            final String obstacle = RecoveryClient.obstacleOf(found.log());
+            if (obstacle != null)
+            {
+                RecoveryWords.describe(found, Optional.empty()).forEach(out()::println);
+                fail(obstacle);
+                continue;
+            }
             final Optional<LogSurvivors.Replica> survivor = found.replicas().stream()
                 .filter(replica -> replica.isUsable() && (member == null || member == replica.member())).findFirst();
             RecoveryWords.describe(found, survivor).forEach(out()::println);

@@ -52,7 +52,7 @@ import io.synod.retention.Survivor;
         "  synod recover /var/lib/synod/data left.synod",
         "",
         "Exit codes: 0 the backup was written; 1 a directory cannot be read, or the disk is full; 2 usage error; 5 " +
-            "the backup was written, but logs are missing or damaged, or the report needs a review."
+            "a backup with named logs was written, but logs are missing or damaged, or the report needs a review."
     })
 public final class RecoverCommand extends ToolCommand implements Callable<Integer>
 {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import io.synod.LogInfo;
 import io.synod.LogSurvivors;
 import io.synod.diagnosis.StatusWords;
+import io.synod.messaging.AtomicAppender;
 import io.synod.topics.format.TopicLogs;
-import io.synod.transactions.StoreGaps;
 
 /** What {@code synod log recover} tells the operator before it acts. */
 final class RecoveryWords
@@ -73,21 +73,12 @@ final class RecoveryWords
 
     private static Stream<String> warningsOf(final LogInfo log)
     {
-        final Optional<String> store = StoreGaps.storeOf(log);
-        if (store.isPresent())
-        {
-            return Stream.of("the other partitions of the store '" + store.get() + "' are not rolled back, so a " +
-                "transaction across partitions may be partly lost, or stay in doubt: check the store's data, and " +
-                "run 'synod partition list " + store.get() + "'");
-        }
         final Optional<String> ofTopic = TopicLogs.owning(log).map(names -> log.name().equals(names.groups()) ?
             "the groups of the topic '" + names.topic() + "' may receive records again, because offsets may be lost" :
             "a group of the topic '" + names.topic() + "' that has read lost records stops, and its error names the " +
             "'synod group reset' command to run");
-        final boolean mayExchange = log.options().machine()
-            .filter(kind -> !kind.equals("store") && !kind.equals(TopicLogs.GROUPS_KIND)).isPresent();
-        return Stream.concat(ofTopic.stream(), !mayExchange ? Stream.empty() : Stream.of(log.name() + " may " +
-            "exchange messages with other logs, which are not rolled back: messages or atomic appends that it had " +
-            "received may be missing, and those that it had sent may exist only in their targets"));
+        return Stream.concat(ofTopic.stream(), !AtomicAppender.isTarget(log.options()) ? Stream.empty() :
+            Stream.of("the atomic appender of " + log.name() + " is not rolled back, and does not deliver the lost " +
+            "commands again: their batches remain applied only in part"));
     }
 }
