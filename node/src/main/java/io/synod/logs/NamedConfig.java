@@ -34,6 +34,7 @@ public final class NamedConfig
 
     /** The minimum size of an atomic appender's target that has no retention. It must not override a later age. */
     private static final long EVERYTHING = 1L << 60;
+    private static final String ATOMIC_TARGET = "atomic-target";
 
     private NamedConfig()
     {
@@ -82,7 +83,9 @@ public final class NamedConfig
     /** The node's options with the log's own retention. */
     static LiveOptions live(final LiveOptions node, final LogOptions options)
     {
-        final long bytes = options.retentionBytes().orElse(RetentionConfig.ALL);
+        // Unlike other logs with a state machine, an atomic appender's target keeps everything unless it has a limit.
+        final boolean isTarget = options.machine().orElse("").equals(ATOMIC_TARGET);
+        final long bytes = options.retentionBytes().orElse(isTarget ? EVERYTHING : RetentionConfig.ALL);
         final boolean isPlaceholder = bytes >= EVERYTHING && options.retentionAge().isPresent();
         final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL));
         return capped.withRetention(new RetentionConfig(

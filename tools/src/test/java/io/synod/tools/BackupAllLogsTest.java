@@ -127,7 +127,8 @@ final class BackupAllLogsTest
         final Topic topic = Topics.on(client.logs()).create("t", 1).get();
         send(topic, "a", "mistake");
         assertEquals(List.of("a", "mistake"), consume(topic, 2));
-        final LogInfo lone = client.logs().create("lone", LogOptions.defaults().withReplicas(1)).join();
+        final LogInfo lone = client.logs()
+            .create("lone", LogOptions.defaults().withReplicas(1).withRetentionAge(Duration.ofDays(1))).join();
         client.log("lone").append(new byte[1]).join();
         return lone.replicas().get(0);
     }
@@ -172,10 +173,13 @@ final class BackupAllLogsTest
         final Path data = directory.resolve("earlier");
         assertHolds(synod(0, "restore --check " + backup), "is sound", "t/0: ends at 2; --through can be from 1 to 2");
         assertHolds(synod(0, "restore " + backup + " --id 0 --members " + members + " --dir " + data +
-            " --through 1 --through t/0=1"), "synod group reset t GROUP --to-unread");
+            " --through 1 --through t/0=1 --retain-all"), "synod group reset t GROUP --to-unread");
+        assertHolds(synod(0, "restore " + backup + " --id 0 --members " + members + " --dir " + data + "-expiring"),
+            "To keep them, restore with --retain-all");
         try (SynodNode node = SynodNode.builder(0, members, data).namedLogs().start())
         {
             assertEquals(2, node.append(new byte[1]).join());
+            assertEquals(Optional.empty(), node.logs().find("lone").join().orElseThrow().options().retentionAge());
             assertEquals(2, node.log("lone").append(new byte[1]).join());
             final Topic topic = Topics.on(node.logs()).open("t").get();
             send(topic, "b", "c");

@@ -77,18 +77,28 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
     /** Whether retention may delete restored commands although nothing is appended. */
     boolean expires()
     {
-        return options.retentionAge().isPresent() && !holdsGroups();
+        return expires(options);
+    }
+
+    static boolean expires(final LogOptions options)
+    {
+        return options.retentionAge().isPresent() && !holdsGroups(options);
+    }
+
+    LogCopy retainingAll()
+    {
+        return with(retainingAll(options));
     }
 
     /** Removes the limits of retention. Old offsets of consumer groups are of no use, so their log keeps its limit. */
-    LogCopy retainingAll()
+    static LogOptions retainingAll(final LogOptions options)
     {
         final LogOptions unlimited = options.withoutRetentionAge().withoutRetentionMaxBytes().withoutRetentionBytes();
-        return holdsGroups() ? this :
-            with(options.machine().isPresent() ? unlimited.withRetentionBytes(EVERYTHING) : unlimited);
+        return holdsGroups(options) ? options :
+            options.machine().isPresent() ? unlimited.withRetentionBytes(EVERYTHING) : unlimited;
     }
 
-    private boolean holdsGroups()
+    private static boolean holdsGroups(final LogOptions options)
     {
         return options.machine().filter(TopicLogs.GROUPS_KIND::equals).isPresent();
     }

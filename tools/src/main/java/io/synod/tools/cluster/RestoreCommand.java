@@ -63,6 +63,10 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     @Option(names = "--allow-incomplete", description = "Restores a backup that lacks logs or a consistent cut.")
     private boolean isIncompleteAllowed;
 
+    @Option(names = "--retain-all", description = "Removes the limits of named logs that have a retention age, which " +
+        "would delete old records as soon as the members start. Use it for all members or for none.")
+    private boolean isAllRetained;
+
     @Mixin
     private MemberSettings settings = new MemberSettings();
 
@@ -141,7 +145,14 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         else
         {
             out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
-                StatusWords.number(SetRestore.restore(backup, shortened, config)) + " of the named logs");
+                StatusWords.number(SetRestore.restore(backup, shortened, isAllRetained, config)) +
+                " of the named logs");
+            final long expiring = set.namedLogs().stream().filter(log -> LogCopy.expires(log.options())).count();
+            if (expiring > 0 && !isAllRetained)
+            {
+                complain("warning: records keep their times, so the members delete those that have expired in " +
+                    StatusWords.number(expiring) + " of the logs. To keep them, restore with --retain-all");
+            }
             shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
             BackupWords.gapsIn(set).forEach(gap -> complain("warning: " + gap));
             out().println("Restore every member with the same --members, and then start them with namedLogs=true.");

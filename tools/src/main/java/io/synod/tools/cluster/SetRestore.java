@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.synod.LogOptions;
 import io.synod.backup.BackupInput;
 import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
@@ -25,14 +26,20 @@ final class SetRestore
     private final StoredBackup from;
     private final BackupSet set;
     private final Map<Integer, Long> ends;
+    private final boolean keepsExpired;
     private final NodeConfig config;
     private final LogDirectories directories;
     private final Path synthetic;
     private int replicas;
 
     private SetRestore(
-        final StoredBackup from, final List<BackupSet.Log> shortened, final NodeConfig config, final Path synthetic)
+        final StoredBackup from,
+        final List<BackupSet.Log> shortened,
+        final boolean keepsExpired,
+        final NodeConfig config,
+        final Path synthetic)
     {
+        this.keepsExpired = keepsExpired;
         this.from = from;
         set = from.set();
         ends = shortened.stream().collect(Collectors.toMap(BackupSet.Log::id, BackupSet.Log::through));
@@ -44,16 +51,21 @@ final class SetRestore
     /**
      * Verifies the whole set before it writes anything. Returns the number of named logs that this member hosts.
      *
-     * @param shortened the logs that end earlier than in the backup.
+     * @param shortened    the logs that end earlier than in the backup.
+     * @param keepsExpired whether the logs that have a retention age lose their limits.
      */
-    static int restore(final StoredBackup from, final List<BackupSet.Log> shortened, final NodeConfig config)
+    static int restore(
+        final StoredBackup from,
+        final List<BackupSet.Log> shortened,
+        final boolean keepsExpired,
+        final NodeConfig config)
         throws IOException
     {
         from.verify();
         final Path synthetic = Files.createTempFile("synod-", ".synod");
         try
         {
-            final SetRestore restore = new SetRestore(from, shortened, config, synthetic);
+            final SetRestore restore = new SetRestore(from, shortened, keepsExpired, config, synthetic);
             // Even an empty log 0 is restored: members then refuse to form a cluster from different backups.
             final BackupSet.Log main = from.set().hasMainLog() ? from.set().logs().get(0) : null;
             final long through = main == null ? 0 : restore.endOf(main);
@@ -85,8 +97,10 @@ final class SetRestore
         final RestoredCatalog catalog = new RestoredCatalog(members);
         for (final BackupSet.Log log : set.namedLogs())
         {
-            final long founders = catalog.add(log.id(), log.name(), log.options());
-            final LogPlan plan = new LogPlan(log.id(), log.name(), founders, false, log.options());
+            final LogOptions options =
+                keepsExpired && LogCopy.expires(log.options()) ? LogCopy.retainingAll(log.options()) : log.options();
+            final long founders = catalog.add(log.id(), log.name(), options);
+            final LogPlan plan = new LogPlan(log.id(), log.name(), founders, false, options);
             if (MemberSet.contains(founders, config.memberId()))
             {
                 final boolean isEmpty = endOf(log) == 0;
