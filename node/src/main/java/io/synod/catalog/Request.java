@@ -22,7 +22,7 @@ sealed interface Request
         public boolean needsUpgrade()
         {
             return options.retentionMaxBytes().isPresent() || options.leader().isPresent() ||
-                options.properties().keySet().stream().anyMatch(key -> key.startsWith("synod."));
+                ImportSource.isUsedBy(options);
         }
     }
 

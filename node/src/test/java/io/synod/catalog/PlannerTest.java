@@ -261,7 +261,7 @@ final class PlannerTest
     @Test
     void newCommandsWaitUntilAllMembersCanApplyThem()
     {
-        create(1, DEFAULTS);
+        create(1, DEFAULTS.withProperty("synod.owner", "0.1.0 allowed any key"));
         machine().limit().onClusterVersion(3);
         submitted.clear();
         for (final CompletableFuture<?> request : List.of(client.alter("log0", options -> options.withReplicas(5)),
