@@ -88,7 +88,7 @@ final class DiskReserve
         return !isPaused;
     }
 
-    private boolean tryWrite(final int more)
+    private synchronized boolean tryWrite(final int more)
     {
         try (FileChannel channel = SpareDescriptors.open(
             path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------")))

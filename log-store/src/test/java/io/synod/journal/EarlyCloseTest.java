@@ -105,7 +105,7 @@ class EarlyCloseTest
                 remove(journal);
 
                 assertFalse(journal.hasDroppedRecords() || hasBodyOf(1, storage) || hasBodyOf(slots, storage));
-                assertTrue(!isSmall || storage.used() < 3 * SHORT_LENGTH, slots + ": " + storage.used());
+                assertTrue(!isSmall || storage.used() < 3L * SHORT_LENGTH, slots + ": " + storage.used());
                 journal.close();
                 final MappedJournal reopened = open(storage);
                 assertEquals(slots + 1, reopened.firstSlotKept());

@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -247,11 +249,12 @@ class AlteredTopicsTest
     private static void pollUntil(final BooleanSupplier isDone, final TopicConsumer... consumers)
         throws InterruptedException
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         final long startNs = System.nanoTime();
         while (!isDone.getAsBoolean())
         {
             assertTrue(System.nanoTime() - startNs < LEASE.toNanos() / 2, "the condition does not become true");
-            Thread.yield();
+            idle.idle();
             for (final TopicConsumer consumer : consumers)
             {
                 consumer.poll(10, Duration.ofMillis(5));

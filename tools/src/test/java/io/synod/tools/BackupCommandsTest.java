@@ -2,11 +2,14 @@
 package io.synod.tools;
 
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -100,6 +103,17 @@ final class BackupCommandsTest
             IntStream.rangeClosed(1, LINES).mapToObj(i -> i + " " + rest).toList());
     }
 
+    /** Holds back the last line, so that the client is still appending however slow the backup is. */
+    private static void type(final List<String> lines, final Process to, final CompletableFuture<Void> beforeLast)
+    {
+        try (PrintStream input = new PrintStream(to.getOutputStream(), true, StandardCharsets.UTF_8))
+        {
+            lines.subList(0, lines.size() - 1).forEach(input::println);
+            beforeLast.orTimeout(5, TimeUnit.MINUTES).join();
+            input.println(lines.get(lines.size() - 1));
+        }
+    }
+
     private Run restore(final String name, final int id, final String... more)
     {
         final List<String> args = new ArrayList<>(List.of("restore", file(), "--id", Integer.toString(id), "--dir",
@@ -125,13 +139,15 @@ final class BackupCommandsTest
     void aClusterThatIsBackedUpWhileItWorksComesBackUpToAnyCommand() throws IOException, InterruptedException
     {
         start("old", 3);
-        final Process append = processes.start(
-            "append", null, "append", "--members", addresses, "--rate", "500", "--file", lines().toString());
+        final Process append = processes.start("append", null, "append", "--members", addresses, "--rate", "500");
+        final CompletableFuture<Void> copied = new CompletableFuture<>();
+        final List<String> lines = Files.readAllLines(lines());
+        new Thread(() -> type(lines, append, copied)).start();
         Processes.await("nothing was appended", () -> processes.log("append").lines().count() > 100);
         final int acknowledged = (int)processes.log("append").lines().count() - 1;
         final Run backup = Processes.synod("backup", "--members", addresses, file());
+        copied.complete(null);
         assertEquals(0, backup.exitCode(), backup.err());
-        assertTrue(append.isAlive(), "the backup was taken while clients appended");
         assertEquals(0, processes.awaitExit(append, "append"), processes.log("append"));
         final int taken = Integer.parseInt(
             backup.out().replaceAll("(?s).*commands 1 to ([0-9,]+) of .*", "$1").replace(",", ""));

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,11 +90,12 @@ final class NamedLogsMonitoringTest
 
     private static void await(final String what, final Callable<Boolean> condition) throws Exception
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(20);
         final long startNs = System.nanoTime();
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), "timed out waiting until " + what);
-            Thread.yield();
+            idle.idle();
         }
     }
 

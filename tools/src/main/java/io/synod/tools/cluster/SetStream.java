@@ -93,7 +93,8 @@ final class SetStream
     static byte[] frame(final long position, final int kind, final byte[] body)
     {
         return buffer(FRAME_HEAD_LENGTH + body.length)
-            .putInt(kind).putInt(body.length).putInt(checksum(position, kind, body)).put(body).array();
+            .putInt(kind).putInt(body.length).putInt(checksum(position, kind, ByteBuffer.wrap(body)))
+            .put(body).array();
     }
 
     static byte[] bodyOfBegin(final int id)
@@ -106,10 +107,10 @@ final class SetStream
         return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static int checksum(final long position, final int kind, final byte[] body)
+    private static int checksum(final long position, final int kind, final ByteBuffer body)
     {
         final CRC32C crc = new CRC32C();
-        crc.update(buffer(16).putLong(position).putInt(kind).putInt(body.length).array());
+        crc.update(buffer(16).putLong(position).putInt(kind).putInt(body.remaining()).array());
         crc.update(body);
         return (int)crc.getValue();
     }
@@ -144,7 +145,7 @@ final class SetStream
             throw damage(position, "a frame is damaged");
         }
         final ByteBuffer body = read(channel, length);
-        if (head.getInt() != checksum(position, kind, body.array()))
+        if (head.getInt() != checksum(position, kind, body.duplicate()))
         {
             throw damage(position, "a frame has a checksum mismatch");
         }
@@ -192,7 +193,7 @@ final class SetStream
                 return -1;
             }
             final int length = Math.min(into.remaining(), frame.body.remaining());
-            into.put(frame.body.array(), frame.body.position(), length);
+            into.put(frame.body.slice(frame.body.position(), length));
             frame.body.position(frame.body.position() + length);
             return length;
         }

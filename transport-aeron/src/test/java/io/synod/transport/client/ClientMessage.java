@@ -140,11 +140,20 @@ enum ClientMessage
             case START_FOUND -> to.answers().sendStartFound(NONCE, new StartFound(1009, 1003));
             case MEMBER_CHANGED -> to.answers().sendMemberChanged(NONCE, 1001);
             case CLUSTER_MEMBERS -> to.answers().sendClusterMembers(clusterMembers());
+            default -> sendBulk(to);
+        };
+    }
+
+    private boolean sendBulk(final Outboxes to)
+    {
+        return switch (this)
+        {
             case COMMANDS -> to.commands().sendCommands(3, batch(), 0, batch().length());
             case COMMANDS_REST -> to.commands().sendCommands(3, batch(), 24, 40);
             case FEED_STATE -> to.commands().sendFeedState(3, 1003, Refusals.TRUNCATED);
             case BACKUP_PART -> to.backups().sendBackupPart(5, 1 << 20, 0, new UnsafeBuffer(BYTES), 2, 5);
             case BACKUP_PART_REFUSING -> refuseBackup(to);
+            default -> throw new AssertionError("no case for " + this);
         };
     }
 

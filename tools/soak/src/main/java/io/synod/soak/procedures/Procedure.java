@@ -15,12 +15,9 @@ public interface Procedure
         return List.of(new Upgrade(), new KillMember(), new KillAllMembers(), new PauseMember(), new KillClients(),
             new PauseClients(), new RollingRestart(), new TransferLeader(), new ReplaceMember(), new MoveMember(),
             new ChangeAddress(), new RotateCredentials(), new RevokeClient(), new Restore(), new LoseMajority(),
-            new RestoreStream(), new RestoreThrough(),
-            new DamageReplica(), new RecoverLog(), new Recover(),
-            new RestoreTopic(),
-            new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(), new ResetGroup(),
-            new AlterFullTopic(), new ExpireTopic(),
-            new AlterTopic(), new AddPartitions(),
+            new RestoreStream(), new RestoreThrough(), new RestoreTopic(), new DamageReplica(), new RecoverLog(),
+            new Recover(), new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(),
+            new ResetGroup(), new AlterFullTopic(), new ExpireTopic(), new AlterTopic(), new AddPartitions(),
             new Split(), new CrashDatabase(), new ExceedRights(), new SetZones());
     }
 
