@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class EvolutionTest
 {
     private static final int PROMISE_GROUP_OFFSET = 48 + 68;
-    private static final int THIS_VERSION = 3;
+    private static final int THIS_VERSION = 4;
     private static final int NEW_VERSION = THIS_VERSION + 1;
 
     private final CallLog<Inbox> today = new CallLog<>(Inbox.class);

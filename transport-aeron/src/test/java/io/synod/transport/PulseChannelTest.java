@@ -47,6 +47,14 @@ final class PulseChannelTest
         GoldenFile.check(Golden.PULSE, frameOf(pulse(2)));
     }
 
+    @Test
+    void aPulseOfTheLastReleaseIsRead() throws IOException
+    {
+        assertTrue(deliver(GoldenFile.read(Golden.PULSE, "version3")));
+
+        assertEquals(List.of(Frames.SENDER + ": " + describe(pulse(2))), arrived);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = { 1, 3, -1 })
     void aCountThatDiffersFromTheListIsRefused(final int revocations)
