@@ -14,7 +14,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
- * An application in a {@link ZonesRun} that appends to one log, while two operators alter it. Each operator counts its
+ * An application that appends to one log of {@link WholeNodes}, while two operators alter it. Each operator counts its
  * alterations in a property, which shows one that is lost or undone.
  */
 final class AlteringUser

@@ -38,6 +38,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private final Set<Integer> busy = new TreeSet<>();
     /** Null while the node is down. */
     private CatalogAgent agent;
+    private NodeReadiness readiness;
     private LogClient client;
     private CatalogMachine machine;
     /** The logs that were already in use when this process started. */
@@ -124,6 +125,12 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         return agent != null;
     }
 
+    /** Returns why the node's readiness probe fails; empty if it succeeds. */
+    String unreadiness()
+    {
+        return isRunning() ? readiness.look(agent.catalog(), node.nowNs()) : "the node is down";
+    }
+
     @Override
     public long peers()
     {
@@ -137,6 +144,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         client = new LogClient(whole, Catalog.ID, id, node);
         agent = new CatalogAgent(
             id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
+        readiness = new NodeReadiness(whole, this);
         dueNs = 0;
         later(0, this::tick);
     }
@@ -163,6 +171,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     CatalogMachine newCatalog()
     {
         applyLimit = 0;
+        readiness.onCatalogOpened();
         machine = agent.newMachine();
         return machine;
     }

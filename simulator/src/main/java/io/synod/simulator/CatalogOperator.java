@@ -68,6 +68,14 @@ final class CatalogOperator
         }
     }
 
+    /** Restarts a node with an empty disk, whatever that does to the logs. */
+    void replace(final CatalogNode node)
+    {
+        node.erase();
+        onLoss(node);
+        admit(node);
+    }
+
     /** Faults at random times would seldom hit the few milliseconds in which a replica starts. */
     void onOpened(final CatalogNode node)
     {

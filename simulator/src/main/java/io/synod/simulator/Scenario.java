@@ -25,7 +25,9 @@ public enum Scenario
     /** Named logs are created, dropped and moved under faults: {@link CatalogRun}. */
     CATALOG(17, 5),
     /** Named logs are altered and spread over zones under faults, and then a zone fails: {@link ZonesRun}. */
-    ZONES(37, 11);
+    ZONES(37, 11),
+    /** Nodes are restarted and replaced as soon as all are ready: {@link RestartsRun}. */
+    RESTARTS(41, 13);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -59,6 +61,7 @@ public enum Scenario
             case MANY_LOGS -> ManyLogsRun.run(seed, lines);
             case CATALOG -> CatalogRun.run(seed, lines);
             case ZONES -> ZonesRun.run(seed, lines);
+            case RESTARTS -> RestartsRun.run(seed, lines);
         };
     }
 

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 import io.synod.annotation.Internal;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.Roll;
 import io.synod.catalog.Site;
+import io.synod.catalog.ZoneCheck;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
@@ -87,6 +89,7 @@ public final class ZonesRun
         }
         whole.pass(FAULTS_NS);
         whole.settle(this::lack);
+        checkWarnings();
         loseZone("zone" + random.between(0, ZONES - 1));
     }
 
@@ -130,6 +133,17 @@ public final class ZonesRun
         }
         return users.stream().map(AlteringUser::lack).filter(Objects::nonNull).findFirst()
             .orElseGet(this::unreportedZone);
+    }
+
+    /** Z5. */
+    private void checkWarnings()
+    {
+        final Roll nodes = new Roll(1, whole.membership().voters(), MemberSet.EMPTY);
+        final List<String> named = ZoneCheck.risksOf(logs(), whole.checker.zones, nodes).stream()
+            .flatMap(risk -> risk.examples().stream()).toList();
+        logs().forEach(entry -> Violation.check(
+            named.contains(entry.name()) != survivesEachZone(whole.checker.membershipOf(entry.id()).voters()),
+            "Z5", "the warnings about zones are wrong for a log", entry.id()));
     }
 
     /** Z2 and Z3. */

@@ -81,8 +81,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     @Option(
         names = "--scenario",
         paramLabel = "NAME",
-        description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog, transactions or " +
-            "nodes. Default: faults for a single seed, else all except transactions and nodes.")
+        description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog, zones, restarts, " +
+            "transactions or nodes. Default: faults for a single seed, else all except transactions and nodes.")
     private String scenarioName;
 
     @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
@@ -121,7 +121,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
-                " must be faults, measured, wide-area, many-logs, catalog, transactions or nodes"));
+                " must be faults, measured, wide-area, many-logs, catalog, zones, restarts, transactions or nodes"));
         if (!isSingle)
         {
             return runMany(List.of(scenario));

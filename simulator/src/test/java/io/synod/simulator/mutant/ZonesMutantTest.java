@@ -33,6 +33,10 @@ final class ZonesMutantTest
             "MemberSet.contains(pinned(entry), to) || ", ""),
         Mutant.of("Any survivor leads while the wanted leader is down", "Z3", "catalog/Mover.java",
             "zones.preferred(all)", "all"),
+        Mutant.of("Logs that survive each zone get a warning", "Z5", "catalog/ZoneCheck.java",
+            "entry.name(), entry.actual().voters()", "entry.name(), MemberSet.of(0)"),
+        Mutant.of("Logs that a zone can stop get no warning", "Z5", "catalog/ZoneCheck.java",
+            "entry.name(), entry.actual().voters()", "entry.name(), nodes.voters()"),
         Mutant.of("An alteration overwrites one that its client has not seen", "Z4", "catalog/Catalog.java",
             " || alterations.getOrDefault(entry.id(), 0L) > alter.revision()", ""));
 

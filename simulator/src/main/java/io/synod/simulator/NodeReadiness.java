@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+import io.synod.catalog.Catalog;
+import io.synod.catalog.ReplicaCheck;
+import io.synod.protocol.MemberSet;
+
+/**
+ * The readiness probe of one process of a {@link CatalogNode}: the production {@link ReplicaCheck}, and a model of how
+ * the main log and the catalog catch up after a start.
+ */
+final class NodeReadiness
+{
+    private final WholeNodes whole;
+    private final CatalogNode node;
+    private final ReplicaCheck check;
+    /** By log id, the last slot that the leader had when this process first saw one. */
+    private final Map<Integer, Long> goals = new HashMap<>();
+    private final Set<Integer> caughtUp = new HashSet<>();
+
+    NodeReadiness(final WholeNodes whole, final CatalogNode node)
+    {
+        this.whole = whole;
+        this.node = node;
+        check = new ReplicaCheck(node.id, node);
+    }
+
+    /** The replica of the catalog was opened, and replays its log from the start. */
+    void onCatalogOpened()
+    {
+        goals.remove(Catalog.ID);
+        caughtUp.remove(Catalog.ID);
+    }
+
+    /** Returns why the node is not ready; empty if it is ready. */
+    String look(final Catalog catalog, final long nowNs)
+    {
+        final boolean hasMainLog =
+            MemberSet.contains(node.nodes().roll().voters(), node.id) && hasCaughtUp(WholeNodes.MAIN_LOG);
+        final boolean isCurrent =
+            hasMainLog && hasCaughtUp(Catalog.ID) && catalog.entry(Catalog.ID).actual().epoch() > 0;
+        final String lack = check.look(catalog, isCurrent, hasLeader(Catalog.ID), nowNs).unreadiness();
+        return hasMainLog ? lack : "the main log has not caught up";
+    }
+
+    private boolean hasLeader(final int logId)
+    {
+        final CatalogReplica replica = node.directories.get(logId);
+        return replica != null && replica.isRunning() && whole.hasLeader(logId);
+    }
+
+    private boolean hasCaughtUp(final int logId)
+    {
+        if (hasLeader(logId))
+        {
+            final SimCluster log = whole.log(logId);
+            final long goal =
+                goals.computeIfAbsent(logId, key -> log.leader().orElseThrow().replica().view().acceptedThrough());
+            final long reached = logId == Catalog.ID ? node.directories.get(logId).appliedThrough() :
+                log.member(node.id).replica().decidedThrough();
+            if (reached >= goal)
+            {
+                caughtUp.add(logId);
+            }
+        }
+        return caughtUp.contains(logId);
+    }
+}

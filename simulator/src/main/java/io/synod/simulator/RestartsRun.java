@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.simulator.check.Violation;
+
+/**
+ * An operator who trusts the readiness probes, as Kubernetes does. The moment all {@link WholeNodes} are ready, the
+ * next one is restarted, loses replicas, or gets an empty disk. No log may lose its majority that way.
+ */
+@Internal
+public final class RestartsRun
+{
+    private static final long SECOND_NS = WholeNodes.SECOND_NS;
+    private static final long LOOK_NS = SECOND_NS / 100;
+    private static final long PATIENCE_NS = 120 * SECOND_NS;
+
+    private final WholeNodes whole;
+    private final SimRandom random;
+    private final List<CatalogNode> nodes;
+
+    private RestartsRun(final WholeNodes whole, final SimRandom random)
+    {
+        this.whole = whole;
+        this.random = random;
+        nodes = whole.machines.subList(0, whole.settings.nodes());
+    }
+
+    /** Runs a seed. */
+    public static SimReport run(final long seed)
+    {
+        return run(seed, null);
+    }
+
+    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    static SimReport run(final long seed, final Consumer<String> lines)
+    {
+        final SimRandom random = new SimRandom(seed, "restarts");
+        final NodeSettings settings = new NodeSettings(random.pick(3, 3, 4, 5), 64, 4 << 10, false, false);
+        final WholeNodes whole =
+            new WholeNodes(seed, settings, new EventQueue(), log -> memberId -> (command, reply) -> {}, lines);
+        return whole.nodes.report(seed, SimRun.failureOf(() -> new RestartsRun(whole, random).play()));
+    }
+
+    private void play()
+    {
+        final List<AlteringUser> users = IntStream.range(0, random.between(2, 6))
+            .mapToObj(i -> new AlteringUser(whole, random, "log-" + i)).toList();
+        whole.pass(2 * SECOND_NS);
+        whole.settle(() -> users.stream().map(AlteringUser::lack).filter(Objects::nonNull).findFirst().orElse(null));
+        for (int round = random.between(3, 8); round > 0; round--)
+        {
+            awaitReadiness();
+            users.forEach(AlteringUser::append);
+            evict(nodes.get(random.between(0, nodes.size() - 1)));
+        }
+        awaitReadiness();
+        final List<CompletableFuture<?>> appends =
+            users.stream().<CompletableFuture<?>>map(AlteringUser::append).toList();
+        whole.settle(() -> appends.stream().allMatch(CompletableFuture::isDone) ? null : "a log accepts no command");
+    }
+
+    private void evict(final CatalogNode node)
+    {
+        final List<Integer> some = node.ids().stream().filter(id -> random.chance(0.6)).toList();
+        switch (random.between(0, 4))
+        {
+            case 0 -> node.lose(List.of());
+            case 1 -> node.lose(some);
+            case 2 -> node.damage(some);
+            default -> whole.operator.replace(node);
+        }
+        // A slow agent, on this node or on a leader, stretches the time in which replicas are missing.
+        nodes.get(random.between(0, nodes.size() - 1)).stall(true, random.exponential(SECOND_NS / 2));
+    }
+
+    /** R2, and then R1. Every probe is asked each time, because each keeps a state. */
+    private void awaitReadiness()
+    {
+        final long limitNs = whole.events.nowNs() + PATIENCE_NS;
+        List<String> lacks;
+        do
+        {
+            whole.pass(LOOK_NS);
+            lacks = nodes.stream().map(CatalogNode::unreadiness).toList();
+            Violation.check(whole.events.nowNs() < limitNs, "R2", "the nodes do not become ready: " + lacks);
+        }
+        while (!lacks.stream().allMatch(String::isEmpty));
+        whole.checker.entries.keySet().forEach(this::checkSurvivesEachNode);
+    }
+
+    private void checkSurvivesEachNode(final int logId)
+    {
+        final Group group = whole.checker.membershipOf(logId);
+        final long intact = nodes.stream().filter(node -> votes(node, logId, group)).count();
+        Violation.check(2 * (intact - 1) > MemberSet.size(group.voters()),
+            "R1", "all nodes are ready, but a log cannot lose one", logId, group.voters(), intact);
+    }
+
+    private static boolean votes(final CatalogNode node, final int logId, final Group group)
+    {
+        final CatalogReplica replica = node.directories.get(logId);
+        return replica != null && replica.isRunning() && group.isVoter(node.id) &&
+            group.digest(node.id) == replica.digest;
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+import java.util.stream.LongStream;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.simulator.RestartsRun;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+/** An operator can trust the readiness probes in the simulator, which finds each deliberate mistake in them. */
+@Tag("once")
+@Tag("slow")
+final class RestartsMutantTest
+{
+    private static final String CHECK = "catalog/ReplicaCheck.java";
+
+    private static final List<Mutant> MUTANTS = List.of(
+        Mutant.of("A node without a current catalog is ready", "R1", CHECK,
+            "isExcused ? \"\" :", "notes != null ? \"\" :"),
+        Mutant.of("A node is ready while it lacks replicas", "R1", CHECK,
+            "awaited += isHopeless && hasLasted(id, hopeless, nowNs) ? 0 : 1;", ""),
+        Mutant.of("A replica counts while it is a learner", "R1", CHECK,
+            "MemberSet.contains(voters, nodeId) ? null : \"it is copying the log\"", "null"),
+        Mutant.of("A replica counts before it is admitted", "R1", CHECK,
+            "\"it waits to be admitted by the log's leader\"", "null"),
+        Mutant.of("A damaged replica counts", "R1", CHECK, "leader\" : local.fault();", "leader\" : null;"),
+        Mutant.of("A log that has demoted the lost replica no longer counts on its node", "R1", CHECK,
+            "return !entry.isCreating() &&", "return entry == null &&"),
+        Mutant.of("A node waits for logs that are placed elsewhere", "R2", CHECK,
+            "isCurrent && isOwed(entry, local, nodes.roll().voters() & ~catalog.draining())", "isCurrent"));
+
+    private final MutantRunner runner = new MutantRunner(RestartsRun.class);
+
+    @Test
+    void seedsFindNothing()
+    {
+        LongStream.rangeClosed(1, Boolean.getBoolean("synod.long") ? 20 : 2)
+            .forEach(seed -> assertNull(RestartsRun.run(seed).failure(), "seed " + seed));
+    }
+
+    @Test
+    void eachMistakeCanStillBeMade()
+    {
+        MUTANTS.forEach(runner::compile);
+    }
+
+    @Test
+    void findsEveryMistake() throws InterruptedException
+    {
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "takes minutes");
+
+        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.mutantSeeds", 200));
+
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors());
+    }
+}
