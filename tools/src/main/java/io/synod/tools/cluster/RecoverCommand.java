@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -59,12 +61,20 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
     private static final String LATER_COMMANDS = "Any later commands that only the lost members had are missing. " +
         "There is no way to tell whether there were any.";
 
+    @Parameters(index = "0", paramLabel = "DIR", description = "The data directory of a survivor.")
+    private Path first;
+
     @Parameters(
-        arity = "1..*",
-        paramLabel = "DIR",
-        description = "The data directory of each survivor, and then FILE, the backup to write. With named logs, the " +
-            "backup is a directory. It must not exist, unless you add --replace.")
-    private List<Path> paths;
+        index = "1",
+        arity = "0..1",
+        paramLabel = "FILE",
+        description = "The backup to write. With named logs, it is a directory. It must not exist, unless you add " +
+            "--replace.")
+    private Path second;
+
+    /** With several survivors, the file is the last of these. */
+    @Parameters(index = "2..*", hidden = true)
+    private List<Path> others = new ArrayList<>();
 
     @Option(names = "--check", description = "Only reports what the backup would contain. Omit FILE.")
     private boolean isOnlyChecked;
@@ -81,6 +91,8 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
     @Override
     public Integer call()
     {
+        final List<Path> paths =
+            Stream.concat(Stream.of(first, second).filter(Objects::nonNull), others.stream()).toList();
         final boolean hasFile = paths.size() > 1 && !isDataDirectory(paths.get(paths.size() - 1));
         if (!hasFile && !isOnlyChecked)
         {
