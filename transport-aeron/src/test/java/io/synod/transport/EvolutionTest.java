@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.port.Inbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class EvolutionTest
 {
     private static final int PROMISE_GROUP_OFFSET = 48 + 68;
-    private static final int THIS_VERSION = 4;
+    private static final int THIS_VERSION = PrepareDecoder.SCHEMA_VERSION;
     private static final int NEW_VERSION = THIS_VERSION + 1;
 
     private final CallLog<Inbox> today = new CallLog<>(Inbox.class);

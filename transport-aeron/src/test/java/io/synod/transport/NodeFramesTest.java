@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.InvariantViolation;
 
@@ -30,7 +31,7 @@ class NodeFramesTest
 {
     private static final int SPOILT_FRAMES = 1_000_000;
     private static final long SEED = Long.getLong("mutation.seed", 20_260_102L);
-    private static final int NEW_VERSION = 4;
+    private static final int NEW_VERSION = PrepareDecoder.SCHEMA_VERSION + 1;
     private static final int FLAGS_OFFSET = 48;
     private static final int HELLO_GROUP_OFFSET = 48 + 12;
     private static final int HELLO_ENTRIES_OFFSET = HELLO_GROUP_OFFSET + 4;

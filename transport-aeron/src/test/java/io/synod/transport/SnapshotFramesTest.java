@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.transport.NodeFramesTest.Case;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,7 +30,7 @@ class SnapshotFramesTest
 {
     private static final int SPOILT_FRAMES = 1_000_000;
     private static final long SEED = Long.getLong("mutation.seed", 20_260_103L);
-    private static final int NEW_VERSION = 4;
+    private static final int NEW_VERSION = PrepareDecoder.SCHEMA_VERSION + 1;
     private static final int BLOCK = 48;
     private static final int REQUEST_LENGTH = 28;
     private static final int PIECE_LENGTH = 68;
