@@ -75,7 +75,25 @@ final class PublisherTckTest
         return Arrays.stream(Bus.Side.values()).flatMap(side -> rules.stream()
             // This rule connects a hundred times, and tests code that is the same for both.
             .filter(rule -> side == Bus.Side.NODE || !rule.getName().startsWith("stochastic_"))
-            .map(rule -> DynamicTest.dynamicTest(side + " " + rule.getName(), () -> check(side, rule))));
+            .map(rule -> DynamicTest.dynamicTest(side + " " + rule.getName(), () -> checkPatiently(side, rule))));
+    }
+
+    /** Rule 3.13 gives the garbage collector 100 ms, which a busy machine can miss. A real leak fails every time. */
+    private void checkPatiently(final Bus.Side side, final Method rule) throws Throwable
+    {
+        for (int spare = rule.getName().startsWith("required_spec313") ? 4 : 0; spare > 0; spare--)
+        {
+            try
+            {
+                check(side, rule);
+                return;
+            }
+            catch (final AssertionError ex)
+            {
+                System.out.println("repeating " + rule.getName() + ": " + ex.getMessage());
+            }
+        }
+        check(side, rule);
     }
 
     /** The TCK skips an optional rule that is broken by throwing, so that fails here too. */

@@ -181,6 +181,8 @@ class TooLateTest
     @Test
     void aThreadMayBeInterruptedWhileItSends() throws Exception
     {
+        // Until the callback that has delivered the shared lease returns, its thread sends the lock's request.
+        resultOf(store.get("anything"));
         log.interrupt();
         assertThrows(InterruptedException.class, DistributedLock.of(store, "sent")::acquire);
         assertFalse(Thread.interrupted());
