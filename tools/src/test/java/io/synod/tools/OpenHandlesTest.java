@@ -21,6 +21,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.tools.Processes.Run;
 import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.UnknownTransactionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,6 +63,24 @@ final class OpenHandlesTest
         });
     }
 
+    /** A commit that is sent before its client has noticed the restore counts as in flight, and so may be unknown. */
+    private static List<String> writeAndList(final PartitionedStore store, final boolean isFirst)
+    {
+        try
+        {
+            return store.transact(tx ->
+            {
+                tx.put("a", "a");
+                return tx.list(KeyRange.startingAt(new byte[]{'h'})).stream().map(KeyValue::key).toList();
+            });
+        }
+        catch (final UnknownTransactionException ex)
+        {
+            assertTrue(isFirst && ex.getMessage().contains("restored"), ex.getMessage());
+            return writeAndList(store, false);
+        }
+    }
+
     private static AtomicBatch step(final LogPosition from, final LogPosition to)
     {
         return new AtomicBatch().add("out", new byte[1]).moveOffset("in", from, to);
@@ -90,11 +109,7 @@ final class OpenHandlesTest
             synod("restore " + directory.resolve("backup") + " --id 0 --dir " + directory.resolve("new"));
             start("new");
 
-            assertEquals(List.of("x"), store.transact(tx ->
-            {
-                tx.put("a", "a");
-                return tx.list(KeyRange.startingAt(new byte[]{'h'})).stream().map(KeyValue::key).toList();
-            }));
+            assertEquals(List.of("x"), writeAndList(store, true));
             assertEquals(first, await(appender.position("in")));
             assertTrue(await(appender.append(step(first, second))));
             assertEquals(3, await(client.log("out").endSequence()));
