@@ -46,7 +46,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [nightly mutants, nightly seeds, nightly long, nightly soak, fuzz]
+        command: [nightly mutants, nightly seeds, nightly long, nightly soak, nightly newer, fuzz]
     steps:
       - uses: actions/checkout@v4
         with:
