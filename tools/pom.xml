@@ -61,6 +61,12 @@
             <version>${sbe.version}</version>
             <scope>test</scope>
         </dependency>
+        <!-- Runs tests against mutants. -->
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-testkit</artifactId>

@@ -45,6 +45,7 @@ public final class MutantRunner
     private static final Path ZOOKEEPER = Path.of("gateways", "zookeeper", "src", "main", "java", "io", "synod");
     private static final Path PARTITIONS = Path.of("partitions", "src", "main", "java", "io", "synod");
     private static final Path TRANSPORT = Path.of("transport-aeron", "src", "main", "java", "io", "synod");
+    private static final Path TOOLS = Path.of("tools", "src", "main", "java", "io", "synod");
     private static final Path LOG_STORE = Path.of("log-store", "src", "main", "java", "io", "synod");
 
     /** A run may report such an error as text, like a failure of the code that it tests. */
@@ -168,7 +169,7 @@ public final class MutantRunner
     {
         try
         {
-            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, TRANSPORT)
+            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, TRANSPORT, TOOLS)
                 .map(place -> root.resolve(place).resolve(source))
                 .filter(Files::exists)
                 .findFirst()
