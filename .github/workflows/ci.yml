@@ -54,5 +54,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/${{ matrix.command }}
+          java-version: |
+            25
+            17
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" .ci/${{ matrix.command }}
