@@ -56,9 +56,13 @@ public final class RecoveryClient
     {
         final boolean hasOutbox =
             log.options().machine().isPresent() && log.options().property(OUTBOX).orElse("").equals("true");
-        return !hasOutbox ? null : "the log '" + log.name() + "' cannot be recovered alone, because it sends messages " +
-            "to other logs, as a partitioned store or an atomic appender does: stop the cluster and use 'synod " +
-            "recover', which repairs all logs together, or drop the log";
+        if (!hasOutbox)
+        {
+            return null;
+        }
+        return "the log '" + log.name() + "' cannot be recovered alone, because it sends messages to other logs, as " +
+            "a partitioned store or an atomic appender does: stop the cluster and use 'synod recover', which " +
+            "repairs all logs together, or drop the log";
     }
 
     private static void check(final LogSurvivors survivors, final int survivor)
