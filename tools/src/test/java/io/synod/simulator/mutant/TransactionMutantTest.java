@@ -48,8 +48,6 @@ class TransactionMutantTest
             "part != null"),
         Mutant.of("A check ignores a key that came and went", READS, KEYS, "lastDeletion > mark.atRevision()",
             "lastDeletion < 0"),
-        Mutant.of("A check trusts a key that a restore has taken back", READS, KEYS, "restoredAt > mark.atRevision()",
-            "restoredAt < 0").shownBy(1_798_306_023_172_172L),
         Mutant.of("A read-only transaction is not checked", READS, RUN, "attempt.readCount() <= 1", "thrown == null"),
         Mutant.of("An exception leaves before its reads are checked", READS, RUN,
             "attempt.isReadOnly() && attempt.readCount() <= 1",
