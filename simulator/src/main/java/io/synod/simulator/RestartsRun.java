@@ -59,7 +59,10 @@ public final class RestartsRun
         for (int round = random.between(3, 8); round > 0; round--)
         {
             awaitReadiness();
-            users.forEach(AlteringUser::append);
+            for (final AlteringUser user : users)
+            {
+                final CompletableFuture<?> unused = user.append();
+            }
             evict(nodes.get(random.between(0, nodes.size() - 1)));
         }
         awaitReadiness();
