@@ -63,7 +63,7 @@ public final class Diagnosis
             }
         }
         lookAtDurability();
-        new NamedLogsView(now).look(symptoms);
+        new NamedLogsView(now).look(symptoms, lacksMajority());
         symptoms.addAll(ZoneDiagnosis.of(now));
         return symptoms;
     }
@@ -74,6 +74,12 @@ public final class Diagnosis
     private boolean isRefused()
     {
         return roster.present() > 0 && roster.answering() == 0;
+    }
+
+    /** Whether too few members are reachable to change the membership, or to recover a single log. */
+    private boolean lacksMajority()
+    {
+        return roster.present() < roster.quorum() && !roster.isLedByOneNotAsked();
     }
 
     private Symptom refused()
@@ -132,7 +138,8 @@ public final class Diagnosis
             return new Symptom(found,
                 present + " of " + roster.size() + " members are reachable, but a majority is " + quorum +
                     ": nothing can be appended, but decided commands can still be read",
-                "start the other members with their existing data directories");
+                "start the other members with their existing data directories. If a majority of the directories is " +
+                    "lost for good, build a new cluster from the survivors with 'synod recover'");
         }
         if (answering < quorum)
         {
@@ -162,7 +169,8 @@ public final class Diagnosis
         }
         final String who = "member " + answer.address().memberId() + " at " + answer.address().endpoint();
         final Symptom sure = probes.of(answer, who, "start it with its existing data directory. If that is lost, " +
-            "start it with --join and an empty directory, and run " + replace(answer));
+            (lacksMajority() ? "it can be replaced only while a majority of the members runs" :
+            "start it with --join and an empty directory, and run " + replace(answer)));
         if (sure != null)
         {
             symptoms.add(sure);

@@ -134,7 +134,7 @@ public final class NamedLogsView
     }
 
     /** Adds at most one finding for each kind of problem. */
-    void look(final List<Symptom> symptoms)
+    void look(final List<Symptom> symptoms, final boolean clusterLacksMajority)
     {
         if (isEnabled() && without != MemberSet.EMPTY)
         {
@@ -145,7 +145,8 @@ public final class NamedLogsView
         final List<Trouble> troubles = troubles();
         final Map<LogNote.Kind, List<Trouble>> byKind = troubles.stream()
             .collect(Collectors.groupingBy(trouble -> trouble.note.kind(), TreeMap::new, Collectors.toList()));
-        byKind.forEach((kind, same) -> symptoms.add(symptom(Wording.of(kind), same)));
+        byKind.forEach((kind, same) -> symptoms.add(symptom(
+            kind == LogNote.Kind.NO_MAJORITY && clusterLacksMajority ? Wording.NO_CATALOG : Wording.of(kind), same)));
         if (troubled() > troubles.size())
         {
             symptoms.add(new Symptom("in all, " + StatusWords.number(troubled()) + " named logs need attention",
@@ -166,6 +167,12 @@ public final class NamedLogsView
 
     private record Wording(String brief, String means, String remedy)
     {
+        /** A single log cannot be recovered while the catalog has no majority either. */
+        static final Wording NO_CATALOG = new Wording("no majority",
+            "the log accepts no commands, and the cluster has no majority either",
+            "start the unreachable members with their existing data directories. If a majority of them is lost " +
+                "for good, 'synod recover' saves all logs from the survivors");
+
         static Wording of(final LogNote.Kind kind)
         {
             return switch (kind)
@@ -192,7 +199,8 @@ public final class NamedLogsView
                     "if the call is only slow, the log resumes automatically; otherwise drop the log, or fix its " +
                         "state machine, and restart the members; 'synod status --dir DIR' has the stack trace");
                 case ALARM, UNKNOWN_LAG, LAG -> new Wording("alarm", "the log rejects or delays some commands",
-                    "remove the cause; the log resumes automatically");
+                    "remove the cause; the log resumes automatically. To free disk space, lower the retention of the " +
+                        "largest topics with 'synod topic alter', or of logs with 'synod log alter'");
             };
         }
     }

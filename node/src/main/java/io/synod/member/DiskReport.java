@@ -33,6 +33,9 @@ final class DiskReport
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
+    /** The main log reports the free space of the whole node, which one slow measurement must not leave outdated. */
+    private static final long MAX_MAIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
+
     /** Room for a snapshot of a few dozen sessions. */
     private static final int NAMED_RESERVE_LENGTH = 256 << 10;
 
@@ -136,7 +139,8 @@ final class DiskReport
         }
         measuredState = state();
         measuredNs = nowNs;
-        restNs = Math.max(INTERVAL_NS, REST_FACTOR * (System.nanoTime() - startNs));
+        final long limitNs = config.isNamed() ? IDLE_INTERVAL_NS : MAX_MAIN_INTERVAL_NS;
+        restNs = Math.max(INTERVAL_NS, Math.min(limitNs, REST_FACTOR * (System.nanoTime() - startNs)));
     }
 
     /** Among thousands of logs, one whose files have not changed is measured seldom. */
@@ -186,11 +190,11 @@ final class DiskReport
     static String advice(final MemberMetrics metrics, final long logLength, final boolean isTruncating)
     {
         final NamedLogsStatus named = metrics.namedLogs();
-        if (named != null && named.bytes() > logLength + metrics.get(Metric.SNAPSHOT_BYTES))
+        if (named != null && named.bytes() > Math.max(1 << MIB_SHIFT, logLength + metrics.get(Metric.SNAPSHOT_BYTES)))
         {
             return "; named logs take " + (named.bytes() >> MIB_SHIFT) + " MiB: 'synod status' lists the largest. " +
-                "Limit them with 'synod topic alter NAME --retention-max-bytes SIZE' or 'synod log alter', because " +
-                "the member's retention options do not apply to them";
+                "Set --retention-max-bytes or --retention-age with 'synod topic alter' or 'synod log alter'; the " +
+                "member's retention options do not apply to them";
         }
         return outlook(LogHold.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.util.Objects;
+
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
@@ -17,6 +19,8 @@ final class SyncerAgent implements Agent
     private final Runnable onForced;
     /** The alarm that was raised last; null while the journal has room. */
     private AlarmKind told;
+    /** The reason that this alarm gives. It changes with the free space. */
+    private String reportedRefusal;
 
     SyncerAgent(
         final Syncer syncer,
@@ -40,7 +44,7 @@ final class SyncerAgent implements Agent
         {
             onForced.run();
         }
-        if (workCount > 0 || syncer.isOutOfRoom() != (told != null))
+        if (syncer.isOutOfRoom() ? told == null || !Objects.equals(syncer.refusal(), reportedRefusal) : told != null)
         {
             tellRoom();
         }
@@ -53,15 +57,12 @@ final class SyncerAgent implements Agent
         final String refusal = syncer.refusal();
         final AlarmKind missing = !syncer.isOutOfRoom() ? null :
             OpenFiles.isCauseOf(refusal) ? AlarmKind.FEW_DESCRIPTORS : AlarmKind.DISK_FULL;
-        if (missing == told)
-        {
-            return;
-        }
-        if (told == AlarmKind.DISK_FULL)
+        if (told == AlarmKind.DISK_FULL && missing != told)
         {
             alarms.clear(AlarmKind.DISK_FULL);
         }
         told = missing;
+        reportedRefusal = refusal;
         if (missing != null)
         {
             alarms.raise(missing, "the next journal segment cannot be created: " + refusal);

@@ -3,6 +3,7 @@ package io.synod.retention;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -85,7 +86,13 @@ public final class Survivor implements AutoCloseable
 
     private static Survivor open(final Path dataDirectory, final boolean isOwn) throws IOException
     {
-        final JournalInspection files = JournalInspection.open(dataDirectory.resolve("journal"));
+        final Path journal = dataDirectory.resolve("journal");
+        if (Files.notExists(journal))
+        {
+            throw new ConfigException("there is no directory " + journal + ": specify the directory that the member " +
+                "had as --dir");
+        }
+        final JournalInspection files = JournalInspection.open(journal);
         Survivor opened = null;
         try
         {

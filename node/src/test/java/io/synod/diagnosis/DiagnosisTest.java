@@ -15,7 +15,9 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -53,6 +55,23 @@ final class DiagnosisTest
         later.get(2).status().role = CANDIDATE;
         later.get(2).status().campaigns = 4;
         assertTrue(Diagnosis.of(candidates, later, Probes.NONE).get(0).means().startsWith("there were 4 elections"));
+    }
+
+    @Test
+    void advisesRecoveryAndNoReplacementWithoutAMajority()
+    {
+        final Probe.Result refused = new Probe.Result(Probe.Reach.REFUSED, null);
+        final Probes probes = new Probes("synod", Map.of(1, refused, 2, refused), Set.of());
+        final List<Answer> alone = List.of(answer(0, status(CANDIDATE)), dead(1), dead(2));
+        alone.get(0).status().leaderBallot = Ballot.NONE;
+        alone.get(0).status().namedLogs = new NamedLogsStatus(1, 0, 1, 0, 1, 0, 0, 0,
+            List.of(new LogNote(LogNote.Kind.NO_MAJORITY, "orders", "unreachable: 1, 2", 0)));
+
+        final List<String> remedies = Diagnosis.of(alone, alone, probes).stream().map(Symptom::remedy).toList();
+
+        assertEquals(2, remedies.stream().filter(remedy -> remedy.contains("'synod recover'")).count());
+        assertTrue(remedies.stream().noneMatch(remedy -> remedy.matches(".*(member replace|log recover).*")),
+            remedies.toString());
     }
 
     @Test

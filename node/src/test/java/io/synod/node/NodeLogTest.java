@@ -274,6 +274,10 @@ final class NodeLogTest
                 {
                     assertTrue(alarmsOf(admin).contains(AlarmKind.DISK_FULL));
                     TestCluster.await("says why it is full", () -> alarmsOf(admin).contains(AlarmKind.LOW_ROOM));
+
+                    final String cause = causeOfFullDisk(admin);
+                    assertTrue(isDone("mount", "-o", "remount,size=24580k", disk.toString()));
+                    TestCluster.await("updates the free space", () -> !cause.equals(causeOfFullDisk(admin)));
                 }
 
                 assertTrue(isDone("mount", "-o", "remount,size=200m", disk.toString()));
@@ -312,6 +316,12 @@ final class NodeLogTest
     private static List<AlarmKind> alarmsOf(final ClusterAdmin admin)
     {
         return Statuses.of(admin).get(0).alarms.stream().map(Alarm::kind).toList();
+    }
+
+    private static String causeOfFullDisk(final ClusterAdmin admin)
+    {
+        return Statuses.of(admin).get(0).alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.DISK_FULL)
+            .findFirst().orElseThrow().cause();
     }
 
     @Test

@@ -175,7 +175,7 @@ final class BackupAllLogsTest
         assertHolds(synod(0, "restore " + backup + " --id 0 --members " + members + " --dir " + data +
             " --through 1 --through t/0=1 --retain-all"), "synod group reset t GROUP --to-unread");
         assertHolds(synod(0, "restore " + backup + " --id 0 --members " + members + " --dir " + data + "-expiring"),
-            "To keep them, restore with --retain-all");
+            "have expired in lone.", "To keep them, restore with --retain-all");
         try (SynodNode node = SynodNode.builder(0, members, data).namedLogs().start())
         {
             assertEquals(2, node.append(new byte[1]).join());

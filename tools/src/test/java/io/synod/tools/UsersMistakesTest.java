@@ -77,6 +77,7 @@ final class UsersMistakesTest
         assertRefusal("there is no file none: specify a file written by 'synod backup'", "restore", "none");
         assertRefusal("FILE is missing", "recover", directory.toString());
         assertRefusal("there is no directory " + directory, "recover", "--check", directory.toString());
+        assertRefusal("that the member had as --dir", "recover", "--check", directory.toString());
         assertRefusal("--members is missing", "subscriptions");
         assertRefusal("'remove' must be 'remove NAME', 'assign NAME CLIENT', or nothing", "subscriptions", "remove");
         assertRefusal("'0=no.such.host.invalid:20110' has a host name that this machine cannot resolve",

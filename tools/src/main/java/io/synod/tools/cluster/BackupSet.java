@@ -105,7 +105,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
         }
         else if (cut == Cut.RECOVERED)
         {
-            lines.add("there is no consistent cut, because 'synod recover' wrote this backup");
+            lines.add("'synod recover' wrote this backup, so its logs end at different points in time");
         }
         lines.addAll(warnings);
         return lines;

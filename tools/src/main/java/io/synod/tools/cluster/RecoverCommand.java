@@ -239,12 +239,12 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         final List<Finding> findings = Resolution.resolve(logs.copies.values(), kinds);
         final List<String> report = new ArrayList<>(logs.warnings);
         findings.forEach(finding -> report.add(finding.toString()));
-        if (findings.isEmpty())
-        {
-            report.add("no transaction, message or offset had to be resolved");
-        }
         logs.missing.forEach(log -> out().println(BackupSet.titleOf(log.name()) + " is missing: " + log.reason()));
         report.forEach(out()::println);
+        if (findings.isEmpty())
+        {
+            out().println("no transaction, message or offset had to be resolved");
+        }
         if (!isOnlyChecked)
         {
             writeSet(logs, report);

@@ -46,6 +46,9 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         "go back too, so consumers receive again what they processed after the backup. A reader whose position is " +
         "stored elsewhere stops with an error if it has read lost commands.";
 
+    /** The most logs that a warning names. */
+    private static final int LISTED = 10;
+
     @Parameters(paramLabel = "FILE", description = "The backup.")
     private Path file;
 
@@ -147,18 +150,26 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
             out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
                 StatusWords.number(SetRestore.restore(backup, shortened, isAllRetained, config)) +
                 " of the named logs");
-            final long expiring = set.namedLogs().stream().filter(log -> LogCopy.expires(log.options())).count();
-            if (expiring > 0 && !isAllRetained)
-            {
-                complain("warning: records keep their times, so the members delete those that have expired in " +
-                    StatusWords.number(expiring) + " of the logs. To keep them, restore with --retain-all");
-            }
+            warnOfExpiry(set);
             shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
             BackupWords.gapsIn(set).forEach(gap -> complain("warning: " + gap));
             out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
         }
         out().println(READERS);
         return Exit.OK;
+    }
+
+    private void warnOfExpiry(final BackupSet set)
+    {
+        final List<String> expiring = set.namedLogs().stream().filter(log -> LogCopy.expires(log.options()))
+            .map(BackupSet.Log::name).sorted().toList();
+        if (!expiring.isEmpty() && !isAllRetained)
+        {
+            complain("warning: records keep their times, so the members delete those that have expired in " +
+                String.join(", ", expiring.subList(0, Math.min(LISTED, expiring.size()))) +
+                (expiring.size() > LISTED ? " and " + StatusWords.number(expiring.size() - LISTED) + " more" : "") +
+                ". To keep them, restore with --retain-all into an empty directory");
+        }
     }
 
     private void restoreSingleLog(final NodeConfig config, final long through) throws IOException
