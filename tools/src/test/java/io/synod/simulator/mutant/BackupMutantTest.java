@@ -3,12 +3,14 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 import io.synod.store.Store;
+import io.synod.testkit.LoopbackPorts;
 import io.synod.tools.MutantTargets;
 import io.synod.tools.SynodCommand;
 import io.synod.topics.Topics;
@@ -54,8 +56,8 @@ final class BackupMutantTest
         Mutant.of("Offsets keep pointing into the original topic", RESTORE, TOOLS + "TopicImport.java",
             "from < puts.size(); from +=", "from < 0; from +=").shownBy(MutantTargets.GROUPS));
 
-    private final MutantRunner runner =
-        new MutantRunner(MutantTargets.class, SynodCommand.class, CommandLine.class, Topics.class, Store.class);
+    private final MutantRunner runner = new MutantRunner(MutantTargets.class, SynodCommand.class, CommandLine.class,
+        Topics.class, Store.class, LoopbackPorts.class, JsonFactory.class);
 
     @Test
     void eachMistakeCanStillBeMade()
