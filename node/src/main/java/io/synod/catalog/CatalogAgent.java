@@ -19,6 +19,10 @@ public final class CatalogAgent
 {
     private static final int MAX_UPDATES = 128;
     private static final long SWEEP_NS = 1_000_000_000L;
+
+    /** With hundreds of logs, sweeps are this far apart for each, up to a limit, so that an idle node stays idle. */
+    private static final long SWEEP_PER_LOG_NS = 4_000_000L;
+    private static final long MAX_SWEEP_NS = 5_000_000_000L;
     /** A founder that has lost its directory is refused by the existing catalog well within this time. */
     private static final long REFUSAL_NS = 1_000_000_000L;
     private static final long RETRY_NS = 100_000_000L;
@@ -59,6 +63,7 @@ public final class CatalogAgent
     private boolean isPlanDue;
     private long changedNs;
     private long sweptNs;
+    private long sweepNs = SWEEP_NS;
     private long quietUntilNs;
 
     /** {@code wake} makes the caller call {@link #work} soon; any thread may run it. */
@@ -181,13 +186,14 @@ public final class CatalogAgent
             changedNs = nowNs;
             isPlanDue = true;
         }
-        if (nowNs - sweptNs >= SWEEP_NS)
+        if (nowNs - sweptNs >= sweepNs)
         {
             sweptNs = nowNs;
             isPlanDue = true;
             pending.addAll(replicas.ids());
             catalog.entries().stream().filter(entry -> MemberSet.contains(entry.nodes(), nodeId))
                 .forEach(entry -> pending.add(entry.id()));
+            sweepNs = Math.max(SWEEP_NS, Math.min(MAX_SWEEP_NS, pending.size() * SWEEP_PER_LOG_NS));
             mover.forgetOld(nowNs);
             repairer.discardLeftovers(catalog, nowNs);
         }

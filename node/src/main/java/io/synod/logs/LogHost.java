@@ -76,7 +76,7 @@ public final class LogHost
         directories = new LogDirectories(context.node().directory());
         salvage = new LogSalvage(this, context, directories);
         threads = new LogThreads(context);
-        router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread);
+        router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread, threads);
     }
 
     public HostContext context()

@@ -34,6 +34,7 @@ public final class LogSurvey implements Runnable
 
     /** With many logs the interval grows by this much for each, up to a limit, so that an idle node stays idle. */
     private static final long INTERVAL_PER_LOG_NS = 2_000_000L;
+    private static final long QUIET_INTERVAL_PER_LOG_NS = 5_000_000L;
     private static final long MAX_INTERVAL_NS = 5_000_000_000L;
 
     /** An election that ends within this time is not reported. */
@@ -104,9 +105,13 @@ public final class LogSurvey implements Runnable
         {
             surveyedNs = nowNs;
             final CatalogView view = catalog.apply(nowNs);
+            final NamedLogsStatus before = host.nodes().namedLogs();
             survey(view, nowNs);
             unreadiness = view.unreadiness;
-            intervalNs = Math.max(INTERVAL_NS, Math.min(MAX_INTERVAL_NS, view.logs.size() * INTERVAL_PER_LOG_NS));
+            final boolean isQuiet = view.unreadiness.isEmpty() && leaderlessSinceNs.isEmpty() &&
+                before.equals(host.nodes().namedLogs());
+            final long perLogNs = isQuiet ? QUIET_INTERVAL_PER_LOG_NS : INTERVAL_PER_LOG_NS;
+            intervalNs = Math.max(INTERVAL_NS, Math.min(MAX_INTERVAL_NS, view.logs.size() * perLogNs));
         }
     }
 

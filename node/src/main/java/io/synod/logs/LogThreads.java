@@ -50,6 +50,7 @@ public final class LogThreads
     private final List<SharedAgent> agents = new ArrayList<>();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final int memberId;
+    private final Scheduler applierScheduler;
 
     /** Null until the host starts. */
     volatile WriteAhead writeAhead;
@@ -59,6 +60,7 @@ public final class LogThreads
     {
         memberId = context.node().memberId();
         final SharedSleeper applier = new SharedSleeper();
+        applierScheduler = applier.scheduler;
         appliers =
             new ApplierThreads(applier.scheduler, applier, "synod-logs-applier-" + memberId, context.nodeFaults());
         snapshots = new SnapshotThreads(memberId);
@@ -117,6 +119,12 @@ public final class LogThreads
         {
             super.sleep(scheduler.hasTimers() ? mostNs : LONG_SLEEP_NS);
         }
+    }
+
+    /** The syncer comes first, because commands wait for it. */
+    Scheduler[] schedulers()
+    {
+        return new Scheduler[]{syncers, applierScheduler, feeders};
     }
 
     /** The threads of the state machines, which the process must start and close. */

@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import org.agrona.DirectBuffer;
 
 import io.synod.member.MemberConfig;
+import io.synod.member.MemberDuty;
 import io.synod.member.MemberMetrics;
 import io.synod.member.Metric;
 import io.synod.transport.FrameSink;
@@ -26,16 +27,33 @@ public final class ReplicaRouter
     final SleepingReplicas replicas;
     final StartQueue starts = new StartQueue();
     private final MemberMetrics nodes;
+    private final Scheduler[] otherThreads;
+    private boolean isActive;
     private long timeNs;
     private long undecidedSlots;
 
     /** The configuration and the metrics are those of log 0. */
-    ReplicaRouter(final MemberConfig node, final MemberMetrics nodes, final FrameSink peers, final Sleeper thread)
+    ReplicaRouter(
+        final MemberConfig node,
+        final MemberMetrics nodes,
+        final FrameSink peers,
+        final Sleeper thread,
+        final LogThreads threads)
     {
+        otherThreads = threads.schedulers();
         this.peers = peers;
         this.nodes = nodes;
         replicas = new SleepingReplicas(new SleepingReplicas.Node(node.identity().clusterId(), node.memberId(),
             node.replica().timing(), new SecureRandom().nextLong(), MAX_CAMPAIGNS, peers), thread, SWEEP_NS);
+    }
+
+    /** Call this on the replica thread, before its first step. */
+    public void onStart()
+    {
+        for (final Scheduler other : otherThreads)
+        {
+            other.deferWakeUps();
+        }
     }
 
     /** Takes a frame of a peer. It is dropped if this node does not host the log. */
@@ -62,7 +80,26 @@ public final class ReplicaRouter
     {
         timeNs = wallClockNs;
         undecidedSlots = 0;
-        return starts.work(nowNs) + replicas.work(nodes.get(Metric.MEMBERS), nowNs);
+        final int workCount = starts.work(nowNs) + replicas.work(nodes.get(Metric.MEMBERS), nowNs);
+        // One fsync then covers the records of all logs in this step.
+        for (final Scheduler other : otherThreads)
+        {
+            other.flushWakeUp();
+        }
+        return workCount;
+    }
+
+    void onActive()
+    {
+        isActive = true;
+    }
+
+    /** Whether any replica was {@link MemberDuty#isActive active} since the last call. */
+    public boolean takeActive()
+    {
+        final boolean wasActive = isActive;
+        isActive = false;
+        return wasActive;
     }
 
     long timeNs()

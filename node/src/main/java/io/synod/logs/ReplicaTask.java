@@ -211,6 +211,10 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
             tailPosition = present.tailPosition();
             member.syncer().wake();
         }
+        if (present.isActive())
+        {
+            router.onActive();
+        }
         router.onUndecided(present.undecidedSlots());
         return workCount;
     }

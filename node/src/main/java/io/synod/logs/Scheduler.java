@@ -38,6 +38,12 @@ final class Scheduler
     private boolean isStarted;
     private int visits;
 
+    /** The thread whose wake-ups wait for {@link #flushWakeUp}; null for none. */
+    private volatile Thread deferring;
+
+    /** Belongs to that thread. */
+    private boolean isWakeUpDue;
+
     /**
      * {@code sweepNs} is the time in which even the tasks that need no ticks are all visited once. {@code maxVisits}
      * bounds a call of {@link #work}, because the thread has other duties too.
@@ -62,6 +68,32 @@ final class Scheduler
                 task.nextWoken = last;
             }
             while (!lastWoken.compareAndSet(last, task));
+            if (Thread.currentThread() == deferring)
+            {
+                isWakeUpDue = true;
+            }
+            else
+            {
+                thread.wake();
+            }
+        }
+    }
+
+    /**
+     * From now on, the tasks that the calling thread wakes may wait until it calls {@link #flushWakeUp}. With few
+     * cores, this scheduler's thread would otherwise preempt the caller for each task.
+     */
+    void deferWakeUps()
+    {
+        deferring = Thread.currentThread();
+    }
+
+    /** Wakes this scheduler's thread if the caller of {@link #deferWakeUps} has woken a task since the last call. */
+    void flushWakeUp()
+    {
+        if (isWakeUpDue)
+        {
+            isWakeUpDue = false;
             thread.wake();
         }
     }

@@ -21,7 +21,7 @@ public final class SleepingReplicas
     private static final int TICKS_PER_HEARTBEAT = 6;
 
     /** Few enough that a step sends no more frames than the media driver and the peers take in one of theirs. */
-    private static final int VISITS = 16;
+    private static final int VISITS = 64;
 
     /** After a change of a peer, so many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
     private static final int WAKE_UPS_PER_HEARTBEAT = 150;

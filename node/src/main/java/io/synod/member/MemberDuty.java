@@ -123,6 +123,12 @@ public final class MemberDuty
         return isLeader() ? state.undecidedSlots() : 0;
     }
 
+    /** Whether the last step had more to do than heartbeats: entries, queries, snapshots or a missing leader. */
+    public boolean isActive()
+    {
+        return state == null || isLeaving || state.isActive();
+    }
+
     /** The end of the journal. */
     public long tailPosition()
     {

@@ -73,6 +73,7 @@ final class ReplicaState
     private final IntToLongFunction ackedThrough;
     private long durablePosition;
     private boolean hasPassedQueries;
+    private boolean isActive;
     /** Inclusive. The applier and the feeder have been woken for what is decided up to here. */
     private long announcedThrough;
     private Role role = Role.FOLLOWER;
@@ -220,6 +221,8 @@ final class ReplicaState
             announcedThrough = replica.decidedThrough();
         }
         waiters.onStep(announcedThrough);
+        isActive = isNews || hosted + passed + kept > 0 || view.acceptedThrough() > announcedThrough ||
+            metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
         // The applier is woken one step later, so that the driver first asks the peers whether this member still leads.
         hasPassedQueries = passed > 0;
         if (mailbox != null && (isLeft || isAsked))
@@ -231,6 +234,12 @@ final class ReplicaState
             feeder.wake();
         }
         return workCount;
+    }
+
+    /** See {@link MemberDuty#isActive}. */
+    boolean isActive()
+    {
+        return isActive;
     }
 
     /** Makes this the replica of a named log. */

@@ -16,8 +16,11 @@ import io.synod.transport.aeron.TransportDriver;
 /** The thread that runs the media driver and the node's replicas. */
 final class DutyCycle implements Agent
 {
-    /** The media driver counts bytes, and a few other things. Behind so many it may have more to send. */
+    /** After moving this many bytes in a step, the media driver may have more to send. */
     private static final int MANY_BYTES = 4096;
+
+    /** More than the heartbeats and keep-alives of one step. */
+    private static final int TRANSFER_BYTES = 1024;
 
     private final TransportDriver driver;
     private final ReplicaDuty replicas;
@@ -26,6 +29,7 @@ final class DutyCycle implements Agent
     private final String name;
     private final AtomicLong steps = new AtomicLong();
     private volatile Path threadPath;
+    private boolean isActive;
 
     DutyCycle(
         final TransportDriver driver,
@@ -44,6 +48,7 @@ final class DutyCycle implements Agent
     @Override
     public void onStart()
     {
+        replicas.onStart();
         try
         {
             threadPath = Path.of("/proc").resolve(Files.readSymbolicLink(Path.of("/proc/thread-self")));
@@ -83,6 +88,7 @@ final class DutyCycle implements Agent
             // The leader waits to hear what is durable now: tell it before the driver's next step.
             replicas.doWork(nanoClock.nanoTime(), epochClock.nanoTime());
         }
+        isActive = replicas.takeActive() || moved >= TRANSFER_BYTES;
         final int allWork = moved + workCount + forced;
         if (allWork > 0 || !replicas.isGathering())
         {
@@ -91,6 +97,12 @@ final class DutyCycle implements Agent
         // Clients may have sent commands, which would wake nobody any more.
         YieldingIdleStrategy.INSTANCE.idle();
         return 1;
+    }
+
+    /** Whether the last step had more to do than heartbeats and keep-alives. */
+    boolean isActive()
+    {
+        return isActive;
     }
 
     @Override

@@ -77,6 +77,10 @@ public final class NodeProcess implements AutoCloseable
     private static final long REPLICA_NAP_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int NAPS_PER_HEARTBEAT = 10;
 
+    /** The same while the node only exchanges heartbeats, which may leave this much later. */
+    private static final long REPLICA_REST_NS = TimeUnit.MILLISECONDS.toNanos(15);
+    private static final int RESTS_PER_HEARTBEAT = 4;
+
     private final ProcessConfig config;
     private final MappedJournal journal;
     private final TransportDriver driver;
@@ -168,7 +172,7 @@ public final class NodeProcess implements AutoCloseable
             addRunner(member.newApplier(machine, mailbox, config.divergences(), clock),
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));
         }
-        addRunner(cycle, replicasIdleStrategy());
+        addRunner(cycle, replicasIdleStrategy(cycle));
         if (host != null)
         {
             host.threads().agents().forEach(shared ->
@@ -190,12 +194,14 @@ public final class NodeProcess implements AutoCloseable
         }
     }
 
-    private IdleStrategy replicasIdleStrategy()
+    private IdleStrategy replicasIdleStrategy(final DutyCycle cycle)
     {
         final IdleStrategy idle = config.idleStrategies().get();
         final long heartbeatNs = config.member().replica().timing().heartbeatIntervalNs();
         return idle instanceof BackoffIdleStrategy && driver.sleeper() != null ?
-            new NapIdleStrategy(replica, Math.min(REPLICA_NAP_NS, heartbeatNs / NAPS_PER_HEARTBEAT)) : idle;
+            new NapIdleStrategy(replica, Math.min(REPLICA_NAP_NS, heartbeatNs / NAPS_PER_HEARTBEAT))
+                .resting(Math.min(REPLICA_REST_NS, heartbeatNs / RESTS_PER_HEARTBEAT), count -> cycle.isActive()) :
+            idle;
     }
 
     private NodeObserver newObserver(final StallWatch stalls)

@@ -15,7 +15,7 @@ import io.synod.transport.aeron.PeerChannels;
 /** One step of all replicas of a node: polls the streams that they share, and passes each frame to its log. */
 final class ReplicaDuty
 {
-    private static final int FRAGMENT_LIMIT = 64;
+    private static final int FRAGMENT_LIMIT = 256;
 
     /**
      * Limit for frames of clients. Commands polled together become one entry, which costs about the same for one as for
@@ -41,6 +41,15 @@ final class ReplicaDuty
         this.named = named;
         peerFrames = named == null ? main::onPeerFrame : this::onPeerFrame;
         clientFrames = named == null ? main::onClientFrame : this::onClientFrame;
+    }
+
+    /** Call this before the first step. */
+    void onStart()
+    {
+        if (named != null)
+        {
+            named.onStart();
+        }
     }
 
     /** {@code timeNs} is the wall clock in nanoseconds since 1970, for replicated time. */
@@ -105,6 +114,12 @@ final class ReplicaDuty
     boolean isGathering()
     {
         return isGathering;
+    }
+
+    /** Whether a replica had more to do than heartbeats. Call this once after each step. */
+    boolean takeActive()
+    {
+        return (named != null && named.takeActive()) || main.isActive();
     }
 
     /** Syncs the journal of log 0 if this thread is idle. Returns 0 if nothing was synced. */

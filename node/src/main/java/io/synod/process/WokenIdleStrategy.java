@@ -21,6 +21,9 @@ final class WokenIdleStrategy implements IdleStrategy
     /** Bounds the sleep, because some kinds of work do not wake the thread. */
     static final long MAX_SLEEP_NS = 8_000_000L;
 
+    /** The bound once the thread has had no work for a while. */
+    private static final long REST_NS = 100_000_000L;
+
     private final IdleStrategy awake;
     private final IdleStrategy asleep;
     private final NanoClock clock = SystemNanoClock.INSTANCE;
@@ -39,7 +42,7 @@ final class WokenIdleStrategy implements IdleStrategy
      */
     static IdleStrategy of(final IdleStrategy configured, final Sleeper sleeper)
     {
-        final IdleStrategy asleep = new NapIdleStrategy(sleeper, MAX_SLEEP_NS);
+        final IdleStrategy asleep = new NapIdleStrategy(sleeper, MAX_SLEEP_NS).resting(REST_NS, count -> count > 0);
         return configured instanceof BackoffIdleStrategy ? asleep : new WokenIdleStrategy(configured, asleep);
     }
 
@@ -80,7 +83,7 @@ final class WokenIdleStrategy implements IdleStrategy
     {
         isIdle = false;
         awake.reset();
-        asleep.reset();
+        asleep.idle(1);
     }
 
     @Override

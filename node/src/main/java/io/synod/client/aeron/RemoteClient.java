@@ -313,6 +313,11 @@ public final class RemoteClient extends UsedHandle implements Appender
         return this;
     }
 
+    public ClientTimes times()
+    {
+        return times;
+    }
+
     /** Why requests are waiting. Any thread may call this. */
     public WaitCause waitCause()
     {

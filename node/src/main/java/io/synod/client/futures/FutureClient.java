@@ -158,10 +158,16 @@ final class FutureClient implements Agent, AutoCloseable
         return workCount;
     }
 
-    /** Whether a request waits to be sent, or for its outcome. For the thread that polls, as are the next three. */
+    /** Whether a request waits to be sent, or for its outcome. For the thread that polls, as are the next four. */
     boolean hasRequests()
     {
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
+    }
+
+    /** Whether neither this client nor a guest waits for anything, and keep-alives can be that late. */
+    boolean maySleep(final long sleepNs)
+    {
+        return !hasRequests() && guests.isResting() && sleepNs <= client.times().keepAliveIntervalNs() / 4;
     }
 
     boolean isStarted()

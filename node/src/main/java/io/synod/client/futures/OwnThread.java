@@ -17,6 +17,9 @@ import io.synod.transport.aeron.NapIdleStrategy;
 /** Gives an agent a thread of its own. Has only one at a time: the next one is started after a fault. */
 final class OwnThread implements Pollers
 {
+    /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */
+    private static final long REST_NS = 50_000_000L;
+
     private final Supplier<IdleStrategy> idleStrategies;
     /** Of the present thread, and of the next one. */
     private IdleStrategy idleStrategy;
@@ -32,6 +35,10 @@ final class OwnThread implements Pollers
         if (idleStrategy == null)
         {
             idleStrategy = idleStrategies.get();
+        }
+        if (idleStrategy instanceof NapIdleStrategy naps && agent instanceof FutureClient client)
+        {
+            naps.resting(REST_NS, workCount -> !client.maySleep(REST_NS));
         }
         final AgentRunner runner = new FaultStop(agent, idleStrategy, onError::accept).newRunner();
         AgentRunner.startOnThread(runner, new Daemon("synod-client"));

@@ -2,6 +2,7 @@
 package io.synod.transport.aeron;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
@@ -11,9 +12,8 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.annotation.Internal;
 
 /**
- * Looks for work a few times more, and then sleeps until it is woken. Looking for longer would take the processor from
- * the threads that bring the work, if there are more threads than processors. It also wakes by itself for work that
- * nothing announces, less often after a silence.
+ * Polls a few more times, and then sleeps until it is woken. Polling for longer would take the CPU from the threads
+ * that bring the work, if there are more threads than cores. It also wakes on a timer, for work that nothing announces.
  */
 @Internal
 public final class NapIdleStrategy implements IdleStrategy
@@ -31,6 +31,9 @@ public final class NapIdleStrategy implements IdleStrategy
     private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** A thread rests after this long without activity. */
+    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final int maxTurns =
         Runtime.getRuntime().availableProcessors() < MANY_PROCESSORS ? FEW_TURNS : MANY_TURNS;
     private final Sleeper sleeper;
@@ -39,6 +42,10 @@ public final class NapIdleStrategy implements IdleStrategy
     private long crowdedUntilNs;
     private int turns;
     private long sleepNs;
+    private IntPredicate activity = workCount -> true;
+    private long restNs;
+    private boolean wasActive = true;
+    private long activeNs;
 
     /**
      * Creates a strategy for one thread, whose sleeper others wake. The first sleep is a millisecond at most, and each
@@ -58,36 +65,52 @@ public final class NapIdleStrategy implements IdleStrategy
         sleepNs = Math.min(FIRST_SLEEP_NS, maxSleepNs);
     }
 
+    /**
+     * Lets the thread rest after a quarter of a second without activity: it no longer polls before it sleeps, and each
+     * sleep may last {@code longestNs}. Call this before the thread starts.
+     *
+     * @param isActivity takes the work count of each step, on the thread. Routine work such as heartbeats should not
+     *                   count.
+     */
+    public NapIdleStrategy resting(final long longestNs, final IntPredicate isActivity)
+    {
+        restNs = longestNs;
+        activity = isActivity;
+        return this;
+    }
+
     @Override
     public void idle(final int workCount)
     {
+        wasActive |= activity.test(workCount);
         if (workCount > 0)
         {
             reset();
+            return;
         }
-        else
+        final long nowNs = clock.nanoTime();
+        activeNs = wasActive ? nowNs : activeNs;
+        wasActive = false;
+        final boolean isResting = nowNs - activeNs >= QUIET_NS;
+        if (sleeper.isPrepared())
         {
-            idle();
+            sleeper.sleep(isResting ? restNs : sleepNs);
+            sleepNs = Math.min(2 * sleepNs, maxSleepNs);
+        }
+        else if (isResting || turns >= maxTurns || !tryYield(nowNs))
+        {
+            sleeper.prepare();
         }
     }
 
     @Override
     public void idle()
     {
-        if (sleeper.isPrepared())
-        {
-            sleeper.sleep(sleepNs);
-            sleepNs = Math.min(2 * sleepNs, maxSleepNs);
-        }
-        else if (turns >= maxTurns || !tryYield())
-        {
-            sleeper.prepare();
-        }
+        idle(0);
     }
 
-    private boolean tryYield()
+    private boolean tryYield(final long startNs)
     {
-        final long startNs = clock.nanoTime();
         if (startNs - crowdedUntilNs < 0)
         {
             return false;

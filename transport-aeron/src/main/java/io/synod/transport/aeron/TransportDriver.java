@@ -131,6 +131,11 @@ public final class TransportDriver implements AutoCloseable
             final BurstSender bursts = BurstSender.ifAvailable(errors);
             mediaDriver = InterruptProofLogs.launch(DriverContexts.driver(
                 config, directory, clock, errors, sleeper, probes, sealed, routes, bursts));
+            if (sleeper != null && config.driverDirectory().isEmpty())
+            {
+                // The directory is private, and the driver does nothing until this thread runs it.
+                UnusedCounters.free(mediaDriver.context());
+            }
             final TransportDriver driver = new TransportDriver(
                 directory, mediaDriver, sleeper, probes, sealed, routes, clock, errors);
             driver.bursts = bursts;
