@@ -72,6 +72,7 @@
                                 </copy>
                                 <!-- Each library once, and a launcher for each of the three commands. -->
                                 <copy todir="${tree}/lib">
+                                    <fileset file="../../config/jvm.flags"/>
                                     <fileset dir="../target/lib"/>
                                     <fileset dir="../../gateways/etcd/target/lib"/>
                                     <fileset dir="../../gateways/zookeeper/target/lib"/>

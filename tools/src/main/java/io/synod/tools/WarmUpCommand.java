@@ -4,60 +4,93 @@ package io.synod.tools;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 
-import io.synod.journal.Durability;
-import io.synod.node.NodeConfig;
-import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.LoopbackPorts;
+import io.synod.transport.aeron.Daemon;
 
 /**
- * Runs the short commands once, against a member in this process. The script {@code synod} lets the JVM write an
- * archive of the classes that this loads, with which the commands start in half the time.
+ * Runs a member and the common commands once, in this process. The {@code synod} script has the JVM archive the classes
+ * that this loads.
  */
 @Command(name = "warm-up", hidden = true)
 final class WarmUpCommand implements Callable<Integer>
 {
-    private static final int SEGMENT_LENGTH = 4 << 20;
+    private static final long STOP_SECONDS = 60;
 
     @Override
-    public Integer call() throws IOException
+    public Integer call() throws IOException, InterruptedException, ExecutionException, TimeoutException
     {
         final Path directory = Files.createTempDirectory("synod-warm-up-");
+        final String members = FreePorts.members(1);
+        final int httpPort = LoopbackPorts.find(1)[0];
+        final Pipe input = Pipe.open();
+        System.setIn(Channels.newInputStream(input.source()));
+        final FutureTask<Integer> member = new FutureTask<>(() -> run(members,
+            "node", "--id", "0", "--dir", directory.resolve("member").toString(), "--until-stdin-closes",
+            "--http", "127.0.0.1:" + httpPort, "--set", "namedLogs=true", "--set", "segmentLength=4m"));
+        Daemon.start("synod-warm-up", member);
         try
         {
-            final String members = FreePorts.members(1);
-            try (SynodNode node = SynodNode.launch(NodeConfig.defaults(0, members, directory.resolve("member"))
-                .withDurability(Durability.WRITTEN).withSegmentLength(SEGMENT_LENGTH)))
+            final int exitCode = runClients(members, Files.writeString(directory.resolve("line"), "line\n").toString());
+            for (final String page : List.of("readyz", "metrics"))
             {
-                return run(node.config().members().toString(), Files.writeString(directory.resolve("line"), "line\n"));
+                final HttpURLConnection request = (HttpURLConnection)
+                    URI.create("http://127.0.0.1:" + httpPort + "/" + page).toURL().openConnection(Proxy.NO_PROXY);
+                request.getResponseCode();
+                request.disconnect();
             }
+            return exitCode;
         }
         finally
         {
+            input.sink().close();
+            member.get(STOP_SECONDS, TimeUnit.SECONDS);
             IoUtil.delete(directory.toFile(), true);
         }
     }
 
-    private static int run(final String members, final Path line)
+    private static int runClients(final String members, final String file)
     {
-        int exitCode = 0;
         for (final List<String> command : List.of(
-            List.of("append", "--file", line.toString()), List.of("tail"), List.of("status"), List.of("doctor")))
+            List.of("append", "--file", file, "--timeout", "60s"),
+            List.of("tail"),
+            List.of("topic", "create", "first", "--partitions", "1", "--replicas", "1"),
+            List.of("topic", "produce", "first", "--file", file),
+            List.of("topic", "consume", "first", "--group", "first", "--limit", "1"),
+            List.of("status")))
         {
-            final List<String> all = new ArrayList<>(command);
-            all.addAll(List.of("--members", members));
-            final String[] args = all.toArray(String[]::new);
-            exitCode = Math.max(exitCode, SynodCommand.commandLine(args)
-                .setOut(new PrintWriter(Writer.nullWriter())).execute(args));
+            final int exitCode = run(members, command.toArray(String[]::new));
+            if (exitCode != 0)
+            {
+                return exitCode;
+            }
         }
-        return exitCode;
+        // Its findings about this machine do not matter here.
+        run(members, "doctor");
+        return 0;
+    }
+
+    private static int run(final String members, final String... command)
+    {
+        final String[] args = Stream.concat(Stream.of(command), Stream.of("--members", members)).toArray(String[]::new);
+        return SynodCommand.commandLine(args).setOut(new PrintWriter(Writer.nullWriter())).execute(args);
     }
 }

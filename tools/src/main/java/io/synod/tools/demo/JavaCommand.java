@@ -4,6 +4,7 @@ package io.synod.tools.demo;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.synod.testkit.JavaProcess;
 
@@ -25,7 +26,11 @@ final class JavaCommand
         final List<String> command = new ArrayList<>();
         command.add(JavaProcess.java());
         // Three of these share the user's machine: use little memory and few threads.
-        command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
+        command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // The class archive that the synod script has given to this process.
+        Stream.of(ProcessHandle.current().info().arguments().orElse(new String[0]))
+            .filter(flag -> flag.matches("-XX:(SharedArchiveFile|AOTCache)=.*|-Xlog:(cds|aot).*"))
+            .forEach(command::add);
         // The demo's own clients use these credentials, so its members need them too.
         final String keys = System.getProperty("synod.keys");
         if (keys != null)

@@ -36,6 +36,10 @@ public final class Installation
         final Path clients = Files.createDirectories(home.resolve("clients"));
         Files.copy(checkout.resolve("synod"), home.resolve("synod"), StandardCopyOption.COPY_ATTRIBUTES);
         copy(checkout.resolve("tools/target"), "synod\\.jar", home.resolve("lib"));
+        if (!isRelease)
+        {
+            copy(checkout.resolve("config"), "jvm\\.flags", home.resolve("lib"));
+        }
         for (final String gateway : List.of("etcd", "zookeeper"))
         {
             final Path target = checkout.resolve("gateways/" + gateway + "/target");
@@ -100,7 +104,7 @@ public final class Installation
     {
         final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
         builder.command().addAll(arguments);
-        // The script creates the class archive for some commands. It saves half of the startup time of the others too.
+        // The release's script uses its class archive only for some commands. It saves time for the others too.
         final Path archive = home.resolve("lib/synod.jsa");
         final boolean isShared = archive.toFile().length() > 0 && !arguments.get(0).equals("node");
         builder.environment().put("SYNOD_JAVA_OPTS",
