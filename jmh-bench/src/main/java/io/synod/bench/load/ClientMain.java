@@ -73,6 +73,7 @@ public final class ClientMain
         long firstNumber = 0;
         while (load != null)
         {
+            client.onLoad(load.window());
             final Pump pump = new Pump(client, load, System.nanoTime(), firstNumber);
             warmUp(pump);
             measure(pump, directory, clientId);

@@ -28,9 +28,9 @@ final class BenchOptions extends ClusterOptions
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
         description = "Systems to compare with, in alternating runs: aeron (a plain Aeron round trip, without " +
-        "consensus) and store (Synod's key-value store). After ./mvnw -Pcontenders -DskipTests package, also " +
-        "aeron-cluster, zookeeper, etcd, jraft, gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's " +
-        "ZooKeeper gateway).")
+        "consensus), floor (only datagrams and fsyncs; one command in flight) and store (Synod's key-value " +
+            "store). After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
+            "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway).")
     private List<String> against = List.of();
 
     @Option(names = "--without-synod", description = "Run only the systems named by --against.")

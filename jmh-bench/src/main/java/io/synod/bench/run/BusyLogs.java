@@ -4,8 +4,10 @@ package io.synod.bench.run;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import io.synod.LogOptions;
 
@@ -14,6 +16,7 @@ import static io.synod.bench.run.LogsCluster.format;
 /** Measures the rate of several busy logs, and how their work spreads over the members. */
 record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
 {
+    private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int WINDOW = 1024;
     private static final int FEW = 16;
     private static final int MANY = 64;
@@ -26,13 +29,51 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     void measureRates(final LogsCluster cluster) throws InterruptedException
     {
         final List<String> names = cluster.create("log", MANY, LogOptions.defaults());
-        rows.accept("64 logs, one command in flight each", format("%,.0f/s", rate(cluster, names, 1, warmUp, time)));
+        try (LogsLoad load = cluster.load(names, 1))
+        {
+            measureWarmUp(load);
+            measureColdMember(cluster, load);
+        }
         final Duration later = warmUp.dividedBy(LATER_WARM_UP_DIVISOR);
         final double one = rate(cluster, names.subList(0, 1), WINDOW, later, time);
         rows.accept("1 named log, 1,024 commands in flight", format("%,.0f/s", one));
         final double few = rate(cluster, names.subList(0, FEW), WINDOW / FEW, later, time);
         rows.accept("16 logs, 1,024 commands in flight in total",
             format("%,.0f/s, %.0f %% of one log", few, 100 * few / one));
+    }
+
+    private void measureWarmUp(final LogsLoad load)
+    {
+        final long[] perSecond = LongStream.range(0, warmUp.toSeconds()).map(second -> load.run(SECOND)).toArray();
+        final double warm = rate(load, time);
+        if (perSecond.length >= WarmUp.FIRST_SECONDS)
+        {
+            rows.accept("64 logs, one command in flight each, the first " + WarmUp.FIRST_SECONDS + " s",
+                format("%,.0f/s; half of the warm rate in second %d",
+                    LongStream.of(perSecond).limit(WarmUp.FIRST_SECONDS).average().orElse(0),
+                    1 + LongStream.of(perSecond).takeWhile(acks -> acks < warm / 2).count()));
+        }
+        rows.accept("64 logs, one command in flight each", format("%,.0f/s", warm));
+    }
+
+    private void measureColdMember(final LogsCluster cluster, final LogsLoad load)
+    {
+        cluster.processes().members().get(0).kill();
+        final Child member = cluster.processes().startAgain(0);
+        final CompletableFuture<String> started =
+            CompletableFuture.supplyAsync(() -> member.await("RUNNING", Processes.START_LIMIT));
+        while (!started.isDone())
+        {
+            load.run(SECOND.dividedBy(10));
+        }
+        started.join();
+        rows.accept(format("64 logs, the first %d s of one restarted member", time.toSeconds()),
+            format("%,.0f/s", rate(load, time)));
+    }
+
+    private static double rate(final LogsLoad load, final Duration time)
+    {
+        return load.run(time) * 1e9 / Math.max(1, time.toNanos());
     }
 
     private static double rate(
@@ -42,7 +83,7 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         try (LogsLoad load = cluster.load(names, windowEach))
         {
             load.run(warmUp);
-            return load.run(time) * 1e9 / Math.max(1, time.toNanos());
+            return rate(load, time);
         }
     }
 

@@ -63,8 +63,8 @@ final class ClassPaths
             }
         }
         throw new ConfigException("--against " + name + ": there is no such system in " + contenders + ". There is " +
-            "aeron and store, and after ./mvnw -Pcontenders -DskipTests package also aeron-cluster, zookeeper, etcd, " +
-            "jraft, gateway and zookeeper-gateway, and for bench topic nats and kafka");
+            "aeron, floor and store, and after ./mvnw -Pcontenders -DskipTests package also aeron-cluster, " +
+            "zookeeper, etcd, jraft, gateway and zookeeper-gateway, and for bench topic nats and kafka");
     }
 
     private List<Path> jars(final String contender)

@@ -22,7 +22,7 @@ class ClusterOptions
     /** A heap that was never touched makes the first collections wait for memory, 100 ms and more. */
     private static final List<String> TUNED_HEAP =
         List.of("-Xms256m", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:ParallelGCThreads=1");
-    /** The one flag that {@code synod node} sets. */
+    /** The flag that {@code synod node} adds to {@code jvm.flags}. */
     private static final String NO_PERF_FILE = "-XX:+PerfDisableSharedMem";
 
     @Option(names = "--members", defaultValue = "3", description = "Members per cluster (default: ${DEFAULT-VALUE}).")

@@ -62,7 +62,9 @@ final class ClusterRun implements AutoCloseable
         clients = processes.startClients(clientCount);
         askOnce();
         final Load load = spec.load();
-        return measure(load, round, warmUp(load, load.window() < Load.WARM_WINDOW, warmUpLimit), kills);
+        final boolean startsWide = load.window() < Load.WARM_WINDOW;
+        return measure(load, round, load.waitsUntilWarm() && load.kind() == Load.Kind.WINDOW && !startsWide ?
+            WarmUp.awaitFirst(processes, clients, warmUpLimit) : warmUp(load, startsWide, warmUpLimit), kills);
     }
 
     /** Runs another load on the same processes. No earlier load may have lost commands or killed members. */

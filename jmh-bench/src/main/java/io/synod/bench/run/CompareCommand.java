@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
@@ -16,7 +17,7 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 @Command(
     name = "compare", mixinStandardHelpOptions = true,
     description = "Compares throughput, latency, CPU time and failover, first with the default options at an " +
-    "Ethernet MTU, then tuned. Without --against, it compares Synod with aeron-cluster (if built) and aeron.")
+    "Ethernet MTU, then tuned. Without --against, it compares Synod with aeron-cluster (if built), aeron and floor.")
 final class CompareCommand extends LoadCommand
 {
     static final int SHORT = 100;
@@ -55,10 +56,10 @@ final class CompareCommand extends LoadCommand
         }
         if (of.classPaths().isBuilt(Mark.RIVAL))
         {
-            return List.of("synod", Mark.RIVAL, Targets.BARE);
+            return List.of("synod", Mark.RIVAL, Targets.BARE, Floor.NAME);
         }
         warn("Aeron Cluster is left out; build it with ./mvnw -Pcontenders -DskipTests package");
-        return List.of("synod", Targets.BARE);
+        return List.of("synod", Targets.BARE, Floor.NAME);
     }
 
     /** A member that is killed after the other loads would have gigabytes to recover before the next kill. */

@@ -104,6 +104,7 @@ final class Comparison
     private static boolean takesPart(final Contender contender, final Case each)
     {
         return (!each.disturbsMembers() || contender.survivesItsLeader()) &&
+            (!contender.takesOneAtATime() || each.load().window() == 1) &&
             (each.failOver() != ClusterSetup.FailOver.EQUAL || contender.hasEqualTimeouts()) &&
             (!each.profile().hasCredentials() || "synod".equals(contender.name()));
     }

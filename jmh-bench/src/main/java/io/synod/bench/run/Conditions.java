@@ -49,6 +49,8 @@ record Conditions(WarmUp warmUp, double stolen, double others, double compiling,
     {
         return String.format(Locale.ROOT, "warm-up %.0f s", warmUp.seconds()) +
             (warmUp.isCutShort() ? " (limit reached)" : "") +
+            (Double.isNaN(warmUp.firstRate()) ? "" :
+                String.format(Locale.ROOT, ", %,.0f/s in its first %d s", warmUp.firstRate(), WarmUp.FIRST_SECONDS)) +
             (noise().isEmpty() ? "" : "; NOISY: " + String.join(", ", noise()));
     }
 }

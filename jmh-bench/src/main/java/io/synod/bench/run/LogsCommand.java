@@ -36,7 +36,7 @@ final class LogsCommand implements Callable<Integer>
     /** The first four share a cluster. */
     enum Section
     {
-        CREATE, IDLE, KILL, RESTART, RATE, CPU, CONSUMER;
+        CREATE, IDLE, KILL, RESTART, RATE, CPU, CONSUMER, STARTUP;
 
         @Override
         public String toString()
@@ -77,6 +77,14 @@ final class LogsCommand implements Callable<Integer>
 
     @Option(names = "--jvm", paramLabel = "OPTION", description = "A JVM option for the members.")
     private List<String> jvmOptions = List.of();
+
+    @Option(
+        names = "--scripts",
+        split = ",",
+        paramLabel = "FILE",
+        defaultValue = "${sys:synod.bench.tool:-./synod}",
+        description = "The synod scripts that the section startup compares (default: this one).")
+    private List<Path> scripts;
 
     @Option(
         names = "--out",
@@ -120,6 +128,12 @@ final class LogsCommand implements Callable<Integer>
         if (sections.contains(Section.CONSUMER))
         {
             onCluster(3, cluster -> KilledConsumer.measure(cluster, this::row));
+        }
+        if (sections.contains(Section.STARTUP))
+        {
+            final Path directory = out.toAbsolutePath().resolve("run-" + ++clusters);
+            new Startup(scripts, directory, this::row).measure();
+            IoUtil.delete(directory.toFile(), false);
         }
         spec.commandLine().getOut().println("written to " + out.resolve("logs.txt"));
         return 0;

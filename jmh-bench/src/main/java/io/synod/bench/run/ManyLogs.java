@@ -161,7 +161,7 @@ final class ManyLogs
         return most;
     }
 
-    private static long number(final String label, final String text)
+    static long number(final String label, final String text)
     {
         final Matcher found = Pattern.compile("(?m)^" + label + "\\s*(\\d+)").matcher(text);
         if (!found.find())

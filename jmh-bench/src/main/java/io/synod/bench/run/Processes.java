@@ -106,7 +106,10 @@ final class Processes implements AutoCloseable
 
     private static List<String> options(final List<String> jvmOptions, final Contender contender)
     {
-        return Stream.concat(jvmOptions.stream(), contender.jvmOptions().stream()).toList();
+        // The script names the file with the flags that it gives to every member.
+        final Stream<String> shipped = Stream.ofNullable(System.getProperty("synod.bench.flags"))
+            .filter(file -> BenchOptions.isSynod(contender.name())).map(file -> "-XX:Flags=" + file);
+        return Stream.of(shipped, jvmOptions.stream(), contender.jvmOptions().stream()).flatMap(each -> each).toList();
     }
 
     /** Every flag that a member's or client's JVM gets, including those that it takes from the environment. */

@@ -8,7 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
+import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
 import io.synod.bench.pause.CpuTime;
 
@@ -16,7 +18,7 @@ import io.synod.bench.pause.CpuTime;
 record Summary(List<String> contenders, List<Case> cases, List<Result> results)
 {
     private static final Map<String, String> TITLES =
-        Map.of("synod", "Synod", Mark.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron");
+        Map.of("synod", "Synod", Mark.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron", Floor.NAME, "Floor");
 
     static String title(final String contender)
     {
@@ -34,12 +36,27 @@ record Summary(List<String> contenders, List<Case> cases, List<Result> results)
                 rows.append("| ").append(measurement(row.load())).append(" | ").append(settings(row))
                     .append(hasOverrides ? ", with overrides |" : " |");
                 contenders.forEach(name -> rows.append(cell(row.load(), Table.of(row, name, results))));
-                rows.append('\n');
+                rows.append('\n').append(firstSeconds(row, hasOverrides));
             }
         }
         return rows.isEmpty() ? "" : "| Measurement | Settings |" +
             contenders.stream().map(name -> " " + title(name) + " |").collect(Collectors.joining()) +
             "\n|---|---|" + "---|".repeat(contenders.size()) + "\n" + rows;
+    }
+
+    /** The row for the first seconds of new clusters; empty if the case has run on clusters that were warm. */
+    private String firstSeconds(final Case row, final boolean hasOverrides)
+    {
+        final double[] rates = contenders.stream()
+            .mapToDouble(name -> Metric.medianOfSorted(Table.of(row, name, results).stream()
+                .mapToDouble(result -> result.conditions().warmUp().firstRate())
+                .filter(Double::isFinite).sorted().toArray()))
+            .toArray();
+        return DoubleStream.of(rates).allMatch(Double::isNaN) ? "" :
+            "| The same in the first " + WarmUp.FIRST_SECONDS + " s | " + settings(row) +
+            (hasOverrides ? ", with overrides |" : " |") + DoubleStream.of(rates)
+                .mapToObj(rate -> Double.isNaN(rate) ? " |" : " " + rounded(rate) + " |")
+                .collect(Collectors.joining()) + "\n";
     }
 
     static String measurement(final Load load)

@@ -4,6 +4,7 @@ package io.synod.bench.run;
 import java.util.List;
 import java.util.Locale;
 
+import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
 
 /** The project's performance targets for the named profiles, as a Markdown table of those that were measured. */
@@ -13,11 +14,13 @@ final class Targets
     static final String BARE = "aeron";
 
     private static final String SYNOD = "synod";
-    private static final double MIN_OF_RIVALS_RATE = 3;
+    private static final double MIN_OF_RIVALS_RATE = 4;
     private static final double MIN_OF_BARE_RATE_SHORT = 1.5;
     private static final double MIN_OF_BARE_RATE_LONG = 2;
-    private static final double MIN_OF_UNENCRYPTED_RATE = 0.8;
-    private static final double MAX_OF_RIVALS_LATENCY = 0.6;
+    private static final double MIN_OF_UNENCRYPTED_RATE = 0.85;
+    private static final double MIN_OF_TUNED_BARE_RATE = 0.85;
+    private static final double MAX_OF_FLOORS_P50 = 1.3;
+    private static final double MAX_OF_FLOORS_P99 = 2;
     private static final double MAX_OF_BARE_LATENCY = 1.3;
     private static final double MAX_BYTES = 5;
     private static final double MAX_ENCRYPTED_BYTES = 75;
@@ -51,9 +54,7 @@ final class Targets
     {
         if (row.load().window() == 1)
         {
-            final String other = row.isForced() ? Mark.RIVAL : BARE;
-            add(row, "p50 relative to " + other, ratio(Metric.P50, row, other),
-                new Mark(row.isForced() ? MAX_OF_RIVALS_LATENCY : MAX_OF_BARE_LATENCY, false, true));
+            addLatency(row);
             return;
         }
         final boolean isShort = row.load().payload() == CompareCommand.SHORT;
@@ -63,6 +64,11 @@ final class Targets
                 new Mark(MIN_OF_RIVALS_RATE, true, true));
             add(row, "rate relative to " + BARE, ratio(Metric.RATE, row, BARE),
                 new Mark(isShort ? MIN_OF_BARE_RATE_SHORT : MIN_OF_BARE_RATE_LONG, true, true));
+        }
+        if (row.profile() == Profile.TUNED)
+        {
+            add(row, "rate relative to " + BARE, ratio(Metric.RATE, row, BARE),
+                new Mark(MIN_OF_TUNED_BARE_RATE, true, true));
         }
         if (row.profile().hasCredentials())
         {
@@ -74,6 +80,22 @@ final class Targets
         {
             add(row, "bytes that a member allocates per command", median(Metric.ALLOCATION, row, SYNOD),
                 new Mark(row.profile().hasCredentials() ? MAX_ENCRYPTED_BYTES : MAX_BYTES, false, true));
+        }
+    }
+
+    private void addLatency(final Case row)
+    {
+        if (row.isForced())
+        {
+            add(row, "p50 relative to " + Floor.NAME, ratio(Metric.P50, row, Floor.NAME),
+                new Mark(MAX_OF_FLOORS_P50, false, true));
+            add(row, "p99 relative to " + Floor.NAME, ratio(Metric.P99, row, Floor.NAME),
+                new Mark(MAX_OF_FLOORS_P99, false, true));
+        }
+        else
+        {
+            add(row, "p50 relative to " + BARE, ratio(Metric.P50, row, BARE),
+                new Mark(MAX_OF_BARE_LATENCY, false, true));
         }
     }
 

@@ -15,7 +15,7 @@ import io.synod.protocol.ConfigException;
     name = "topic",
     mixinStandardHelpOptions = true,
     description = "Produces to a topic of 16 partitions and consumes it, and measures from the send to the consumer. " +
-        "Compare with --against nats,kafka. Every system runs with its default options; --forced makes each " +
+        "Compare with --against nats,kafka. The report lists each system's settings; --forced makes each " +
         "fsync before it acknowledges.")
 final class TopicCommand extends LoadCommand
 {

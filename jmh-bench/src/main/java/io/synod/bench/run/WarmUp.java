@@ -11,10 +11,34 @@ import io.synod.bench.load.Orders;
  * How the warm-up before a measurement went.
  *
  * @param isCutShort whether it reached its time limit before the cluster was warm.
+ * @param firstRate  commands per second in the first {@link #FIRST_SECONDS} of a new cluster; NaN if not measured.
  */
-record WarmUp(double seconds, boolean isCutShort)
+record WarmUp(double seconds, boolean isCutShort, double firstRate)
 {
+    static final int FIRST_SECONDS = 10;
+
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
+
+    WarmUp(final double seconds, final boolean isCutShort)
+    {
+        this(seconds, isCutShort, Double.NaN);
+    }
+
+    /** As {@link #await}, for the first load of a cluster. It also measures the first seconds, if the limit allows. */
+    static WarmUp awaitFirst(final Processes processes, final List<Child> clients, final Duration limit)
+    {
+        final Duration first = Duration.ofSeconds(FIRST_SECONDS);
+        if (limit.compareTo(first) <= 0)
+        {
+            return await(processes, clients, false, limit);
+        }
+        final long startNs = System.nanoTime();
+        clients.get(0).letRun(first);
+        final long acks = clients.stream().mapToLong(WarmUp::acks).sum();
+        final double seconds = (System.nanoTime() - startNs) / 1e9;
+        final WarmUp rest = await(processes, clients, false, limit.minus(first));
+        return new WarmUp(seconds + rest.seconds, rest.isCutShort, acks / seconds);
+    }
 
     /** Lets the clients run their load until the cluster is warm, and then tells them to measure. */
     static WarmUp await(

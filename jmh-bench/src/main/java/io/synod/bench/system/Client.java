@@ -6,6 +6,11 @@ import org.agrona.DirectBuffer;
 /** Offers commands and hears of those that are decided. One thread; only {@link #awaitAck} may block it. */
 public interface Client extends AutoCloseable
 {
+    /** Called before each load, with nothing in flight, for a system whose manual has other settings for latency. */
+    default void onLoad(final int window)
+    {
+    }
+
     /**
      * Offers one command of at least 8 bytes, from offset 0; the system copies them before this returns. Commands are
      * numbered from 0, and the next is offered only when this one was taken.

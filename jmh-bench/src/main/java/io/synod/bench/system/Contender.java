@@ -27,6 +27,12 @@ public interface Contender
         return true;
     }
 
+    /** Whether it can only be measured with one command in flight, from one client. */
+    default boolean takesOneAtATime()
+    {
+        return false;
+    }
+
     /** Whether it implements {@link ClusterSetup.FailOver#EQUAL}. */
     default boolean hasEqualTimeouts()
     {

@@ -37,7 +37,8 @@ final class ClusterOptions
 
     private static final String LOCAL_CONTROL_CHANNEL = "aeron:ipc?term-length=64k";
     private static final String REPLICATION_CHANNEL = "aeron:udp?endpoint=127.0.0.1:0";
-    private static final int FORCE_EACH_WRITE = 2;
+    /** Syncs the data of each write but not the file's metadata, as Synod does. */
+    private static final int FORCE_EACH_WRITE = 1;
 
     private final ClusterSetup setup;
     private final int memberId;

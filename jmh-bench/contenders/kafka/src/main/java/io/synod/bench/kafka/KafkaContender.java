@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -32,6 +33,14 @@ public final class KafkaContender implements Contender
         return "kafka";
     }
 
+    /** The flags of Kafka's start scripts. */
+    @Override
+    public List<String> jvmOptions()
+    {
+        return List.of("-Xms1g", "-Xmx1g", "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35",
+            "-XX:+ExplicitGCInvokesConcurrent");
+    }
+
     @Override
     public boolean survivesItsLeader()
     {
@@ -43,7 +52,7 @@ public final class KafkaContender implements Contender
     {
         return "acks=all, min.insync.replicas=" + majority(setup) + ", " +
             (setup.isForced() ? "fsync before each acknowledgement (flush.messages=1)" : "no fsync (its default)") +
-            "; idempotent producer with linger.ms=0, one consumer in a group";
+            "; idempotent producer with the default linger.ms, or 0 with one record in flight; one consumer in a group";
     }
 
     private static int majority(final ClusterSetup setup)

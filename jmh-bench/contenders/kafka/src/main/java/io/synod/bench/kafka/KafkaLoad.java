@@ -26,8 +26,12 @@ final class KafkaLoad extends TopicLoad
     private static final String SERVERS = "bootstrap.servers";
     private static final Duration WAIT = Duration.ofMillis(500);
 
-    private final KafkaProducer<byte[], byte[]> producer;
+    private final KafkaProducer<byte[], byte[]> batching;
+
+    /** With one record in flight, the default {@code linger.ms} of 5 would be most of the latency. */
+    private final KafkaProducer<byte[], byte[]> immediate;
     private final String servers;
+    private KafkaProducer<byte[], byte[]> producer;
     private volatile boolean isClosed;
 
     KafkaLoad(final ClusterSetup setup) throws Exception
@@ -39,9 +43,11 @@ final class KafkaLoad extends TopicLoad
             admin.createTopics(List.of(new NewTopic(NAME, PARTITIONS, (short)setup.members()))).all()
                 .get(1, TimeUnit.MINUTES);
         }
-        // The default of 5 ms would be most of the latency.
-        producer = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers, "acks", "all", "linger.ms", "0"),
+        batching = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers),
             new ByteArraySerializer(), new ByteArraySerializer());
+        immediate = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers, "linger.ms", "0"),
+            new ByteArraySerializer(), new ByteArraySerializer());
+        producer = batching;
         final Thread thread = new Thread(this::consume, "bench-consumer");
         thread.setDaemon(true);
         thread.start();
@@ -62,6 +68,12 @@ final class KafkaLoad extends TopicLoad
     }
 
     @Override
+    public void onLoad(final int window)
+    {
+        producer = window == 1 ? immediate : batching;
+    }
+
+    @Override
     protected void send(final byte[] key, final byte[] value)
     {
         final Future<?> unused = producer.send(new ProducerRecord<>(NAME, key, value), this::onSent);
@@ -71,6 +83,7 @@ final class KafkaLoad extends TopicLoad
     public void close()
     {
         isClosed = true;
-        producer.close(WAIT);
+        batching.close(WAIT);
+        immediate.close(WAIT);
     }
 }

@@ -42,7 +42,7 @@ public final class NatsContender implements Contender
         return "one file stream per partition, " + (setup.isForced() ?
             "fsync before each acknowledgement (sync_interval: always, which needs NATS 2.10)" :
             "fsync every 2 minutes (its default)") +
-            "; publishAsync, and a durable push consumer per stream that acknowledges cumulatively once a second";
+            "; publishAsync, and an unreplicated push consumer per stream that acknowledges cumulatively once a second";
     }
 
     @Override

@@ -50,7 +50,8 @@ final class NatsLoad extends TopicLoad
                 .subjects(subject).storageType(StorageType.File).replicas(setup.members()).build()));
             // A redelivery would count as a second acknowledgement.
             final ConsumerConfiguration consumer = ConsumerConfiguration.builder().durable(NAME)
-                .ackPolicy(AckPolicy.All).maxAckPending(MAX_ACK_PENDING).ackWait(Duration.ofHours(1)).build();
+                .ackPolicy(AckPolicy.All).maxAckPending(MAX_ACK_PENDING).ackWait(Duration.ofHours(1))
+                .numReplicas(1).build();
             retry(() -> streams.subscribe(subject, dispatcher, new Handler(), false,
                 PushSubscribeOptions.builder().stream(subject).configuration(consumer).build()));
         }
