@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.protocol.BufferCrc;
+
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
@@ -49,6 +51,7 @@ final class Mark implements AutoCloseable
     private final Storage.MappedFile file;
     private final ByteBuffer copyBytes = ByteBuffer.allocateDirect(TRUNCATED_CHECKSUM_OFFSET + Integer.BYTES);
     private final UnsafeBuffer copy = new UnsafeBuffer(copyBytes);
+    private final BufferCrc crc = new BufferCrc();
     private long counter;
     private int life;
     private long firstPosition;
@@ -297,7 +300,9 @@ final class Mark implements AutoCloseable
         copy.putInt(40, state, LITTLE_ENDIAN);
         copy.putInt(44, level == Durability.FLUSHED ? 0 : 1, LITTLE_ENDIAN);
         copy.putLong(FIRST_POSITION_OFFSET, firstPosition, LITTLE_ENDIAN);
-        SmallFile.putChecksum(copy, checksumOffset(copy));
+        final int checksumOffset = checksumOffset(copy);
+        // Unlike SmallFile's checksum, this allocates nothing: it follows every fsync.
+        copy.putInt(checksumOffset, crc.reset().update(copy, 0, checksumOffset).value(), LITTLE_ENDIAN);
         file.put((int)(counter & 1) * COPY_LENGTH, copyBytes);
     }
 

@@ -30,6 +30,7 @@ public final class Syncer
     private final AtomicBoolean isAtWork = new AtomicBoolean();
     private boolean isFailed;
     private boolean isClosed;
+    private boolean isMarkDue;
 
     /** Null unless short runs of records become durable in a {@link WriteAhead} file. */
     private SharedForce shared;
@@ -128,6 +129,7 @@ public final class Syncer
             isFailed |= isClosed;
             refuseAfterFailure();
             force(sharedFrom, tail.getAcquire());
+            storeMark();
             shared.onDurable.run();
         }
     }
@@ -149,7 +151,7 @@ public final class Syncer
     /**
      * Forces new records if there are any, and waits for the disk. For the writer's thread, when it has nothing else to
      * do: no other thread has to wake up then. Does nothing at {@link Durability#WRITTEN}. Returns false if nothing was
-     * forced, or if the syncer's thread is at work.
+     * forced, or if the syncer's thread is at work. Call {@link #tryMark} once the votes have been sent.
      *
      * @throws StorageFault if the disk fails.
      */
@@ -161,11 +163,39 @@ public final class Syncer
         }
         try
         {
-            return force();
+            return forceUnmarked();
         }
         finally
         {
             isAtWork.set(false);
+        }
+    }
+
+    /**
+     * Stores the position of the last {@link #tryForce} in the mark. If the syncer's thread is at work, it does so in
+     * its next step.
+     */
+    public void tryMark()
+    {
+        if (isAtWork.compareAndSet(false, true))
+        {
+            try
+            {
+                storeMark();
+            }
+            finally
+            {
+                isAtWork.set(false);
+            }
+        }
+    }
+
+    private void storeMark()
+    {
+        if (isMarkDue)
+        {
+            isMarkDue = false;
+            mark.durable(durable.getPlain());
         }
     }
 
@@ -202,6 +232,13 @@ public final class Syncer
      * @throws StorageFault if the disk fails.
      */
     public boolean force()
+    {
+        final boolean wasForced = forceUnmarked();
+        storeMark();
+        return wasForced;
+    }
+
+    private boolean forceUnmarked()
     {
         refuseAfterFailure();
         // Read the tail before the force: records that are appended during the force are covered by the next one.
@@ -259,6 +296,7 @@ public final class Syncer
         segments.forceHeadersAnew(from);
         isFailed = false;
         force(from, tail.getAcquire());
+        storeMark();
     }
 
     /** Removes a segment that is not finished, and unmaps files. The syncer's thread must have stopped. */
@@ -278,7 +316,7 @@ public final class Syncer
         forces++;
         sharedFrom = NOT_SHARED;
         durable.setRelease(limit);
-        mark.durable(limit);
+        isMarkDue = true;
     }
 
     private void refuseAfterFailure()

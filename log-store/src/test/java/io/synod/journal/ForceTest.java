@@ -7,6 +7,8 @@ import java.util.Random;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.journal.memory.BlockStorage;
 
@@ -83,6 +85,30 @@ final class ForceTest
         assertTrue(journal.syncer().tryForce());
 
         assertEquals(journal.tailPosition(), journal.durablePosition());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void eitherThreadStoresTheMarkAfterTheWritersForce(final boolean isWriter)
+    {
+        final BlockStorage storage = new BlockStorage();
+        final MappedJournal journal = Journals.open(storage);
+        Journals.settle(journal);
+        final long before = journal.durablePosition();
+        Journals.append(journal, Journals.entry(1, BALLOT, 100));
+        assertTrue(journal.syncer().tryForce());
+        assertEquals(before, Mark.open(storage).durablePosition(), "the vote does not wait for it");
+
+        if (isWriter)
+        {
+            journal.syncer().tryMark();
+        }
+        else
+        {
+            journal.syncer().doWork(0);
+        }
+
+        assertEquals(journal.tailPosition(), Mark.open(storage).durablePosition());
     }
 
     /** Both would use the same mappings and write the same mark. */

@@ -48,6 +48,11 @@ public final class Alarms
     /** The alarms that are raised now. */
     public synchronized List<Alarm> now()
     {
+        if (raised.isEmpty())
+        {
+            // An idle node asks fifty times a second, and for each named log.
+            return List.of();
+        }
         final long nowNs = System.nanoTime();
         return raised.entrySet().stream().map(entry -> new Alarm(entry.getKey(),
             TimeUnit.NANOSECONDS.toMillis(nowNs - entry.getValue().sinceNs()), entry.getValue().cause())).toList();

@@ -46,6 +46,7 @@ public final class MemberDuty
     /** Less than 0 until the member takes part. */
     private volatile long slotsAtStart = -1;
     private boolean isHandingOver;
+    private boolean hasForced;
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
@@ -138,8 +139,14 @@ public final class MemberDuty
     /** Forces the journal if this member had no work and the media driver little. Returns 0 if nothing was forced. */
     public int force(final boolean isIdle)
     {
+        if (hasForced)
+        {
+            // The media driver has sent the vote meanwhile.
+            member.journal.syncer().tryMark();
+        }
         final boolean isForced = member.journal.durablePosition() >= member.journal.tailPosition();
-        return forces.work(isForced, isIdle, state != null && state.needsVotes()) ? 1 : 0;
+        hasForced = forces.work(isForced, isIdle, state != null && state.needsVotes());
+        return hasForced ? 1 : 0;
     }
 
     private int form()

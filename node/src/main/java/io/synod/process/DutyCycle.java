@@ -80,8 +80,9 @@ final class DutyCycle implements Agent
         driver.busy(replicas.isBusy());
         final int moved = driver.doWork();
         final int workCount = replicas.doWork(nowNs, epochClock.nanoTime());
-        // With one command under way nothing is left to do but to force it: that need not wait for the syncer's thread.
-        final boolean isIdle = workCount == 0 && (moved == 0 || moved < MANY_BYTES && !replicas.isBusy());
+        // With one command in flight, only the fsync is left, and it need not wait for the syncer's thread.
+        final boolean isIdle =
+            workCount == replicas.peerFragments() && (moved == 0 || moved < MANY_BYTES && !replicas.isBusy());
         final int forced = replicas.force(isIdle);
         if (forced > 0)
         {

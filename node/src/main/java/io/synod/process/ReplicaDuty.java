@@ -32,6 +32,7 @@ final class ReplicaDuty
     private final FrameTaker clientFrames;
     private final BatchDelay batchDelay = new BatchDelay();
     private boolean isGathering;
+    private int peerFragments;
 
     ReplicaDuty(final NodeStreams streams, final MemberDuty main, final ReplicaRouter named)
     {
@@ -55,13 +56,20 @@ final class ReplicaDuty
     /** {@code timeNs} is the wall clock in nanoseconds since 1970, for replicated time. */
     int doWork(final long nowNs, final long timeNs)
     {
-        int workCount = peers.poll(peerFrames, FRAGMENT_LIMIT) + main.prepare(nowNs);
+        peerFragments = peers.poll(peerFrames, FRAGMENT_LIMIT);
+        int workCount = peerFragments + main.prepare(nowNs);
         if (main.takesPart())
         {
             workCount += pollClients(nowNs);
         }
         workCount += main.doWork(nowNs, timeNs);
         return named == null ? workCount : workCount + named.doWork(nowNs, timeNs);
+    }
+
+    /** The part of the last step's work count that only received frames of peers, and so left nothing to send. */
+    int peerFragments()
+    {
+        return peerFragments;
     }
 
     private int pollClients(final long nowNs)

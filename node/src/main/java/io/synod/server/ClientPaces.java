@@ -104,6 +104,11 @@ final class ClientPaces
     /** Number of clients that had to wait in the last second. */
     int held(final long nowNs)
     {
+        if (byName.isEmpty())
+        {
+            // Every step with work asks, and the iterator would be garbage.
+            return 0;
+        }
         int held = 0;
         for (final Pace pace : byName.values())
         {
