@@ -21,7 +21,16 @@ final class SchedulerTest
     private static final long TICK_NS = 10;
     private static final long SWEEP_NS = 10_000;
 
-    private final Scheduler scheduler = new Scheduler(new Sleeper(), TICK_NS, SWEEP_NS, 64);
+    private final AtomicLong wakeUps = new AtomicLong();
+    private final Sleeper thread = new Sleeper()
+    {
+        @Override
+        public void wake()
+        {
+            wakeUps.incrementAndGet();
+        }
+    };
+    private final Scheduler scheduler = new Scheduler(thread, TICK_NS, SWEEP_NS, 64);
     private long nowNs = Long.MAX_VALUE - SWEEP_NS / 2;
 
     private final class Counted extends Task
@@ -69,6 +78,23 @@ final class SchedulerTest
         {
             scheduler.work(nowNs++);
         }
+    }
+
+    @Test
+    void oneWakeUpCoversTheTasksOfTheDeferringThreadButOtherThreadsDoNotWait()
+    {
+        scheduler.deferWakeUps();
+        final List<Counted> tasks = List.of(new Counted(), new Counted(), new Counted());
+        assertEquals(0, wakeUps.get());
+
+        scheduler.flushWakeUp();
+        scheduler.flushWakeUp();
+        assertEquals(1, wakeUps.get());
+        scheduler.work(nowNs);
+        tasks.forEach(task -> assertEquals(1, task.visits));
+
+        CompletableFuture.runAsync(tasks.get(0)::wake, task -> new Thread(task).start()).join();
+        assertEquals(2, wakeUps.get());
     }
 
     @Test

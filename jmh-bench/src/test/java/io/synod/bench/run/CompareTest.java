@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
@@ -76,13 +77,43 @@ final class CompareTest
 
         assertContains("| 100-byte commands per second | default options | 300,000 | 75,100 | 300,000 |\n" +
             "| 1 KiB commands per second | default options | | | |\n", summary.medians(false));
+        assertFalse(summary.medians(false).contains("first 10 s"));
         assertContains("| default options, with overrides |", summary.medians(true));
         assertContains("| synod | 2.00 + 1.00 | 0.50 + 0.25 | 1.00 + 0.00 | 4.0 |", summary.costs());
         final String targets = Targets.table(cases, results);
-        assertContains("| rate relative to aeron-cluster | 4.00 | at least 3.00: holds |", targets);
+        assertContains("| rate relative to aeron-cluster | 4.00 | at least 4.00: holds |", targets);
         assertContains("| rate relative to aeron | 1.00 | at least 1.50: **missed by 33 %** |", targets);
         assertContains("| rate relative to no credentials | 0.50 |", targets);
         assertFalse(targets.contains("1024 B"), targets);
+    }
+
+    @Test
+    void theFirstSecondsOfNewClustersHaveARow()
+    {
+        final Case plain = cases().get(0);
+        final List<Result> results = List.of(
+            result("synod", plain, 300_000, new WarmUp(20, false, 90_000)), result("aeron", plain, 100_000));
+
+        assertContains("| 300,000 | | 100,000 |\n| The same in the first 10 s | default options | 90,000 | | |\n",
+            new Summary(SYSTEMS, List.of(plain), results).medians(false));
+    }
+
+    @Test
+    @Tag("once")
+    @Tag("slow")
+    void theFloorIsMeasuredOnlyWithOneCommandInFlight(@TempDir final Path out) throws Exception
+    {
+        final StringWriter screen = new StringWriter();
+
+        final int exitCode = BenchCommand.commandLine().setOut(new PrintWriter(screen, true)).execute(
+            "compare", "--sections", "default,failover", "--without-synod", "--against", "floor", "--rounds", "1",
+            "--seconds", "1", "--warm-up-limit", "1", "--out", out.toString());
+
+        assertEquals(0, exitCode, screen::toString);
+        assertEquals(1, Files.readAllLines(out.resolve("results.jsonl")).size(), screen::toString);
+        assertTrue(Pattern.compile("Median latency, one in flight \\| default options \\| [0-9.]+ ms")
+            .matcher(screen.toString()).find(), screen::toString);
+        assertFalse(screen.toString().contains("never acknowledged"), screen::toString);
     }
 
     @Test
@@ -134,6 +165,11 @@ final class CompareTest
 
     private static Result result(final String contender, final Case row, final long perSecond)
     {
+        return result(contender, row, perSecond, WARM);
+    }
+
+    private static Result result(final String contender, final Case row, final long perSecond, final WarmUp warmUp)
+    {
         final long acks = perSecond * row.load().seconds();
         final ClusterSetup setup = new ClusterSetup(3, 10_000, Path.of("nowhere"), row.isForced(), row.mtuLength(),
             row.failOver(), Map.of(Profile.OPTION, row.profile().name()));
@@ -143,6 +179,6 @@ final class CompareTest
             new ProcessUse(ProcessUse.Role.FOLLOWER, new CpuTime(600 * acks, 250 * acks), 0),
             new ProcessUse(ProcessUse.Role.CLIENT, new CpuTime(1000 * acks, 0), 9 * acks));
         return new Result(new RunSpec(contender, row.load(), setup), 1, 1, acks, 0, new Histogram(3), 0,
-            new Conditions(WARM, 0, 0, 0, 0), 0, 0, 0, uses, List.of());
+            new Conditions(warmUp, 0, 0, 0, 0), 0, 0, 0, uses, List.of());
     }
 }

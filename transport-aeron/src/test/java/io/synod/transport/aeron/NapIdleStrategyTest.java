@@ -103,6 +103,28 @@ final class NapIdleStrategyTest
     }
 
     @Test
+    void restsWhileItHasOnlyRoutineWork()
+    {
+        final long restNs = TimeUnit.MILLISECONDS.toNanos(50);
+        strategy.resting(restNs, workCount -> workCount > 1);
+        strategy.idle(0);
+        nowNs += TimeUnit.MILLISECONDS.toNanos(250);
+
+        strategy.idle(1);
+        strategy.idle(0);
+        assertTrue(sleeper.isPrepared(), "it does not poll");
+        strategy.idle(0);
+        assertEquals(restNs, sleeper.lastNs);
+
+        strategy.idle(2);
+        strategy.idle(0);
+        assertFalse(sleeper.isPrepared(), "it polls again");
+        idleUntilAnnounced();
+        strategy.idle(0);
+        assertEquals(TimeUnit.MILLISECONDS.toNanos(1), sleeper.lastNs);
+    }
+
+    @Test
     void wakesNoThreadThatIsAwakeNorItself() throws InterruptedException
     {
         final Thread other = new Thread(strategy::wake);
