@@ -72,7 +72,7 @@ public final class ApplierMailbox implements ReplySink
     private final Queue<DirectBuffer> longReplies = new OneToOneConcurrentArrayQueue<>(LONG_REPLIES);
     private final UnsafeBuffer waiting = new UnsafeBuffer(new byte[HEADER_LENGTH]);
     private final Consumer<Throwable> reports;
-    private final HostedMailbox snapshots = new HostedMailbox();
+    private final HostedMailbox snapshots;
     private final ShownTables tables = new ShownTables();
     /** Set before there are threads. */
     private LongPredicate shortWork = decided -> false;
@@ -124,6 +124,7 @@ public final class ApplierMailbox implements ReplySink
     {
         this.isSmall = isSmall;
         this.applier = applier;
+        snapshots = new HostedMailbox(applier);
         this.replica = replica;
         this.reports = reports;
         toReplica = newRing(lengths.toReplica());
@@ -475,6 +476,7 @@ public final class ApplierMailbox implements ReplySink
     public void putAsked(final long sessionId, final long requestId)
     {
         putRequest(ASKED, sessionId, requestId);
+        applier.wake();
     }
 
     private void putRequest(final int type, final long sessionId, final long requestId)

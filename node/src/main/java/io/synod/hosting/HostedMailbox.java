@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.synod.machine.HostedState;
 import io.synod.retention.HostedSnapshots;
+import io.synod.transport.aeron.Sleeper;
 
 /** Passes snapshots of the hosted state machine from its thread to the replica's, and the orders for them back. */
 public final class HostedMailbox implements HostedSnapshots
@@ -12,6 +13,7 @@ public final class HostedMailbox implements HostedSnapshots
     /** No snapshot is wanted. */
     static final long NONE = 0;
 
+    private final Sleeper applier;
     private final AtomicReference<HostedState> taken = new AtomicReference<>();
     private volatile long wantedSlot = NONE;
     private volatile long restoredSlot = NONE;
@@ -21,12 +23,18 @@ public final class HostedMailbox implements HostedSnapshots
     private volatile boolean isHeld;
     private volatile boolean isHeldByWriting;
 
+    HostedMailbox(final Sleeper applier)
+    {
+        this.applier = applier;
+    }
+
     // Called by the replica's thread.
 
     @Override
     public void request(final long slot)
     {
         wantedSlot = slot;
+        applier.wake();
     }
 
     @Override
@@ -57,6 +65,7 @@ public final class HostedMailbox implements HostedSnapshots
     public void restore(final long slot)
     {
         restoredSlot = slot;
+        applier.wake();
     }
 
     /** Whether there is nothing to do for snapshots. */
@@ -71,6 +80,7 @@ public final class HostedMailbox implements HostedSnapshots
     public void onWritten()
     {
         isHeld = false;
+        applier.wake();
     }
 
     // Called by the applier's thread.

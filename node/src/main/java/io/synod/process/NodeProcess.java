@@ -134,6 +134,7 @@ public final class NodeProcess implements AutoCloseable
             machine.limit().onStart(memberId, HeapCheck.heapBeside(config.member().replica().limits()));
             mailbox.limit().use(machine.limit());
         }
+        journal.syncer().onNeeded(member.syncer()::wake);
         duty = member.newDuty(mailbox);
         final EpochNanoClock wallClock =
             new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS);

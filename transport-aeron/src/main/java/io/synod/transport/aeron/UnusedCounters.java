@@ -30,6 +30,11 @@ final class UnusedCounters
      */
     static void free(final MediaDriver.Context context)
     {
+        if (!"Linux".equals(System.getProperty("os.name")))
+        {
+            // Other systems refuse to truncate a mapped file, or may not keep the mapping.
+            return;
+        }
         final long labels = context.countersMetaDataBuffer().wrapAdjustment();
         final long values = labels + context.countersMetaDataBuffer().capacity();
         final long errors = values + context.countersValuesBuffer().capacity();
