@@ -13,8 +13,8 @@ final class StorageMutants
         // What is durable.
         Mutant.of("What was appended during a force counts as forced by it", "durable; history 39",
             "journal/Syncer.java",
-            "        durable.setRelease(limit);\n        mark.durable(limit);",
-            "        durable.setRelease(tail.getAcquire());\n        mark.durable(limit);"),
+            "        durable.setRelease(limit);\n        isMarkDue = true;",
+            "        durable.setRelease(tail.getAcquire());\n        isMarkDue = true;"),
         Mutant.of("A force that failed is tried again", "durable; history 36", "journal/Syncer.java",
             "        segments.force(from, limit);\n",
             "        try { segments.force(from, limit); } " +

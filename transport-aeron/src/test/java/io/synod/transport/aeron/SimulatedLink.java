@@ -25,6 +25,7 @@ final class SimulatedLink implements AutoCloseable
 {
     /** IPv4 and UDP. */
     private static final int HEADERS = 28;
+    private static final int MAX_SHORT_LENGTH = 512;
 
     long roundTripMs;
     double lossPercent;
@@ -38,7 +39,12 @@ final class SimulatedLink implements AutoCloseable
     /** A simulated TCP flow that shares the bottleneck; null for none. */
     RenoFlow competitor;
 
-    private final Random random = new Random(1);
+    /**
+     * Data has its own sequence of losses. The number of short datagrams depends on real time, and would otherwise
+     * give each run another pattern, now and then one that looks like congestion.
+     */
+    private final Random dataLosses = new Random(1);
+    private final Random otherLosses = new Random(2);
     private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
     private final DatagramChannel front = open();
     private final DatagramChannel back = open();
@@ -60,7 +66,8 @@ final class SimulatedLink implements AutoCloseable
         long admit(final int length, final long nowNs)
         {
             freeNs = Math.max(freeNs, nowNs);
-            if (random.nextDouble() * 100 < lossPercent || length > maxPacketLength ||
+            final Random losses = length > MAX_SHORT_LENGTH ? dataLosses : otherLosses;
+            if ((lossPercent > 0 && losses.nextDouble() * 100 < lossPercent) || length > maxPacketLength ||
                 freeNs - nowNs > TimeUnit.MILLISECONDS.toNanos(queueMs))
             {
                 return -1;
