@@ -2,6 +2,7 @@
 package io.synod;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,12 @@ import io.synod.failure.Reason;
  */
 public interface OrderedLog extends AutoCloseable
 {
+    /** The maximum number of commands in one {@link #appendAll}: 8,000. */
+    int MAX_ATOMIC_COMMANDS = 8000;
+
+    /** The bytes that each command adds to its length, toward the size limit of {@link #appendAll}: 32. */
+    int ATOMIC_COMMAND_OVERHEAD = 32;
+
     /**
      * Opens an appender, which is the lowest-latency way to append.
      *
@@ -312,6 +319,54 @@ public interface OrderedLog extends AutoCloseable
                 "a " + value.getClass().getName() + " cannot be encoded, so it was not appended: " + ex, ex));
         }
         return append(command);
+    }
+
+    /**
+     * Appends several commands atomically: the log gets all of them, in one entry and with consecutive sequences, or
+     * none. Subscribers and state machines still receive them one by one. Ordering, timeouts and callbacks are as for
+     * {@link #append}. The leader must run release 0.2.0 or later.
+     *
+     * @param commands 1 to {@link #MAX_ATOMIC_COMMANDS} commands, which are copied. Their lengths, plus
+     *                 {@link #ATOMIC_COMMAND_OVERHEAD} for each, must not exceed {@code limits.maxCommandLength}.
+     * @return the first command's sequence. The future fails as for {@link #append}, or with
+     *         {@link Reason#UNSUPPORTED}.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    default CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support atomic appends");
+    }
+
+    /**
+     * Like {@link #appendAll}, but never blocks. If too many commands are in flight, nothing is sent and the future
+     * fails with {@link java.util.concurrent.RejectedExecutionException}.
+     */
+    default CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support atomic appends");
+    }
+
+    /** Like {@link #openProducer(String, ProducerOptions)}, with the default options. */
+    default CompletableFuture<LogProducer> openProducer(final String name)
+    {
+        return openProducer(name, ProducerOptions.defaults());
+    }
+
+    /**
+     * Opens a producer whose resent commands are dropped, even after its own crash, and fences the producer that had
+     * the name before. In a cluster with credentials, a name belongs to the client that first used it. All members must
+     * run release 0.2.0 or later. This method does not block. Timeouts and callbacks are as for {@link #append}, but
+     * completing the future ends the request.
+     *
+     * @param name 1 to {@link LogProducer#MAX_NAME_LENGTH} printable ASCII characters, without spaces.
+     * @return a producer that the caller must close. The future fails with a {@link SynodException}:
+     *         {@link Reason#PRODUCER_FENCED} for a stale epoch, {@link Reason#NOT_PERMITTED} for another client's name,
+     *         {@link Reason#LIMIT_REACHED} if the log has 10,000 producers, and {@link Reason#UNSUPPORTED} while a
+     *         member is too old.
+     */
+    default CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support producers");
     }
 
     /**

@@ -70,7 +70,16 @@ public enum Reason
     /** The members were not started with {@code namedLogs=true}. */
     NAMED_LOGS_DISABLED,
     /** A stored position belongs to another log, or follows commands that the log has lost. */
-    INVALID_POSITION;
+    INVALID_POSITION,
+
+    /** Another producer has opened the same name, or the name has a higher epoch. */
+    PRODUCER_FENCED,
+
+    /** The log does not know the producer's earlier numbers: its name has expired, or was never used. */
+    PRODUCER_EXPIRED,
+
+    /** A producer's number leaves a gap, or an atomic append contains both stored and new numbers. */
+    OUT_OF_ORDER;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */
     public boolean isTransient()

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+
+import io.synod.protocol.ProducerDescriptor;
+
+/**
+ * The options of {@link OrderedLog#openProducer}. Instances are immutable: each {@code with} method returns a copy, or
+ * throws {@link IllegalArgumentException} for an invalid value.
+ */
+public final class ProducerOptions
+{
+    private static final long NEXT_EPOCH = 0;
+    private static final ProducerOptions DEFAULTS = new ProducerOptions(NEXT_EPOCH, 0, Duration.ofDays(7));
+
+    private final long epoch;
+    private final long startAfter;
+    private final Duration expiry;
+
+    private ProducerOptions(final long epoch, final long startAfter, final Duration expiry)
+    {
+        this.epoch = epoch;
+        this.startAfter = startAfter;
+        this.expiry = expiry;
+    }
+
+    /** Returns options that take the next epoch, number a new name from 1, and let it expire after 7 days. */
+    public static ProducerOptions defaults()
+    {
+        return DEFAULTS;
+    }
+
+    /**
+     * Uses an epoch that the application assigns, such as a fencing token. Opening fails with
+     * {@link io.synod.failure.Reason#PRODUCER_FENCED} if the name has a higher one. An equal epoch takes the name over.
+     *
+     * @param newEpoch from 1 to 2<sup>61</sup>.
+     */
+    public ProducerOptions withEpoch(final long newEpoch)
+    {
+        return new ProducerOptions(checked("epoch", newEpoch, 1), startAfter, expiry);
+    }
+
+    /**
+     * Sets the {@linkplain LogProducer#lastNumber last number} for a name that is new or has expired. It has no effect
+     * if the log knows the name.
+     *
+     * @param number from 0 to 2<sup>61</sup>.
+     */
+    public ProducerOptions withStartAfter(final long number)
+    {
+        return new ProducerOptions(epoch, checked("number to start after", number, 0), expiry);
+    }
+
+    /**
+     * Sets how long the log remembers the name after its last use.
+     *
+     * @param newExpiry from 1 millisecond to 366 days.
+     */
+    public ProducerOptions withExpiry(final Duration newExpiry)
+    {
+        if (newExpiry.compareTo(Duration.ofMillis(1)) < 0 ||
+            newExpiry.compareTo(Duration.ofNanos(ProducerDescriptor.MAX_EXPIRY_NS)) > 0)
+        {
+            throw new IllegalArgumentException(
+                "a producer's expiry must be from 1 millisecond to 366 days, but is " + newExpiry);
+        }
+        return new ProducerOptions(epoch, startAfter, newExpiry);
+    }
+
+    private static long checked(final String what, final long value, final long least)
+    {
+        if (value < least || value > ProducerDescriptor.MAX_START)
+        {
+            throw new IllegalArgumentException(
+                "a producer's " + what + " must be from " + least + " to 2^61, but is " + value);
+        }
+        return value;
+    }
+
+    /** Returns the epoch; empty if the producer takes the next one. */
+    public OptionalLong epoch()
+    {
+        return epoch == NEXT_EPOCH ? OptionalLong.empty() : OptionalLong.of(epoch);
+    }
+
+    public long startAfter()
+    {
+        return startAfter;
+    }
+
+    public Duration expiry()
+    {
+        return expiry;
+    }
+}
