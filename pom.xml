@@ -53,12 +53,12 @@
         <module>gateways/connections</module>
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>
-        <module>tools/manual</module>
         <module>tools/packages</module>
         <module>integrations/jdbc</module>
         <module>integrations/micrometer</module>
         <module>integrations/spring-boot</module>
         <module>integrations/xa</module>
+        <module>tools/manual</module>
         <module>tools/bom</module>
         <module>tools/consumer</module>
         <module>tools/soak</module>

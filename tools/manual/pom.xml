@@ -11,7 +11,7 @@
     </parent>
     <artifactId>synod-manual</artifactId>
     <name>Synod: tools/manual</name>
-    <description>Tests that run the shell commands of the manual</description>
+    <description>Tests that run the shell commands and the Java programs of the manual</description>
 
     <properties>
         <maven.deploy.skip>true</maven.deploy.skip>
@@ -47,6 +47,33 @@
         <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-jdbc</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-xa</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.postgresql</groupId>
+            <artifactId>postgresql</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.mariadb.jdbc</groupId>
+            <artifactId>mariadb-java-client</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -51,7 +51,7 @@ class TopicsPageTest
     {
         assertEquals(
             find("(?ms)^ *// begin\n(.*?)^ *// end\n", Path.of("src/test/java/io/synod/topics/TopicsPageTest.java")),
-            find("(?ms)^```java\n(.*?)^```$", Path.of("../docs/programming/topics.md")));
+            find("(?ms)^```java\n(?!import )(.*?)^```$", Path.of("../docs/programming/topics.md")));
     }
 
     private static List<String> find(final String pattern, final Path file) throws IOException

@@ -29,7 +29,7 @@ class StateMachinesPageTest
     private static final Path SIMULATION = PAGE.resolveSibling("simulation.md");
     private static final Path SOURCES = Path.of("src", "test", "java", "bank");
     private static final Pattern PART = Pattern.compile("(?ms)^ *// begin (\\w+)\n(.*?)^ *// end \\1\n");
-    private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
+    private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(?!import )(.*?)^```$");
     /** The test tier matters only to Synod's build, so the pages leave it out. */
     private static final Pattern TIER = Pattern.compile("(?m)^(import [\\w.]+\\.Tag;|@Tag\\(.*\\))\n");
     /** Of these the page has only the parts. */

@@ -24,7 +24,7 @@ class RecipesPageTest
     private static final Path PAGES = Path.of("..", "docs", "programming");
     private static final Path SOURCES = Path.of("src", "test", "java");
     private static final Pattern PART = Pattern.compile("(?ms)^ *// begin (\\w+)\n(.*?)^ *// end \\1\n");
-    private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
+    private static final Pattern CODE = Pattern.compile("(?ms)^```java\n(?!import )(.*?)^```$");
 
     private static Stream<String> findAll(final Pattern pattern, final int group, final Path file)
     {

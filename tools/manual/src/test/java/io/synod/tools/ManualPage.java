@@ -63,7 +63,7 @@ record ManualPage(String name, String text)
             .map(found -> new Command(name + ":" + lineAt(found.start()), found.group(1).replace('\n', ' '))).toList();
     }
 
-    private int lineAt(final int offset)
+    int lineAt(final int offset)
     {
         return 1 + (int)text.substring(0, offset).chars().filter(letter -> letter == '\n').count();
     }
