@@ -4,8 +4,8 @@ package io.synod.journal;
 import org.agrona.collections.LongArrayList;
 
 /**
- * The places at which the journal may begin if the records before them are removed: the first state of the acceptor in
- * each segment. For the writer's thread.
+ * Tracks the points at which the journal can be truncated: the first mark with acceptor state in each segment. Used
+ * only by the writer thread.
  */
 final class CutPoints
 {
@@ -16,7 +16,7 @@ final class CutPoints
 
     private final int shift;
 
-    /** For each point: the end of its record, the last slot before it, and the replicated time. */
+    /** Three values per point: the end of its record, the journal's last slot at that time, and replicated time. */
     private final LongArrayList fields = new LongArrayList();
 
     CutPoints(final int segmentLength)
@@ -25,8 +25,8 @@ final class CutPoints
     }
 
     /**
-     * Adds a state of the acceptor, unless its segment has one. If the journal begins here, all slots through
-     * {@code lastSlot}, its last one so far, are truncated.
+     * Adds a point, unless its segment already has one. Truncating the journal at this point drops all slots through
+     * {@code lastSlot}, the journal's last slot when the mark was written.
      */
     void add(final long position, final long end, final long lastSlot, final long timeNs)
     {
@@ -38,16 +38,16 @@ final class CutPoints
         }
     }
 
-    /** Whether the segment of a position at the end of the journal has no state yet. */
+    /** Returns whether the newest segment, which contains this position, has no point yet. */
     boolean isMissingAt(final long position)
     {
-        // The record may end with its segment, so compare its last byte.
+        // The record may end exactly at the segment boundary, so compare its last byte.
         return fields.isEmpty() || fields.getLong(fields.size() - FIELDS + END) - 1 >> shift < position >> shift;
     }
 
     /**
-     * The index of the last point at which the journal may begin, or -1. Records from {@code neededPosition} on are
-     * needed, and those before {@code durablePosition} are durable.
+     * Returns the index of the last point at which the journal can be truncated, or -1. The point must be durable, and
+     * must retain all slots after {@code throughSlot} and all records from {@code neededPosition} on.
      */
     int find(final long throughSlot, final long neededPosition, final long durablePosition)
     {
@@ -69,13 +69,13 @@ final class CutPoints
         return fields.getLong(i * FIELDS + LAST_SLOT);
     }
 
-    /** Position of the segment that contains the point. */
+    /** Returns the base position of the segment that contains a point. */
     long basePosition(final int i)
     {
         return fields.getLong(i * FIELDS + END) - 1 >> shift << shift;
     }
 
-    /** Position of the last segment that begins before a replicated time; 0 if there is none. */
+    /** Returns the position of the last segment whose point is older than a replicated time, or 0 if there is none. */
     long positionFrom(final long timeNs)
     {
         long position = 0;
@@ -89,7 +89,7 @@ final class CutPoints
         return position;
     }
 
-    /** Removes the points before one. */
+    /** Removes the points before index {@code i}. */
     void removeBefore(final int i)
     {
         final int removed = i * FIELDS;

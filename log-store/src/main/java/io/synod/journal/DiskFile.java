@@ -16,7 +16,7 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A new file. It is filled with zeros piece by piece, so that it has all its disk blocks before it is mapped. */
+/** A file that is being created. It is zero-filled in pieces, so that its disk blocks exist before it is mapped. */
 final class DiskFile implements Storage.NewFile
 {
     private final Path path;
@@ -25,7 +25,7 @@ final class DiskFile implements Storage.NewFile
     private final Consumer<IOException> onNoRoom;
     private final boolean isReused;
 
-    /** Freed explicitly when the file is done: a process that does not allocate may never run the garbage collector. */
+    /** Freed explicitly, because a process that does not allocate may never run the garbage collector. */
     private final ByteBuffer zeros;
 
     private FileChannel channel;
@@ -58,7 +58,7 @@ final class DiskFile implements Storage.NewFile
             {
                 file.setLength(length);
             }
-            // Write a whole piece: the file system goes on managing it in the size of its first write.
+            // Write a whole piece, because the size of the first write determines how the file is cached.
             fillTo(Math.min(length, zeros.capacity()));
             put(0, head);
             isBegun = true;
@@ -82,8 +82,7 @@ final class DiskFile implements Storage.NewFile
             fillTo((int)Math.min(length, (long)filled + fillLength));
             if (!isBegun && length > zeros.capacity())
             {
-                // Force after each piece. One force of the whole segment at the end would delay the journal's forces
-                // too long.
+                // Sync after each step. One fsync of the whole segment would delay the journal's fsyncs too long.
                 channel.force(false);
             }
             return true;
@@ -103,7 +102,7 @@ final class DiskFile implements Storage.NewFile
         }
     }
 
-    /** Returns false if the disk is full. For any other reason it throws, because the disk has failed. */
+    /** Deletes the file after a failed write. Returns false if the disk is full, and throws if it has failed. */
     private boolean refuse(final IOException refused)
     {
         final boolean isNoRoom = channel == null || DiskStorage.isNoRoom(path, refused, length - filled);

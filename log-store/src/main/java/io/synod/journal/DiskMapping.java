@@ -17,12 +17,12 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A mapped file. A force writes only the given range, so that zeros which were written ahead of use are not written
- * while they are still zero. {@code ForceBenchmark} measures the ways to force.
+ * A memory-mapped file on disk. An fsync covers only the given range, so that preallocated zeros are not written out
+ * before records replace them. {@code ForceBenchmark} compares the ways to sync.
  */
 final class DiskMapping implements Storage.MappedFile
 {
-    /** Small enough for the processor's cache, which makes reading cheaper. */
+    /** Small enough to fit in the CPU cache, which makes reading cheaper. */
     private static final int READ_LENGTH = 256 << 10;
     private static final int PAGE_LENGTH = 4 << 10;
 
@@ -31,7 +31,7 @@ final class DiskMapping implements Storage.MappedFile
     private final MappedByteBuffer bytes;
     private final UnsafeBuffer buffer;
 
-    /** Null while nothing is written by {@link #writeThrough}. */
+    /** The channel that {@link #writeThrough} uses; null until it is needed. */
     private FileChannel written;
 
     /** May close {@link #written} at any time; null if the descriptor is not shared. */
@@ -51,13 +51,13 @@ final class DiskMapping implements Storage.MappedFile
         return open(path, mode, 0);
     }
 
-    /** See {@link Storage#openGrowing}. Nobody may write to the file during this call. */
+    /** See {@link Storage#openGrowing}. No other thread may write to the file during this call. */
     static DiskMapping openGrowing(final Path path, final int length)
     {
         return open(path, FileChannel.MapMode.READ_WRITE, length);
     }
 
-    /** Counts the descriptor for writing against a limit, unless that is null. */
+    /** Counts this file's write descriptor against a shared limit, unless the argument is null. */
     DiskMapping sharing(final SharedDescriptors newDescriptors)
     {
         descriptors = newDescriptors;
@@ -147,8 +147,8 @@ final class DiskMapping implements Storage.MappedFile
                 }
                 catch (final ClosedChannelException e)
                 {
-                    // Java closes the channel if its thread is interrupted, and SharedDescriptors to make room. Open it
-                    // again and write the rest of the record.
+                    // An interrupt has closed the channel, or SharedDescriptors has evicted it. Reopen it and write the
+                    // rest of the record.
                     isInterrupted |= Thread.interrupted();
                     endWriting();
                 }
@@ -213,8 +213,8 @@ final class DiskMapping implements Storage.MappedFile
     @Override
     public void rewrite(final int offset, final int length)
     {
-        // Any store makes a page dirty, even if it does not change a byte. It must be atomic: the compiler removes a
-        // plain store of a value just loaded from the same place.
+        // Any store dirties a page, even if it changes no byte. The store must be atomic, because the JIT compiler
+        // removes a plain store of a value that was just loaded from the same address.
         for (int at = offset - offset % PAGE_LENGTH; at < offset + length; at += PAGE_LENGTH)
         {
             buffer.getAndAddLong(at, 0);
@@ -239,7 +239,7 @@ final class DiskMapping implements Storage.MappedFile
                 name, position == StorageFault.NO_POSITION ? position : position + at,
                 "cannot be read at byte " + at + " of the file or after it: " + e + ". The disk has lost data: " +
                     "replace the member.", e);
-            // The subclasses report that the file cannot be opened, or an interrupt.
+            // Subclasses of IOException mean a failed open or an interrupt, not damaged data.
             throw e.getClass() == IOException.class ? fault.asDamage() : fault;
         }
         finally
@@ -252,7 +252,7 @@ final class DiskMapping implements Storage.MappedFile
     public void close()
     {
         endWriting();
-        // A later access by mistake then throws an exception; reading unmapped memory would crash the JVM.
+        // A stray later access then throws an exception. Reading unmapped memory would crash the JVM.
         buffer.wrap(0, 0);
         BufferUtil.free(bytes);
     }

@@ -9,16 +9,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 /**
- * A file of zeros that is shortened when somebody needs its space on a full disk, and extended again when there is free
- * space. Its contents mean nothing, so it is never synced, and may be deleted while the node is stopped. Thread-safe.
+ * Reserves disk space with a file of zeros, which shrinks when the space is needed on a full disk and grows again when
+ * space is free. Its contents do not matter, so it is never synced, and may be deleted while the node is stopped.
+ * Thread-safe.
  */
 final class DiskReserve
 {
-    /** For the blocks of directories and inodes, and for files that are written at the same time. */
+    /** Extra space for directory blocks, inodes, and files that are written concurrently. */
     private static final int MARGIN = 64 << 10;
     private static final int STEP_LENGTH = 1 << 20;
 
-    /** Space that was given up stays free for this long, so that it can be used. */
+    /** How long released space stays free before the file grows again, so that the caller can use it. */
     private static final long GRACE_NS = 2_000_000_000L;
 
     private final Path path;
@@ -39,7 +40,7 @@ final class DiskReserve
         return Math.max(0, wanted - length);
     }
 
-    /** Returns whether this many bytes are free, after giving up as much as that takes if the file has enough. */
+    /** Returns whether this many bytes are free, after shrinking the file if that is necessary and sufficient. */
     boolean draw(final long needed)
     {
         return usable() >= needed + MARGIN || giveUp(needed);
@@ -71,7 +72,7 @@ final class DiskReserve
         }
     }
 
-    /** Extends the file by one step if it is too short and all the rest fits. Returns false if it did not. */
+    /** Extends the file by one step, if it is too short and its full length would fit. Returns whether it grew. */
     boolean refill()
     {
         return lacking() > 0 && extend();
@@ -105,7 +106,7 @@ final class DiskReserve
         }
         catch (final IOException noRoom)
         {
-            // Other files were quicker. A disk that fails is reported by the journals.
+            // Other files took the space first. If the disk has failed, the journals report that.
             return false;
         }
         finally

@@ -17,12 +17,12 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A scratch file on a disk. It is written by calls, which say so if the disk is full: a store into a mapping would end
- * the JVM then (SIGBUS). It is read by mappings.
+ * A scratch file on disk, which is read through mappings and written with system calls. A system call reports a full
+ * disk, whereas a store into a mapping would crash the JVM with SIGBUS.
  */
 final class DiskScratch implements Storage.ScratchFile
 {
-    /** Large, because the system limits the number of mappings. What is not written takes no room. */
+    /** Large, because the operating system limits the number of mappings. Unwritten parts take no disk space. */
     private static final int MAPPING_LENGTH = 64 << 20;
     private static final int SMALL_MAPPING_LENGTH = 4 << 20;
 
@@ -44,21 +44,21 @@ final class DiskScratch implements Storage.ScratchFile
         this.mappingLength = Math.max(MAPPING_LENGTH, pageLength);
     }
 
-    /** A file that stays for the next process. */
+    /** Returns a file that is left on disk for the next process. */
     static DiskScratch kept(final Path path, final int pageLength)
     {
         return new DiskScratch(
             path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE), pageLength);
     }
 
-    /** A new file that ends with the process. */
+    /** Returns a new file that is deleted when it is closed or the process exits. */
     static DiskScratch temporary(final Path path, final int pageLength)
     {
         return new DiskScratch(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
             StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE), pageLength);
     }
 
-    /** Makes this the file of a small journal, unless the argument is null. Call this before the first write. */
+    /** Configures the file for a small journal, unless the argument is null. Call this before the first write. */
     DiskScratch sharing(final SharedDescriptors newDescriptors)
     {
         descriptors = newDescriptors;
@@ -109,7 +109,7 @@ final class DiskScratch implements Storage.ScratchFile
         }
         catch (final IOException refused)
         {
-            // It stays as long as it is: only room is lost.
+            // The file keeps its length, which only wastes disk space.
         }
     }
 

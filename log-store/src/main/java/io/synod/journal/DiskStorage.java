@@ -30,8 +30,8 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /**
- * A directory of the file system, locked against other processes while it is open. Where the file system has POSIX
- * permissions, only the owner can access directories (0700) and files (0600).
+ * A journal's directory in the real file system, locked against other processes while it is open. Where the file system
+ * has POSIX permissions, only the owner can access directories (0700) and files (0600).
  */
 @Internal
 public final class DiskStorage implements Storage
@@ -51,17 +51,17 @@ public final class DiskStorage implements Storage
     private final Path directory;
     private final Path realPath;
 
-    /** Null in a small directory. */
+    /** Null for a small journal. */
     private final FileChannel lockChannel;
 
-    /** Null unless the directory is small. */
+    /** Null unless the journal is small. */
     private final SharedDescriptors descriptors;
     private final SharedMapping growing;
     private final long bootId;
     private volatile String refusal = "reason unknown";
     private boolean isClosed;
 
-    /** Null unless the directory shares them with the other logs of a node. */
+    /** The node's reserves, or null if this directory does not use them. */
     private DiskReserves reserves;
     private boolean isCatalog;
 
@@ -90,8 +90,8 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Opens one of many directories of a process: see {@link #isSmall}. It has no lock file, which would take a
-     * descriptor, so the caller must hold a lock that keeps other processes away.
+     * Opens the directory of a {@linkplain #isSmall small} journal. It has no lock file, which would cost a descriptor,
+     * so the caller must hold another lock that excludes other processes.
      */
     public static DiskStorage openSmall(final Path directory, final SharedDescriptors descriptors)
     {
@@ -136,8 +136,8 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Creates a directory that only its owner can access, with its parents, unless it exists. Forces the parents, so
-     * that the directory and its files are still there after a crash.
+     * Creates a directory that only its owner can access, and any missing parents. Syncs the parents, so that the
+     * directory and its files survive a crash.
      *
      * @throws IOException if it cannot be created.
      */
@@ -220,7 +220,7 @@ public final class DiskStorage implements Storage
         int filled = offset;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE)))
         {
-            // The few bytes of a padding let the journal be truncated.
+            // A header-sized write may be the padding that lets the journal be truncated, so it is always allowed.
             if (reserves != null && length > RecordDescriptor.HEADER_LENGTH && !mayGrow(limit - channel.size()))
             {
                 return false;
@@ -261,7 +261,7 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException noRoom)
         {
-            // Java does not say whether the disk is full. Trying again is safe, because nothing relies on the new name
+            // Java does not report whether the disk is full. A retry is safe, because nothing relies on the new name
             // yet.
             onNoRoom(noRoom);
             return false;
@@ -308,7 +308,7 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException unknown)
         {
-            // The write itself will show whether there is room.
+            // The write itself will fail if there is no space.
             return true;
         }
     }
@@ -450,9 +450,9 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Whether a write failed because the disk has no room for the lacking bytes; otherwise the disk has failed. Java
-     * has no error code for it, only the system's message, which may be in any language: so the free space is checked
-     * too. An interrupted write counts as a full disk, so that it is tried again.
+     * Returns whether a write failed because the disk is full, rather than broken. Java exposes only the system's error
+     * message, which may be translated, so this also checks whether the {@code lacking} bytes are free. An interrupted
+     * write is treated like a full disk, so that it is retried.
      */
     public static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
     {
@@ -476,10 +476,10 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * How many bytes a file system has left for this user. {@link java.nio.file.FileStore} cannot tell that in a
-     * chroot, where it finds no mount point.
+     * Returns the bytes that are available to this user. It avoids {@link java.nio.file.FileStore}, which fails in a
+     * chroot because it finds no mount point.
      *
-     * @throws IOException if it is unknown.
+     * @throws IOException if the free space is unknown.
      */
     public static long usableBytes(final Path path) throws IOException
     {
@@ -492,8 +492,8 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * The attributes that give a new file or directory rights such as {@code rwx------}; none where the file system has
-     * no such rights.
+     * Returns the attributes that give a new file or directory permissions such as {@code rwx------}, or no attributes
+     * if the file system has no POSIX permissions.
      */
     public static FileAttribute<?>[] rights(final String rights)
     {
@@ -502,7 +502,7 @@ public final class DiskStorage implements Storage
             new FileAttribute<?>[0];
     }
 
-    /** If the system has no boot id, each start of the process counts as a start of the machine, which is safe. */
+    /** Without a boot id from the system, every restart of the process is treated as a reboot, which is safe. */
     static long readBootId()
     {
         try

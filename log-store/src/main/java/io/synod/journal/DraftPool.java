@@ -9,15 +9,15 @@ import java.util.List;
 import org.agrona.BitUtil;
 
 /**
- * The buffers in which one thread builds the records of small journals. A journal holds one only while it builds a
- * record, so memory depends on the batches that are open at once, not on the number of journals.
+ * A per-thread pool of the buffers in which small journals build their records. A journal borrows a buffer only while
+ * it builds a record, so memory use depends on the number of open batches, not on the number of journals.
  */
 final class DraftPool
 {
     private static final ThreadLocal<DraftPool> OF_THREAD = ThreadLocal.withInitial(DraftPool::new);
     private static final int MIN_LENGTH = 8 << 10;
 
-    /** Free buffers by the logarithm of their capacity. */
+    /** Free buffers, indexed by the binary logarithm of their capacity. */
     private final List<ArrayDeque<ByteBuffer>> free = new ArrayList<>();
 
     private DraftPool()

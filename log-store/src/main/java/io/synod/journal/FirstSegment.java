@@ -2,19 +2,20 @@
 package io.synod.journal;
 
 /**
- * The first segment of a journal. It is used before it has all its disk blocks, so that a new member starts fast: the
- * start fills the part that the first commands need, and the syncer's thread fills the rest. The writer stays below
- * {@link Segments#filledLimit}.
+ * Creates and preallocates a journal's first segment. So that a new member starts quickly, the segment is used before
+ * it has all its disk blocks: startup zero-fills the part that the first commands need, and the syncer thread fills the
+ * rest. The writer stays below {@link Segments#filledLimit}.
+ *
  * <pre>
  *    header   records      tail     zeros    filledLimit    zeros that may lack blocks    64 MiB
  *      v                    v                   v                                           v
  *      [                    |                   |                                           ]
  * </pre>
- * The second segment is made only when the first is filled. So a segment may lack blocks after a crash only if it is
- * the only one; the next start then fills it again from the tail on.
+ * The second segment is created only after the first is filled. So after a crash only a sole segment can be sparse, and
+ * the next startup fills it again from the tail.
  * <p>
- * In a small journal the file ends at the filled limit instead, and the writer extends it: {@link GrowingSegment}. Such
- * a journal also continues in a file of this kind when it closes a segment early.
+ * In a small journal the file ends at the filled limit instead, and the writer extends it ({@link GrowingSegment}). A
+ * small journal that closes a segment early continues in another such file, the successor.
  */
 final class FirstSegment
 {
@@ -47,7 +48,7 @@ final class FirstSegment
         onFound(fileLength, true);
     }
 
-    /** Adds a short file for a writer that wants to close its segment early. Returns false if the disk is full. */
+    /** Adds a short file, so that the writer can close its segment early. Returns false if the disk is full. */
     boolean makeSuccessor(final Incarnation incarnation)
     {
         final long position = segments.nextBasePosition();
@@ -57,7 +58,7 @@ final class FirstSegment
             return false;
         }
         final GrowingSegment successor = new GrowingSegment(storage, segments, position, fileLength);
-        // First, so that the writer cannot mistake the file for one of full length.
+        // Offer before adding, so that the writer cannot mistake the file for a full-length segment.
         segments.offer(successor);
         segments.add(new Segment(successor.name, storage.openGrowing(successor.name, segments.segmentLength())));
         return true;
@@ -75,7 +76,7 @@ final class FirstSegment
             return false;
         }
         made.finish();
-        // Force the header before the file gets its name: a segment without a header is refused as damaged.
+        // Sync the header before the rename, because startup rejects a segment without a header as damaged.
         final Storage.MappedFile file = storage.open(SegmentDescriptor.NEW_NAME);
         try
         {
@@ -94,8 +95,8 @@ final class FirstSegment
     }
 
     /**
-     * Called when a startup has found the tail. Only the last file can grow, so if the writer had not durably moved to
-     * a short successor, the files after the tail are deleted.
+     * Called when startup has found the tail. Only the last file can grow, so if the writer's move to a short successor
+     * was not durable, this deletes the files after the tail.
      */
     void onRecovered(final SegmentView scanned, final long tailPosition)
     {
@@ -134,8 +135,8 @@ final class FirstSegment
     }
 
     /**
-     * Fills everything after a position. A start calls this before it stores there: a store into a page for which a
-     * full disk has no block kills the process. Returns true if there was anything to fill.
+     * Zero-fills the segment from a position on, and returns whether there was anything to fill. Startup calls this
+     * before it stores into the mapping, because on a full disk a store into a page without a block kills the process.
      */
     boolean fillBehind(final long position)
     {
@@ -174,7 +175,7 @@ final class FirstSegment
         return segments.filledLimit() == Segments.ALL_FILLED;
     }
 
-    /** Fills the next part. For the syncer's thread. */
+    /** Fills the next part on the syncer thread. Returns false if the disk is full. */
     boolean fill(final long tailPosition)
     {
         final long from = segments.filledLimit();
@@ -187,7 +188,7 @@ final class FirstSegment
         {
             return false;
         }
-        // A short file next to a second segment is refused as truncated, so its full length must be durable first.
+        // Startup rejects a short file before another segment as truncated, so the full length must be durable first.
         if (isForced || limit == segment.limit() && (growing != null || storage.isSmall()))
         {
             segment.force(from, limit);

@@ -4,12 +4,12 @@ package io.synod.journal;
 import org.agrona.BitUtil;
 
 /**
- * The last segment of a small journal, while its file is shorter than a segment: the first one, or the successor of one
- * that was closed early. The writer doubles the file when a record needs the space. That takes no fsync: until the
- * records are durable, the new length need not be.
+ * Extends the last segment of a small journal while its file is shorter than a segment. That is either the first
+ * segment, or the successor of one that was closed early. The writer doubles the file when a record needs the space.
+ * This takes no fsync, because the new length need not be durable before the records are.
  * <p>
- * The syncer takes over in two cases. It fills the second half, which is too long for the writer to wait for, and
- * it retries a step that a full disk has refused. Only one of the two threads extends the file at a time.
+ * The syncer takes over in two cases: it fills the second half, which would block the writer too long, and it retries a
+ * step that failed on a full disk. Only one of the two threads extends the file at a time.
  */
 final class GrowingSegment
 {
@@ -43,14 +43,14 @@ final class GrowingSegment
         segments.filledLimit(basePosition + initialLength);
     }
 
-    /** Makes room for a last record. The syncer no longer extends a file that has a successor. */
+    /** Extends the file for its last record, since the syncer no longer extends a file that has a successor. */
     boolean extendFor(final long position, final int length)
     {
         return storage.makeRoomToTruncate(length) &&
             storage.fill(name, (int)(position - basePosition), length, SegmentMaker.PIECE_LENGTH);
     }
 
-    /** The length of the file in a new journal. */
+    /** Returns the initial length of a growing file. */
     static int firstLength(final int segmentLength)
     {
         return Math.min(FIRST_LENGTH, segmentLength / FIRST_PART);
@@ -61,7 +61,7 @@ final class GrowingSegment
         return wantedLength == WRITERS_TURN;
     }
 
-    /** Extends the file beyond a position. Returns false if the writer has to wait for the syncer. */
+    /** Extends the file to at least this position. Returns false if the writer has to wait for the syncer. */
     boolean grow(final long neededLimit)
     {
         if (!isWritersTurn())
@@ -82,7 +82,7 @@ final class GrowingSegment
         return true;
     }
 
-    /** The position up to which the syncer fills the file in its turn. */
+    /** Returns the position up to which the syncer fills the file when it has taken over. */
     long wantedLimit()
     {
         return basePosition + wantedLength;

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static io.synod.journal.RecordDescriptor.HEADER_CHECKSUM_OFFSET;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-/** CRC32C over the digest of an incarnation and the header of a record. One object serves one thread. */
+/** Computes the CRC32C of an incarnation's digest followed by a record header. Not thread-safe. */
 final class HeaderChecksum
 {
     private static final int DIGEST_LENGTH = 8;
@@ -22,7 +22,7 @@ final class HeaderChecksum
         new UnsafeBuffer(bytes).putLong(0, incarnation.digest(), LITTLE_ENDIAN);
     }
 
-    /** Computes the checksum of a header. The checksum field itself is not part of it. */
+    /** Computes the checksum of a header, excluding the checksum field itself. */
     int compute(final DirectBuffer buffer, final int offset)
     {
         buffer.getBytes(offset, bytes, DIGEST_LENGTH, HEADER_CHECKSUM_OFFSET);

@@ -8,8 +8,9 @@ import io.synod.protocol.ConfigException;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The file {@code identity}, which says to which member the directory belongs. Written once, when the directory is
- * first used.
+ * The {@code identity} file, which records the member that owns the directory. It is written once, when the directory
+ * is first used.
+ *
  * <pre>
  *    0               8       12      16              24      28      32              40              56    60
  *   +---------------+-------+-------+---------------+-------+-------+---------------+---------------+-----+
@@ -17,7 +18,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+---------------+-------+-------+---------------+---------------+-----+
  * </pre>
  *
- * @param startPosition of the first segment that was made.
+ * @param startPosition the position of the first segment that was ever created.
  */
 record Identity(
     long clusterId, int memberId, int group, int segmentLength, long startPosition, Incarnation incarnation)
@@ -84,12 +85,12 @@ record Identity(
         SmallFile.write(storage, NEW_NAME, NAME, buffer);
     }
 
-    /** Refuses the directory of another member. */
+    /** Rejects a directory that belongs to another cluster, member or group. */
     void check(final JournalConfig config)
     {
         if (config.clusterId() != clusterId)
         {
-            // The directory has only a hash of the name, which says nothing to people.
+            // The directory stores only a hash of the name, which would not help in the message.
             throw new ConfigException("clusterName: the directory belongs to a cluster with another name: use a " +
                 "different directory, or set the option to its original value");
         }

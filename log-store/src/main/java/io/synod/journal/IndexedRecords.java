@@ -5,9 +5,9 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.Entry;
 
 /**
- * The records in the files of a journal, whether more are appended or not: the one that counts for each slot, and those
- * that are staged until all of their chain are stored. For the writer's thread; {@link JournalReader}s on other threads
- * read only what {@link SlotIndex} has.
+ * Finds the current record of each slot, in a writable or a read-only journal. It also tracks staged records, which
+ * become current once their whole chain is stored. Used only by the writer thread; {@link JournalReader}s on other
+ * threads see only the {@link SlotIndex}.
  */
 abstract class IndexedRecords implements JournalRecords, AutoCloseable
 {
@@ -29,26 +29,26 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     @Override
     public abstract void close();
 
-    /** To be called for each record that is appended or replayed. */
+    /** Called for each record that is appended or replayed. */
     void onRecord(final long position, final boolean isFaulty)
     {
         lastRecord = position;
         isLastFaulty = isFaulty;
     }
 
-    /** To be called for each padding that is replayed. */
+    /** Called for each padding record that is replayed. */
     void onPadding(final long position, final int length)
     {
-        // Only a journal that is appended to measures its length.
+        // Only a writable journal needs to know its size without padding.
     }
 
-    /** The record at a position belongs to a truncated slot. */
+    /** Notes that the record at a position belongs to a truncated slot. */
     void onDropped(final long position)
     {
         droppedPosition = Math.max(droppedPosition, position);
     }
 
-    /** The position of the last record of a truncated slot; 0 if none is known. */
+    /** Returns the position of the last record of a truncated slot, or 0 if none is known. */
     long droppedPosition()
     {
         return droppedPosition;

@@ -4,7 +4,7 @@ package io.synod.journal;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
-/** A record of a journal that is being inspected. Valid only during the call that it is passed to. */
+/** A view of one record during a {@link JournalInspection}. It is valid only during the callback that receives it. */
 @Internal
 public final class InspectedRecord
 {
@@ -69,21 +69,21 @@ public final class InspectedRecord
         return RecordDescriptor.fence(segment.buffer, offset());
     }
 
-    /** The position of the record that contains the body: an earlier one if this one accepts the same value again. */
+    /** The position of the record that contains the body, which is an earlier record for a re-accept. */
     public long bodyPosition()
     {
         return RecordDescriptor.bodyPosition(segment.buffer, offset());
     }
 
-    /** Whether the body fits its checksum; true also if the record has none. */
+    /** Whether the body matches its checksum; true for a record without a body. */
     public boolean hasItsBody()
     {
         return hasItsBody;
     }
 
     /**
-     * The entry of the record. It has a body only if this record contains it. For a promise or a mark only ballot and
-     * slot are meaningful. Always the same object.
+     * Returns the record's entry, always in the same object. It has a body only if this record contains one. For a
+     * promise or a mark, only the ballot and the slot are meaningful.
      */
     public Entry entry()
     {

@@ -3,13 +3,13 @@ package io.synod.journal;
 
 import io.synod.annotation.Internal;
 
-/** Takes everything that an inspection finds in a journal, in the order in which it was appended. */
+/** Receives everything that an inspection finds in a journal, in the order in which it was appended. */
 @Internal
 public interface InspectionHandler
 {
-    /** Takes a record, also one that is only padding. It is valid only during the call. */
+    /** Called for each record, including padding, which is valid only during the call. Returns false to stop. */
     boolean onRecord(InspectedRecord record);
 
-    /** Takes a range without readable records that is followed by a record. */
+    /** Called for each unreadable range that is followed by a valid record. Returns false to stop. */
     boolean onGap(long position, long limit);
 }

@@ -14,14 +14,10 @@ import io.synod.annotation.Internal;
 @Internal
 public record JournalDamage(String file, Kind kind, long position, long limit, String meaning)
 {
-    /**
-     * What follows from the damage.
-     *
-     * @hidden
-     */
+    /** The consequence of the damage. @hidden */
     public enum Kind
     {
-        /** Unfinished records after a crash. The member has not vouched for them, and the next start cuts them off. */
+        /** Records that a crash left unfinished. The member has not acknowledged them, and startup removes them. */
         TORN_TAIL,
 
         /** One entry cannot be read. The member fetches it from its peers. */
@@ -30,15 +26,11 @@ public record JournalDamage(String file, Kind kind, long position, long limit, S
         /** One entry cannot be read here, but was fetched from a peer: a later record contains it. */
         ENTRY_REPLACED,
 
-        /** Records that the member vouched for are lost: the member must be replaced. */
+        /** Records that the member has acknowledged are lost, so the member must be replaced. */
         MEMBER_LOST
     }
 
-    /**
-     * Whether only the body of one entry is damaged.
-     *
-     * @return true if the member can go on.
-     */
+    /** Returns whether only the body of one entry is damaged, which does not keep the member from starting. */
     public boolean isOfOneEntry()
     {
         return kind == Kind.ENTRY_LOST || kind == Kind.ENTRY_REPLACED;

@@ -8,13 +8,13 @@ import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Opens the directory of a journal at a start: creates its files if it is new, refuses it if it belongs to another
- * member or has lost records that the member vouched for, scans the records, and cuts a torn tail. After a crash at any
- * step the next start does the same again, with the same result.
+ * Opens a journal's directory at startup. It creates the files of a new directory, scans the records and removes a torn
+ * tail. It rejects a directory that belongs to another member or has lost acknowledged records. Every step can be
+ * repeated, so a crash during startup is safe.
  */
 record JournalDirectory(Storage storage, Identity identity, Mark mark)
 {
-    /** If the directory is refused, everything is closed, also the storage. */
+    /** Opens the journal. If that fails, it closes everything, including the storage. */
     static MappedJournal open(final Storage storage, final JournalConfig config, final Incarnation incarnation)
     {
         Mark mark = null;
@@ -32,7 +32,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             if (journal == null)
             {
-                // Quietly, so that an exception of a close does not hide the reason of the refusal.
+                // Close quietly, so that a failure to close does not hide the original exception.
                 CloseHelper.quietCloseAll(segments, mark, storage);
             }
         }
@@ -87,7 +87,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         return new MappedJournal(this, segments, tailPosition, new LongHashSet(), config);
     }
 
-    /** Maps the segments that the writer and the syncer need from the tail on. */
+    /** Maps the segments that the writer and the syncer share, from the tail on. */
     private void share(final Segments segments, final FirstSegment first, final long tailPosition)
     {
         // If the last segment is full to its last byte, no segment contains the tail: take the last one.
@@ -102,9 +102,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Removes the files that were truncated, if the last life did not finish that. It may have ended before its mark
-     * was forced: without that, a machine that fails now could forget that the files are not needed, but not that they
-     * are gone.
+     * Deletes truncated segments that the previous life left behind. The mark is synced first, because that life may
+     * not have synced it. Otherwise a power failure could persist the deletions but not the new first position.
      */
     private void removeTruncated(final long firstPosition)
     {
@@ -118,7 +117,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** Position of the first record that was ever written. */
+    /** Returns the position at which the journal began before any truncation. */
     long startPosition()
     {
         return identity.startPosition();
@@ -129,9 +128,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         return identity.incarnation();
     }
 
-    /**
-     * Forces everything, names and headers too, and marks the journal as closed. The syncer's thread must have stopped.
-     */
+    /** Syncs all data, headers and names, and records a clean shutdown. The syncer thread must have stopped. */
     void end(final Syncer syncer, final long tailPosition)
     {
         mark.forcing();
@@ -171,7 +168,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** Finds the segments without mapping them. Refuses the directory if one is missing between others. */
+    /** Finds the segments without mapping them. Rejects the directory if the sequence has a gap. */
     static void findSegments(final Storage storage, final Segments into)
     {
         storage.list().stream()
@@ -181,7 +178,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             .forEach(into::found);
     }
 
-    /** A view for a scan. Each segment is read completely and its header checked before it is mapped. */
+    /** Returns a view for a scan, which reads each segment completely and checks its header before it is used. */
     static SegmentView checkedView(
         final Storage storage, final Identity identity, final Segments segments, final int capacity)
     {
@@ -212,7 +209,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** A segment can be short if it is the last one, or was closed early: then the next one began short too. */
+    /** A segment may be short if it is the last one, or if it was closed early, so that the next one began short. */
     private static boolean mayBeShort(final Storage storage, final Segments segments, final long nextBasePosition)
     {
         if (!segments.contains(nextBasePosition))
@@ -243,7 +240,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             final boolean wasBegun = mark.isCutting();
             mark.cut();
-            // The zeros may be in memory only, if they were written just now or by a start that did not finish.
+            // Zeros written just now, or by an interrupted startup, may exist only in the page cache.
             final boolean isAgain = first.fillBehind(recovery.tailPosition()) || wasBegun;
             recovery.cutTail(isAgain);
         }
@@ -251,12 +248,12 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Writes and forces all records after the last position known to be durable. They may be in the page cache only,
-     * and after a failed force the system even takes their pages for written.
+     * Rewrites and syncs all records after the last position known to be durable. They may exist only in the page
+     * cache, and after a failed fsync the operating system even considers their pages clean.
      */
     private long forceAnew(final SegmentView segments, final long tailPosition)
     {
-        // A journal that was closed is completely forced. Its mark must stay clean, in case this start fails.
+        // A clean shutdown has synced everything. The mark must stay clean, in case this startup fails.
         if (!mark.isClean())
         {
             final long from = Math.max(firstPosition(identity, mark), mark.durablePosition());

@@ -15,17 +15,17 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads a journal without changing anything, also while a member is using it: it maps files read-only, creates none
- * there, and takes no lock. Records that a running member appends during a scan may or may not be seen. If the member
- * truncates its log meanwhile, the scan goes on where the log begins then.
+ * Reads a journal without changing it, even while a member is using it. It maps files read-only, creates none in the
+ * directory, and takes no lock. A scan may or may not see records that are appended concurrently. If the member
+ * truncates its log meanwhile, the scan resumes at the log's new start.
  */
 @Internal
 public final class JournalInspection implements AutoCloseable
 {
-    /** How often to try to read the mark, because a running member may be writing it. */
+    /** How many times to try reading the mark, which a running member may be writing. */
     private static final int MARK_READ_ATTEMPTS = 100;
 
-    /** How often to look for the segments, because a running member may be removing some. */
+    /** How many times to try listing the segments, which a running member may be removing. */
     private static final int FIND_ATTEMPTS = 20;
 
     private static final int MAPPED_SEGMENTS = 2;
@@ -83,7 +83,7 @@ public final class JournalInspection implements AutoCloseable
             directory, new ReadOnlyDirectory(directory, writtenAhead(directory, identity.group())), identity);
     }
 
-    /** What the next start will write back into the journal of a named log. A running member has done that. */
+    /** Returns the pieces that the next startup will write back into a named log's journal; none while it is open. */
     private static List<Piece> writtenAhead(final Path directory, final int group)
     {
         final Path logs = directory.resolve(LOGS_FROM_JOURNAL);
@@ -97,7 +97,7 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    /** The journal of a named log has no lock file: the lock of log 0 covers it. */
+    /** Finds the process that holds the lock. A named log has no lock file, because log 0's lock covers it. */
     private static OptionalLong holderOf(final Path directory)
     {
         final Path own = directory.resolve(DiskStorage.LOCK_NAME);
@@ -111,7 +111,7 @@ public final class JournalInspection implements AutoCloseable
         StorageFault refused = null;
         for (int i = 0; i < FIND_ATTEMPTS; i++)
         {
-            // Read the mark before looking for segments, so that the files with all records it calls durable are found.
+            // Read the mark first, so that the listing includes every segment up to the mark's durable position.
             mark = readMark(storage);
             isThisBoot = mark.bootId() == storage.bootId();
             files = new Segments(JournalDirectory.firstPosition(identity, mark), identity.segmentLength());
@@ -155,7 +155,7 @@ public final class JournalInspection implements AutoCloseable
         return identity.segmentLength();
     }
 
-    /** How often the member was started with this directory; 0 if no start has succeeded yet. */
+    /** How many times the member was started with this directory; 0 if no startup has succeeded yet. */
     public int life()
     {
         return mark.life();
@@ -166,13 +166,13 @@ public final class JournalInspection implements AutoCloseable
         return mark.bootId();
     }
 
-    /** Whether the member was last started since this machine was; false if it ran on another machine. */
+    /** Whether the member was last started on this machine, and the machine has not rebooted since. */
     public boolean isThisBoot()
     {
         return isThisBoot;
     }
 
-    /** Whether the member has closed the journal; false if it is running, or was killed. */
+    /** Whether the member shut down cleanly; false if it is running or was killed. */
     public boolean isClosed()
     {
         return mark.isClean();
@@ -183,7 +183,7 @@ public final class JournalInspection implements AutoCloseable
         return mark.level();
     }
 
-    /** The position up to which records are durable, by the mark alone. More may be durable. */
+    /** The durable position according to the mark alone, which may be too low. */
     public long markedPosition()
     {
         return mark.durablePosition();
@@ -196,8 +196,8 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * The id of the process that has the journal open, by the system's list of locks; empty if there is none, or no
-     * such list.
+     * Returns the id of the process that has the journal open, or empty if there is none or the operating system does
+     * not list its file locks.
      */
     public OptionalLong process()
     {
@@ -216,7 +216,7 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Reads all records, checks every checksum, and finds out what follows from each damage.
+     * Reads all records, verifies every checksum, and classifies any damage.
      *
      * @throws StorageFault if the header of a segment is damaged, so that its records cannot be read.
      */
@@ -267,7 +267,7 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Whether the member no longer needs a position. It says so in its mark before it removes a file or uses it again.
+     * Returns whether the member has truncated a position. It updates its mark before it deletes or recycles a file.
      */
     private boolean isTruncated(final long position)
     {
@@ -287,7 +287,8 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Reads all records, so that an acceptor can be made of them. They can be read until this is closed.
+     * Scans all records, and returns them for replay into an acceptor. They are readable until this inspection is
+     * closed.
      *
      * @throws StorageFault if the header of a segment is damaged.
      */
@@ -301,22 +302,19 @@ public final class JournalInspection implements AutoCloseable
         return journal;
     }
 
-    /** The damage that the last scan found, ordered by position; empty before a scan, or if the handler ended it. */
+    /** The damage that the last scan found, in position order; empty before a scan, or if the handler stopped it. */
     public List<JournalDamage> damages()
     {
         return List.copyOf(damages);
     }
 
-    /** The end of the last record that the next start would keep, by the last scan. */
+    /** The end of the last record that the next startup would keep, according to the last scan. */
     public long tailPosition()
     {
         return tailPosition;
     }
 
-    /**
-     * The position up to which records are durable, by the mark and the records themselves, by the mark and the records
-     * of the last scan.
-     */
+    /** The durable position according to the mark and the record headers of the last scan. */
     public long durablePosition()
     {
         return durablePosition;
@@ -368,12 +366,12 @@ public final class JournalInspection implements AutoCloseable
         throw refused;
     }
 
-    /** Passes what recovery finds on to the handler, once. */
+    /** Forwards a scan's findings to the handler, without duplicates if the scan has to restart. */
     private final class Observer implements Recovery.Observer
     {
         private final InspectionHandler handler;
         private final InspectedRecord record = new InspectedRecord();
-        /** What lies before it was handed over by a scan that the member has overtaken. */
+        /** The handler has already received everything before this position, perhaps from an earlier attempt. */
         private long nextPosition;
         private boolean isOvertaken;
         private boolean isStopped;

@@ -7,9 +7,9 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /**
- * Reads a journal beside its writer, on one thread at a time, and never waits. Only slots that the writer's thread has
- * published as decided may be read. Each reader has its own mappings of the files, so that no other thread can unmap
- * them.
+ * Reads decided slots concurrently with the journal's writer, without blocking. Only one thread at a time may use a
+ * reader, and only for slots that the writer has published as decided. Each reader has private mappings, so no other
+ * thread can unmap what it is reading.
  */
 @Internal
 public final class JournalReader implements AutoCloseable
@@ -35,16 +35,13 @@ public final class JournalReader implements AutoCloseable
         return position != 0 && RecordReader.fill(segments, slot, position, into);
     }
 
-    /** The first slot that is not truncated, at least 1. It may rise between two calls. */
+    /** Returns the first slot that is not truncated, at least 1. It may increase between calls. */
     public long firstSlotKept()
     {
         return index.firstSlotKept();
     }
 
-    /**
-     * Unmaps the files that are truncated, so that their room on the disk is free. A thread that reads seldom should
-     * call this now and then.
-     */
+    /** Unmaps truncated files to free their disk space. A thread that rarely reads should call this periodically. */
     public void releaseTruncated()
     {
         segments.releaseTruncated();
@@ -52,14 +49,14 @@ public final class JournalReader implements AutoCloseable
 
     /**
      * Keeps the last entry's body mapped when the journal closes. The caller must not read again, and must close this
-     * reader itself. For any thread.
+     * reader itself. Any thread may call this.
      */
     public void detach()
     {
         onClose.accept(this);
     }
 
-    /** Unmaps the files. To be called by the thread that reads, or after that thread has stopped reading. */
+    /** Unmaps the files. Call this on the reading thread, or after that thread has stopped reading. */
     @Override
     public void close()
     {

@@ -6,12 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.agrona.CloseHelper;
 
-/**
- * The open readers of a journal. Those that are not closed by their threads are closed with the journal. Thread-safe.
- */
+/** Tracks a journal's open readers, and closes any that remain when the journal closes. Thread-safe. */
 final class JournalReaders implements AutoCloseable
 {
-    /** The segment that contains the record, and an older one that may contain its body. */
+    /** Each read position needs the record's segment, and perhaps an older one that contains its body. */
     private static final int SEGMENTS_PER_PLACE = 2;
 
     private final Segments files;

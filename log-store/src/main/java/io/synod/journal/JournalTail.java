@@ -2,15 +2,15 @@
 package io.synod.journal;
 
 /**
- * The place of the next record. Goes on to the next segment if one is ready. If none is, the last bytes of the segment
- * are reserved for promises and marks, so that a member whose disk is full can still take part in elections.
+ * Tracks where the next record goes, and rolls over to the next segment once that is ready. Until it is, the end of the
+ * current segment is reserved for promises and marks, so that a member with a full disk can still vote.
  */
 final class JournalTail
 {
-    /** Room for 27 promises, and for 9 marks of snapshots. */
+    /** Space for 27 promises and 9 snapshot marks. */
     static final int RESERVE_LENGTH = 4096;
 
-    /** Promises leave this part of the reserve: without a snapshot a full log can never be truncated. */
+    /** Promises leave a quarter of the reserve free, because a full log cannot be truncated without a snapshot mark. */
     private static final int SNAPSHOT_PART = 4;
 
     final Paddings paddings = new Paddings();
@@ -24,7 +24,7 @@ final class JournalTail
     private Segment segment;
     private long position;
 
-    /** Whether the segment is closed at the first opportunity, and whether a short file follows it then. */
+    /** Whether to close the segment at the first opportunity. {@code isShortNext} selects a short successor. */
     private boolean isClosing;
     private boolean isShortNext;
     private long skippedBytes;
@@ -49,7 +49,7 @@ final class JournalTail
         this.reserveLength = reserveLength(segment.length);
     }
 
-    /** Bytes of the longest body that fits into an empty segment beside the room reserved for promises. */
+    /** Returns the length of the longest body that fits into an empty segment without using the reserve. */
     static int maxBodyLength(final int segmentLength)
     {
         return segmentLength - SegmentDescriptor.HEADER_LENGTH - RecordDescriptor.HEADER_LENGTH -
@@ -61,9 +61,7 @@ final class JournalTail
         return Math.min(RESERVE_LENGTH, segmentLength >> 3);
     }
 
-    /**
-     * As {@link #makeRoomForEntry}, but does not go on to the next segment. For a record that fits into an empty one.
-     */
+    /** Like {@link #makeRoomForEntry}, but never rolls over. The record must fit into an empty segment. */
     boolean prepareRoomForEntry(final int recordLength)
     {
         if (segments.isGrownByWriter() || canClose())
@@ -83,7 +81,7 @@ final class JournalTail
         return false;
     }
 
-    /** Whether the record of an entry fits, in this segment or the next, beside the room reserved for promises. */
+    /** Returns whether an entry's record fits without using the reserve, after rolling over if necessary. */
     boolean makeRoomForEntry(final int recordLength)
     {
         return makeRoom(recordLength, reserveLength);
@@ -94,7 +92,7 @@ final class JournalTail
         return makeRoom(recordLength, reserveLength / SNAPSHOT_PART);
     }
 
-    /** Whether another mark would take room from the reserve. */
+    /** Returns whether another mark would use the reserve. */
     boolean isNearlyFull()
     {
         final long limit = Math.min(segments.filledLimit(), segment.limit());
@@ -107,7 +105,7 @@ final class JournalTail
         return makeRoom(recordLength, 0);
     }
 
-    /** Has the next record, or a later one, begin a new segment although this one has room. */
+    /** Requests a new segment as soon as one is ready, even though the current one has space. */
     void closeEarly(final boolean isSmall)
     {
         if (isClosing)
@@ -138,7 +136,7 @@ final class JournalTail
             segments.files().contains(segment.limit());
     }
 
-    /** The bytes of the segments that were left unused by closing them early, since the journal was opened. */
+    /** The bytes left unused in segments that were closed early, since the journal was opened. */
     long skippedBytes()
     {
         return skippedBytes;
@@ -154,14 +152,14 @@ final class JournalTail
         return position;
     }
 
-    /** Completes the record at the tail, with the body that is open in the draft if its kind has one. */
+    /** Writes a record at the tail, with the draft's open body if its kind has one. Returns the new tail. */
     long commit(final byte kind, final int length)
     {
         // Padding covers the rest of the segment, but only its header is written: the rest is zero already.
         final int written = kind == RecordDescriptor.PADDING ? RecordDescriptor.HEADER_LENGTH : length;
         draft.end(segment, position, encoder.durable(durable.getAcquire()).complete(position, kind, length), written);
         position += RecordDescriptor.alignedLength(length);
-        // Nobody may copy the range of a padding, which can extend beyond the end of a short file.
+        // Do not publish a padding's range, which may extend beyond a short file and so must never be copied.
         if (kind != RecordDescriptor.PADDING)
         {
             tail.setRelease(position);
@@ -169,7 +167,7 @@ final class JournalTail
         return position;
     }
 
-    /** Returns false if the next file is not ready, or if a full disk has no block for the padding. */
+    /** Closes the segment early. Returns false if the next file is not ready, or the padding does not fit on disk. */
     private boolean tryClose()
     {
         final Segments files = segments.files();
@@ -179,7 +177,7 @@ final class JournalTail
             return false;
         }
         final long from = position;
-        // Files of full length that were prepared before the successor stay empty.
+        // Full-length files that were preallocated before the successor stay empty.
         final long basePosition = isShortNext ? files.successor().basePosition : segment.limit();
         while (segment.basePosition < basePosition)
         {
@@ -224,12 +222,12 @@ final class JournalTail
         }
         if (recordLength <= left)
         {
-            // No bytes need be reserved here: promises fit into the next segment.
+            // No reserve is needed here, because promises fit into the next segment.
             return true;
         }
         if (recordLength + reserve > next.length - SegmentDescriptor.HEADER_LENGTH)
         {
-            // The entry comes from a member with longer segments, and would use the room reserved in the next segment.
+            // The entry comes from a member with longer segments, and would use the next segment's reserve.
             return false;
         }
         roll(next);

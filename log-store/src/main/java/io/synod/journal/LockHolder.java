@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Finds the process that holds a lock on a file, in the system's list of locks. It does not open the file: closing it
- * again would release the lock if this process holds it.
+ * Looks up the process that holds a file lock in {@code /proc/locks}. It does not open the file, because closing it
+ * would release the lock if this process holds it.
  */
 final class LockHolder
 {

@@ -12,8 +12,8 @@ import java.util.Map;
 import io.synod.annotation.Internal;
 
 /**
- * Notices when the directory of an open journal is no longer the one that was opened: somebody has deleted it, or
- * mounted another disk over it. Its process can go on writing into files that nobody will find again.
+ * Detects that the directory of an open journal was deleted, replaced, or hidden by a mount. The process could
+ * otherwise keep writing to files that no later startup will find.
  */
 @Internal
 public final class OpenDirectory
@@ -34,13 +34,13 @@ public final class OpenDirectory
             }
             catch (final IOException ex)
             {
-                // What cannot be looked at now cannot be compared later.
+                // A file without a key cannot be compared later.
                 keys.remove(file);
             }
         }
     }
 
-    /** What is wrong with the files; null if nothing is. May wait for the disk. */
+    /** Describes what has happened to the files, or returns null if they are in place. May block on the disk. */
     public String problem()
     {
         for (final Map.Entry<Path, Object> entry : keys.entrySet())
@@ -61,14 +61,14 @@ public final class OpenDirectory
             }
             catch (final IOException ex)
             {
-                // A disk that fails is reported by those who need it.
+                // If the disk has failed, the journal's own reads and writes report that.
                 return null;
             }
         }
         return null;
     }
 
-    /** Null where files have no keys, as on Windows. There files that are open cannot be deleted either. */
+    /** Returns null on systems without file keys, such as Windows, where open files cannot be deleted anyway. */
     private static Object keyOf(final Path file) throws IOException
     {
         return Files.readAttributes(file, BasicFileAttributes.class).fileKey();

@@ -3,10 +3,13 @@ package io.synod.journal;
 
 import org.agrona.collections.LongArrayList;
 
-/** The unused ends of segments, which count for positions but not for a log's size. For the writer's thread. */
+/**
+ * Tracks the padding at the ends of segments, which takes up positions but is not part of a log's size. Used only by
+ * the writer thread.
+ */
 final class Paddings
 {
-    /** The position and the length of each, oldest first. */
+    /** The position and the length of each padding, oldest first. */
     private final LongArrayList fields = new LongArrayList();
 
     void add(final long position, final long length)
@@ -15,7 +18,7 @@ final class Paddings
         fields.addLong(length);
     }
 
-    /** The position after which the records take this many bytes; negative if all of them take fewer. */
+    /** Returns the position from which the records total this many bytes; negative if the journal is shorter. */
     long positionKeeping(final long bytes, final long tailPosition)
     {
         long position = tailPosition - Math.min(bytes, tailPosition + 1);

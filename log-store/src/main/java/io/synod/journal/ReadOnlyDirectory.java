@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.journal.WriteAheadFile.Piece;
 
-/** A directory that another process may be using. It is only read: nothing is changed, and no lock is taken. */
+/** Read-only access to a directory that another process may be using. It changes nothing and takes no lock. */
 record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements Storage
 {
     ReadOnlyDirectory(final Path directory)
@@ -102,7 +102,7 @@ record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements St
         return new UnsafeBuffer(ByteBuffer.allocateDirect(length));
     }
 
-    /** A file elsewhere, because nothing is changed here. */
+    /** Uses the system's temporary directory, because the journal's directory must not change. */
     @Override
     public ScratchFile scratch(final int pageLength)
     {

@@ -4,9 +4,9 @@ package io.synod.journal;
 import io.synod.port.RecordHandler;
 
 /**
- * What a journal says, without its member: each record is handed to an acceptor as at a start, and the entries can be
- * read. Nothing can be appended, and no file is changed. If records are lost that the member had vouched for, it ends
- * before them: the member itself may not go on then, but its log may be all that is left.
+ * A read-only journal that can be replayed into an acceptor, as at startup, and whose entries can be read. If
+ * acknowledged records are lost, it ends before them: the member cannot start in that case, but its log may be the only
+ * copy left.
  */
 final class RecalledJournal extends IndexedRecords
 {

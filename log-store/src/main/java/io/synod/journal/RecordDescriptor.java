@@ -9,7 +9,8 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The layout of a record in a segment. All numbers are little-endian, offsets in bytes.
+ * The layout of a record in a segment. All numbers are little-endian, and offsets are in bytes.
+ *
  * <pre>
  *     0       4       8              16  17  18      20      24             32
  *    +-------+-------+---------------+---+---+-------+-------+---------------+
@@ -22,42 +23,47 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * 96 | epoch | count | check | head  | body, then zeros up to a multiple of 8
  *    +-------+-------+-------+-------+- - - - -
  * </pre>
- * {@code length} counts header and body, without the zeros. {@code life} counts the starts of the member. {@code knd}
- * is the record's kind, {@code ek} the entry's. {@code bodyPosition} is where the record with the entry's body begins:
- * here, or at an earlier record if this one accepts the same value again. {@code durablePosition} is the position up to
- * which the journal was durable when the record was written, as far as the writer knew: damage below it cannot be a
- * torn tail. {@code check} is the checksum of the value, computed by the leader that made it
- * ({@link io.synod.protocol.EntryChecksum}); {@code head} is CRC32C over the digest of the member's incarnation and the
- * header's first 108 bytes, so that records of other members, or of another position in the journal, are not taken for
- * valid.
+ * <ul>
+ * <li>{@code length} covers the header and the body, but not the trailing zeros.
+ * <li>{@code life} counts the member's startups.
+ * <li>{@code knd} is the record's kind, and {@code ek} the entry's.
+ * <li>{@code bodyPosition} is the position of the record with the entry's body: this record, or an earlier one for a
+ *     re-accept.
+ * <li>{@code durablePosition} is how far the writer knew the journal to be durable when it wrote the record. Damage
+ *     below it cannot be a torn tail.
+ * <li>{@code check} is the value's checksum, computed by the leader that created the value
+ *     ({@link io.synod.protocol.EntryChecksum}).
+ * <li>{@code head} is the CRC32C of the incarnation's digest and the header's first 108 bytes. It invalidates a record
+ *     from another member or another position.
+ * </ul>
  */
 @Internal
 public final class RecordDescriptor
 {
-    /** An entry accepted, with its body. */
+    /** An accepted entry, with its body. */
     public static final byte ACCEPT = 1;
 
-    /** An entry accepted again; an earlier record contains its body. */
+    /** The same value accepted at a later ballot. An earlier record contains its body. */
     public static final byte RE_ACCEPT = 2;
 
     /** An entry known to be decided, with its body. */
     public static final byte DECIDED_ENTRY = 3;
 
-    /** A ballot promised. */
+    /** A promised ballot. */
     public static final byte PROMISE = 4;
 
     /**
      * The member holds the decided entries of all slots up to this one. If {@code chainFrom} is not 0, the record also
-     * contains the state of the acceptor, so that the journal may begin here: {@code ballot} is the greatest one
-     * promised; {@code originBallot}, {@code chainFrom} and {@code fence} are the ballot, the first and the last slot
-     * of the chain; {@code firstSequence} is the last slot of the journal, and {@code timeNs} the replicated time.
+     * carries the acceptor's state, so that the journal can start here. In that case {@code ballot} is the highest
+     * promise; {@code originBallot}, {@code chainFrom} and {@code fence} are the chain's ballot, first slot and last
+     * slot; {@code firstSequence} is the journal's last slot; and {@code timeNs} is replicated time.
      */
     public static final byte DECIDED_MARK = 5;
 
     /** No content: covers the unused rest of a segment. */
     public static final byte PADDING = 6;
 
-    /** A snapshot of a peer stands for all slots up to this one; {@code ballot} is the greatest of their entries. */
+    /** A peer's snapshot covers all slots up to this one; {@code ballot} is the greatest ballot of their entries. */
     public static final byte SNAPSHOT = 7;
 
     /** Length of the header, which is followed by the body. */

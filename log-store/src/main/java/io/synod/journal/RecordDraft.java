@@ -8,16 +8,15 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The record that is being built at the journal's tail. It is built in a buffer of its own, and then written to the
- * file. To build it in the mapped file would save a copy, but the first store into each page is a page fault, and
- * so is the first one after each time that the system has written the page out: a quarter of the throughput.
+ * Builds the next record in a private buffer, and then writes it to the file. Building it in the mapping would save a
+ * copy but cost a quarter of the throughput, because a page faults on its first store, and again after each writeback.
  */
 final class RecordDraft implements AutoCloseable
 {
     private static final int NOT_OPEN = -1;
     private static final int FIRST_LENGTH = 64 << 10;
 
-    /** Valid until the next body is begun. */
+    /** Valid until the next body is opened. */
     final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final boolean isHeaderLast;
     private final boolean isPooled;
@@ -27,9 +26,9 @@ final class RecordDraft implements AutoCloseable
     private int bodyLength = NOT_OPEN;
 
     /**
-     * With {@code isHeaderLast} a body is written before its header. A process that is killed may have written only a
-     * part of a record. If records are not forced, what is there counts as vouched for: so a header may only be there
-     * when its body is.
+     * Creates a draft with a dedicated buffer. With {@code isHeaderLast}, each body is written before its header. That
+     * is needed if records are not synced: a killed process may leave a partial record, and recovery treats every
+     * record with a valid header as acknowledged.
      */
     RecordDraft(final boolean isHeaderLast)
     {
@@ -49,10 +48,7 @@ final class RecordDraft implements AutoCloseable
         return new RecordDraft(isHeaderLast, true);
     }
 
-    /**
-     * Begins a body and returns its offset in {@link #buffer}. An earlier one must have been ended, or given up by
-     * {@link #abandon}.
-     */
+    /** Opens a body and returns its offset in {@link #buffer}. The previous body must be ended or abandoned. */
     int open(final int maxLength)
     {
         bodyLength = maxLength;
@@ -64,13 +60,13 @@ final class RecordDraft implements AutoCloseable
         return RecordDescriptor.HEADER_LENGTH;
     }
 
-    /** Whether a body is open that may have this length. */
+    /** Returns whether a body is open and may have this length. */
     boolean isOpenFor(final int length)
     {
         return length <= bodyLength;
     }
 
-    /** Gives up an open body. */
+    /** Discards the open body, and returns a borrowed buffer to the pool. */
     void abandon()
     {
         bodyLength = NOT_OPEN;
@@ -82,7 +78,7 @@ final class RecordDraft implements AutoCloseable
         }
     }
 
-    /** Puts the record into the file, with the open body if there is one. */
+    /** Writes the record to the file, with the open body if there is one. */
     void end(final Segment segment, final long position, final UnsafeBuffer header, final int length)
     {
         if (bytes == null)
@@ -111,7 +107,7 @@ final class RecordDraft implements AutoCloseable
         if (isPooled)
         {
             bytes = DraftPool.take(length);
-            // By address: a checksum would allocate a view for each ByteBuffer that it has not seen lately.
+            // Wrap by address, because a checksum allocates a view for each ByteBuffer that it has not seen recently.
             buffer.wrap(BufferUtil.address(bytes), bytes.capacity());
             return;
         }

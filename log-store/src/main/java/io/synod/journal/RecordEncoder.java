@@ -51,7 +51,7 @@ final class RecordEncoder
         return chain(0, 0);
     }
 
-    /** Sets the state of the acceptor, with which the journal may begin at this record. */
+    /** Sets the fields of a mark with acceptor state, at which a truncated journal can start. */
     RecordEncoder state(final AcceptorState state, final long lastSlot)
     {
         mark(state.promisedBallot(), state.decidedThrough()).chain(state.chainFrom(), state.acceptedThrough());
@@ -81,7 +81,7 @@ final class RecordEncoder
         return this;
     }
 
-    /** Completes the header, always in the same buffer. */
+    /** Sets the remaining fields and the checksum, and returns the header. The buffer is reused. */
     UnsafeBuffer complete(final long position, final byte kind, final int length)
     {
         header.putInt(RecordDescriptor.LENGTH_OFFSET, length, LITTLE_ENDIAN);

@@ -13,8 +13,8 @@ final class RecordReader
     }
 
     /**
-     * Reads the entry of a slot from the record at a position. An earlier record may contain its body. Returns false if
-     * the record is truncated.
+     * Reads a slot's entry from the record at a position. The body may be in an earlier record. Returns false if either
+     * record has been removed by truncation.
      */
     static boolean fill(final SegmentView segments, final long slot, final long position, final Entry into)
     {

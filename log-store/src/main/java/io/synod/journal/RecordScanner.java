@@ -7,16 +7,15 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 
 /**
- * Finds the records of a journal, from the first to the last, in files that may be damaged. A header is valid only if
- * its checksum fits, which covers the incarnation and the position, and if its life is not lower than that of the
- * record before it.
+ * Iterates over a journal's records in files that may be damaged. A header is valid only if its checksum, which covers
+ * the incarnation and the position, matches, and if its life is not lower than the previous record's.
  */
 final class RecordScanner
 {
     /** What was found at a position. */
     enum Found
     {
-        /** A record whose body, if it has one, fits its checksum. */
+        /** A record whose body, if it has one, matches its checksum. */
         RECORD,
         /** A record with a valid header and a damaged body. */
         DAMAGED_BODY,
@@ -33,7 +32,7 @@ final class RecordScanner
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry entry = new Entry();
 
-    /** The base of the segment that contains the present position. */
+    /** The base position of the segment that contains the current position. */
     private long basePosition;
 
     private long position;
@@ -54,7 +53,7 @@ final class RecordScanner
         this.position = segments.at(firstPosition).firstRecord();
     }
 
-    /** Checks what is at the present position. Goes on to the next segment first if no header fits into this one. */
+    /** Examines the current position, after moving to the next segment if no header fits into this one. */
     Found look()
     {
         final long limit = segments.endOf(segment());
@@ -75,14 +74,14 @@ final class RecordScanner
         return hasItsBody() ? Found.RECORD : Found.DAMAGED_BODY;
     }
 
-    /** Goes on to the end of the present record. */
+    /** Advances to the end of the current record. */
     void skip()
     {
         life = RecordDescriptor.life(buffer(), offset());
         position = end();
     }
 
-    /** Goes on to the next valid header. Returns false, and does not move, if there is none. */
+    /** Advances to the next valid header. Returns false, and does not move, if there is none. */
     boolean skipToHeader()
     {
         Segment in = segment();
@@ -104,7 +103,7 @@ final class RecordScanner
         return false;
     }
 
-    /** Goes back to a position if there is a valid header now. */
+    /** Moves back to a position if it now has a valid header, and returns whether it did. */
     boolean returnTo(final long at)
     {
         final Segment in = segments.at(at);
@@ -127,10 +126,7 @@ final class RecordScanner
         return position + RecordDescriptor.alignedLength(RecordDescriptor.length(buffer(), offset()));
     }
 
-    /**
-     * The segment that contains the present position. It may be mapped again by this call, because access to other
-     * segments may have unmapped it.
-     */
+    /** Returns the current segment, and remaps it if access to other segments has unmapped it. */
     Segment segment()
     {
         return segments.at(basePosition);

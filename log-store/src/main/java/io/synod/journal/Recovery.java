@@ -12,27 +12,27 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static io.synod.journal.RecordScanner.Found;
 
 /**
- * Finds out, after a crash, where the journal ends and which entries are damaged. Only {@link #cutTail} changes
- * anything.
+ * Determines at startup where the journal ends and which entries are damaged. Only {@link #cutTail} changes files.
  * <p>
  * Damage after the last position known to be durable is a <em>torn tail</em> if no valid record follows it, or if it
- * looks like blocks that never reached the disk. Those are zero, because segments are filled with zeros before use. The
- * journal then ends before the damage. This is safe because records become durable in order, so that the member has not
- * vouched for any of the later ones. All other damage is <em>corruption</em>. If only the body of an entry is damaged,
- * the member fetches the entry from its peers. If a header is damaged, it is unknown what the member has promised or
- * accepted there, and it must not go on.
+ * looks like blocks that never reached the disk. Such blocks are zero, because segments are zero-filled before use. The
+ * journal then ends before the damage. This is safe because records become durable in order, so the member has not
+ * acknowledged any later record.
+ * <p>
+ * All other damage is <em>corruption</em>. If only an entry's body is damaged, the member fetches the entry from its
+ * peers. If a header is damaged, the member cannot know what it promised or accepted there, and must not start.
  */
 final class Recovery
 {
     private static final int SECTOR_LENGTH = 512;
 
-    /** Takes what a scan finds, in the order of positions. */
+    /** Receives a scan's findings in position order. */
     interface Observer
     {
-        /** Takes a record. Returning false ends the scan, with the tail after this record. */
+        /** Called for each record. Returning false ends the scan, with the tail after this record. */
         boolean onRecord(boolean hasItsBody, Segment segment, long position);
 
-        /** Takes a range without valid records that is followed by a record. Returning false ends the scan. */
+        /** Called for each invalid range that is followed by a valid record. Returning false ends the scan. */
         boolean onGap(long position, long limit);
     }
 
@@ -66,7 +66,7 @@ final class Recovery
     /** Positions of records whose bodies are damaged. */
     final LongHashSet damagedBodies = new LongHashSet();
 
-    /** For each slot with a damaged entry, the position of a later record that has one; 0 if there is none. */
+    /** For each slot with a damaged entry, the position of a later intact copy, or 0 if there is none. */
     private final Long2LongHashMap replacedAt = new Long2LongHashMap(-1);
     private final boolean isMemoryKept;
     private long durablePosition;
@@ -89,7 +89,7 @@ final class Recovery
         this.lastGoodEnd = scanner.position();
     }
 
-    /** Scans all records. Throws a fault if records are lost that the member may have vouched for. */
+    /** Scans all records, and throws a {@link StorageFault} if acknowledged records may be lost. */
     Recovery run()
     {
         scan(NO_OBSERVER);
@@ -103,7 +103,7 @@ final class Recovery
         return this;
     }
 
-    /** Scans all records, and finds out what follows from each damage. Another process may append meanwhile. */
+    /** Scans all records and classifies any damage. Another process may append meanwhile. */
     Recovery scan(final Observer observer)
     {
         Found found = scanner.look();
@@ -170,9 +170,9 @@ final class Recovery
     }
 
     /**
-     * Writes zeros over everything after the tail and forces them, so that a later start does not find old records
-     * there. Pass {@code isAgain} if an earlier attempt may have failed: zeros may then be in memory only, and are
-     * written again.
+     * Zeroes and syncs everything after the tail, so that a later startup finds no stale records there. Pass
+     * {@code isAgain} if existing zeros may be only in the page cache, as after a failed attempt; they are then
+     * rewritten too.
      */
     void cutTail(final boolean isAgain)
     {
@@ -215,7 +215,7 @@ final class Recovery
             scanner.position(), scanner.end(), false, isUnwritten(scanner.segment(), bodyFrom, scanner.end())));
     }
 
-    /** Goes back to a position, and returns true, if another process has appended a record there meanwhile. */
+    /** Moves back to a position, and returns true, if another process has appended a record there meanwhile. */
     private boolean returnIfAppended(final long position)
     {
         // A later record is visible, so after this fence all records before it are visible too.
@@ -281,7 +281,9 @@ final class Recovery
         return new JournalDamage(file, kind, position, limit, meaning);
     }
 
-    /** A gap that extends beyond the end of a short file may be a new length that never reached the disk. */
+    /**
+     * Returns whether a gap looks like a lost write. That includes a short file whose extension never reached the disk.
+     */
     private boolean isGapUnwritten(final long from, final long limit)
     {
         final Segment segment = segments.at(from);

@@ -9,8 +9,8 @@ import io.synod.port.AcceptorState;
 import io.synod.port.RecordHandler;
 
 /**
- * Hands the records of a journal to the core at a start. If older files were removed, it begins with the first state of
- * the acceptor: the records before it belong to what was truncated.
+ * Replays a journal's records into the protocol core at startup. In a truncated journal it starts at the first mark
+ * with acceptor state, because the records before that mark belong to truncated slots.
  */
 final class Replayer
 {
@@ -21,7 +21,7 @@ final class Replayer
     private final AcceptorState state = new AcceptorState();
     private boolean isBegun;
 
-    /** For one replay. {@code damagedBodies} has the positions of records whose bodies are damaged. */
+    /** Creates a single-use replayer. {@code damagedBodies} has the positions of records whose bodies are damaged. */
     Replayer(
         final IndexedRecords records,
         final CutPoints cutPoints,
@@ -37,8 +37,8 @@ final class Replayer
     }
 
     /**
-     * Hands over the records that recovery has kept, up to a position, in the order in which they were appended.
-     * Refuses a journal whose first files are missing though they were not truncated.
+     * Replays the records before {@code tailPosition} in the order in which they were appended. Rejects a journal that
+     * lacks its first files and has no mark with acceptor state to start from.
      */
     void run(final long tailPosition)
     {

@@ -28,7 +28,7 @@ final class Segment implements AutoCloseable
         return new Segment(name, storage.open(name));
     }
 
-    /** Exclusive. */
+    /** Returns the position after the last mapped byte. */
     long limit()
     {
         return basePosition + length;
@@ -44,19 +44,19 @@ final class Segment implements AutoCloseable
         return (int)(position - basePosition);
     }
 
-    /** Writes a record into the file by a system call, not by stores into {@link #buffer}, which shows it too. */
+    /** Writes a record with a system call. It is then visible in {@link #buffer}. */
     void write(final long position, final ByteBuffer record)
     {
         file.writeThrough(offset(position), record);
     }
 
-    /** Releases what {@link #write} needed: the writer has gone on to the next segment. */
+    /** Releases the descriptor that {@link #write} uses, once the writer has moved to the next segment. */
     void endWriting()
     {
         file.endWriting();
     }
 
-    /** Forces the part of a range of positions that lies in this segment. */
+    /** Syncs the part of a range of positions that lies in this segment. */
     void force(final long from, final long limit)
     {
         final int offset = offset(Math.max(from, basePosition));
@@ -67,7 +67,7 @@ final class Segment implements AutoCloseable
         }
     }
 
-    /** Makes the next force write the part of a range that lies in this segment, even if its pages count as written. */
+    /** Dirties this segment's part of a range, so that the next fsync writes it even if its pages were marked clean. */
     void rewrite(final long from, final long limit)
     {
         final int offset = offset(Math.max(from, basePosition));

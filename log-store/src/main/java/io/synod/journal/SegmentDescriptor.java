@@ -6,27 +6,29 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The header of a segment, and the name of its file. All numbers are little-endian.
+ * The layout of a segment's header, and the name of its file. All numbers are little-endian.
+ *
  * <pre>
  *    0               8       12      16              24              32              40    44
  *   +---------------+-------+-------+---------------+---------------+---------------+-----+- - - - -+
  *   | "SYNODSEG"    | format| length| basePosition  | incarnation high, low         | crc | zeros   | records from 64
  *   +---------------+-------+-------+---------------+---------------+---------------+-----+- - - - -+
  * </pre>
- * {@code crc} is the CRC32C of the bytes before it. The header is written and forced before the file gets its name.
+ * {@code crc} is the CRC32C of the bytes before it. The header is written before the file gets its final name, and at
+ * {@link Durability#FLUSHED} it is also synced by then.
  */
 final class SegmentDescriptor
 {
     /** The format of a segment that has its full length from the beginning. */
     static final int FORMAT_VERSION = 1;
 
-    /** The format of a {@link GrowingSegment}, and the newest that this version can read. */
+    /** The format of a {@link GrowingSegment}, and the newest that this release can read. */
     static final int GROWING_FORMAT = 2;
 
     /** The first record follows the header. */
     static final int HEADER_LENGTH = 64;
 
-    /** Name of a segment that is not finished. */
+    /** The temporary name of a segment that is being prepared. */
     static final String NEW_NAME = "next.tmp";
 
     private static final String SUFFIX = ".segment";
@@ -75,7 +77,9 @@ final class SegmentDescriptor
         return buffer;
     }
 
-    /** Refuses a file that is not the segment that its name says. Only a growing segment can be short. */
+    /**
+     * Rejects a file whose length or header does not match its name and journal. Only a growing segment may be short.
+     */
     static void check(
         final String name,
         final UnsafeBuffer buffer,
@@ -100,7 +104,9 @@ final class SegmentDescriptor
         }
     }
 
-    /** Whether a file is the segment of an incarnation at a position, and may extend to an offset. */
+    /**
+     * Returns whether a file is this incarnation's segment at this position, and {@code end} is within its full length.
+     */
     static boolean holds(final UnsafeBuffer file, final long incarnationDigest, final long basePosition, final int end)
     {
         return file.capacity() >= HEADER_LENGTH && incarnationOf(file).digest() == incarnationDigest &&

@@ -5,24 +5,26 @@ import org.agrona.collections.Hashing;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Creates segments ahead of use, so that the writer never waits for the file system. The next segment is ready when the
- * writer has filled half of the last one; if records are not forced, there is one more. Each time the writer comes near
- * the end of the last segment too early, the number of segments ahead is doubled, because a busy file system can delay
- * the creation of files for seconds. A file is filled in small steps, at most twice as fast as the writer appends: all
- * members reach the end of a segment at the same time, and filling whole files at once would slow down their real work.
- * If the disk is full, the segment is tried again later. Runs on the syncer's thread.
+ * Preallocates segments on the syncer thread, so that the writer never waits for the file system.
+ * <p>
+ * The next segment (at {@link Durability#WRITTEN}, the one after it) is ready when the writer is halfway through the
+ * last one. Each time a segment is late, the lookahead doubles, because a busy file system can block file creation for
+ * seconds. If the disk is full, preallocation is retried later.
+ * <p>
+ * A file is filled in small steps, at most twice as fast as the writer appends. All members reach the end of a segment
+ * at the same time, so filling a whole file in one burst would slow down the whole cluster.
  */
 final class SegmentMaker implements AutoCloseable
 {
     /**
-     * Linux caches a file in pieces of the size in which it was first written, and a reader has one page fault for
-     * each. Pieces of 2 MiB, the size of a huge page, would be too large: one such write can block a processor for 14
-     * ms.
+     * The size of each write of zeros. Linux caches a file in units of the size in which it was first written, and a
+     * reader takes one page fault per unit. A huge page of 2 MiB would be too large: one such write can block a CPU for
+     * 14 ms.
      */
     static final int PIECE_LENGTH = 64 << 10;
 
     private static final int STEP_LENGTH = 1 << 20;
-    /** Segments ahead if records are not forced: the writer may then fill one faster than the next gets its name. */
+    /** The lookahead at {@link Durability#WRITTEN}, where filling a segment with records can outpace creating one. */
     private static final int WRITTEN_AHEAD = 2;
     private static final int MAX_AHEAD = 8;
     /** How much faster than the writer a file is filled. */
@@ -33,7 +35,9 @@ final class SegmentMaker implements AutoCloseable
 
     private static final long RETRY_NS = 100_000_000L;
 
-    /** Greatest random factor of the retry time, so that members on the same full disk try again at different times. */
+    /**
+     * The greatest random multiplier of the retry delay, so that members that share a full disk do not retry together.
+     */
     private static final int RETRY_SPREAD = 16;
 
     private final Storage storage;
@@ -81,11 +85,11 @@ final class SegmentMaker implements AutoCloseable
         return isForced ? 1 : WRITTEN_AHEAD;
     }
 
-    /** Removes truncated segments, and does one step if too few new ones are ready. Returns 0 if it did nothing. */
+    /** Removes truncated segments, and does one step of preallocation if needed. Returns 0 if it did nothing. */
     int work(final long tailPosition, final long nowNs)
     {
         final int removed = remover.work() + erase();
-        // The files that were removed are room for a new one.
+        // Removing files has freed space, so retry immediately.
         if (removed > 0)
         {
             retryNs = Long.MIN_VALUE;
@@ -97,7 +101,10 @@ final class SegmentMaker implements AutoCloseable
         return removed + (makeSuccessor(nowNs) ? 1 : make(tailPosition, nowNs));
     }
 
-    /** A recycled file has old records until it is filled, and so may one that an earlier process has left. */
+    /**
+     * Deletes leftover copies of truncated records, if the writer has asked for that. The unfinished segment is
+     * discarded too if it is recycled or left by an earlier process, because it has old records until it is filled.
+     */
     private int erase()
     {
         if (!remover.erase())
@@ -125,13 +132,15 @@ final class SegmentMaker implements AutoCloseable
         }
     }
 
-    /** How often the remains of truncated segments were deleted at the writer's request. */
+    /** How many times leftovers of truncated segments were deleted at the writer's request. */
     int erasures()
     {
         return erasures;
     }
 
-    /** A file of full length that lacks blocks is filled first, because a startup fills only the last one. */
+    /**
+     * Creates a requested successor. A sparse full-length file is filled first, as startup fills only the last file.
+     */
     private boolean makeSuccessor(final long nowNs)
     {
         if (!segments.isSuccessorWanted() || nowNs < successorRetryNs ||
@@ -163,7 +172,7 @@ final class SegmentMaker implements AutoCloseable
         }
         isOutOfRoom = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
         isRefused |= isOutOfRoom;
-        // On a full disk, files that are not needed yet are in the way.
+        // On a full disk, do not take space for files that are not needed yet.
         if (isOutOfRoom)
         {
             ahead = leastAhead();
@@ -173,7 +182,10 @@ final class SegmentMaker implements AutoCloseable
         return 1;
     }
 
-    /** A small journal waits half a segment longer, and then fills the file without rests, which keep it open. */
+    /**
+     * Returns whether to preallocate now. A small journal starts half a segment later and then fills the file without
+     * pausing, because a pause would keep a descriptor open.
+     */
     private boolean isWanted(final long room)
     {
         if (!first.isFilled())
@@ -183,7 +195,7 @@ final class SegmentMaker implements AutoCloseable
         return room <= (long)ahead * segmentLength - (storage.isSmall() ? segmentLength / 2 : 0);
     }
 
-    /** Once it is ahead of the writer, it lets a step pass: a thread that wakes up for each piece costs too much. */
+    /** Returns whether to pause. A pause lasts for a whole step, because waking up for each piece costs too much. */
     private boolean skipStep(final long room)
     {
         final long lead = filled - MAX_SPEED_RATIO * ((long)ahead * segmentLength - room);
@@ -194,7 +206,7 @@ final class SegmentMaker implements AutoCloseable
         return isUnfinished && isResting && !isNeeded && !storage.isSmall();
     }
 
-    /** Leaves this many bytes of the disk free when it makes new files. */
+    /** Sets how many bytes of the disk must remain free after a new segment is created. */
     void leave(final long bytes)
     {
         leftBytes = bytes;
@@ -210,7 +222,7 @@ final class SegmentMaker implements AutoCloseable
         return storage.refusal();
     }
 
-    /** Removes a segment that is not finished. */
+    /** Deletes an unfinished segment. */
     @Override
     public void close()
     {
@@ -220,12 +232,12 @@ final class SegmentMaker implements AutoCloseable
         }
     }
 
-    /** Returns false if the disk is full. */
+    /** Does one step of creating a segment. Returns false if the disk is full. */
     private boolean step()
     {
         if (isWhole)
         {
-            // It is completely filled, but renaming it failed the last time.
+            // The file is completely filled, but the last attempt to rename it failed.
             return add();
         }
         if (making == null)
@@ -251,8 +263,8 @@ final class SegmentMaker implements AutoCloseable
     }
 
     /**
-     * A file of a truncated segment if there is one: overwriting it with zeros needs neither new disk blocks nor new
-     * memory. Null if there is no room for a new one.
+     * Returns the file for the next segment, or null if the disk is full. It prefers to recycle a truncated segment's
+     * file, which needs neither new disk blocks nor new pages.
      */
     private Storage.NewFile newFile()
     {
@@ -277,7 +289,7 @@ final class SegmentMaker implements AutoCloseable
     {
         if (!hasRoom)
         {
-            // There seemed to be enough room, but other files have taken it.
+            // The disk seemed to have enough space, but other files have taken it.
             making = null;
             attempts++;
             waits = 1 + Math.floorMod(Hashing.hash(incarnation.digest() + attempts), RETRY_SPREAD);
@@ -312,13 +324,13 @@ final class SegmentMaker implements AutoCloseable
         isWhole = false;
         if (isForced)
         {
-            // The name must be durable before the member vouches for a record in the file, or a crash may remove it.
+            // Sync the name before any record in the file is acknowledged, or a crash could lose the whole file.
             storage.forceDirectory();
         }
         segments.add(Segment.open(storage, name));
         if (isLate && !isRefused)
         {
-            // The segment came late because the disk was slow, not because it was full.
+            // The segment was late because the disk was slow, not because it was full.
             ahead = Math.min(MAX_AHEAD, 2 * ahead);
         }
         isLate = false;

@@ -5,15 +5,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Removes the files of truncated segments, oldest first, or keeps them for {@link SegmentMaker} to be used again: their
- * disk blocks are allocated, and their pages are in memory. A file that a reader has mapped is deleted, and its mapping
- * stays valid. Runs on the syncer's thread.
+ * Removes truncated segments on the syncer thread, oldest first. It keeps some files for {@link SegmentMaker} to
+ * recycle, because their blocks are allocated and their pages are cached. A file that a reader has mapped is deleted
+ * instead, so that the mapping stays valid.
  */
 final class SegmentRemover
 {
     /**
-     * A snapshot may release many segments at once; then the journal needs them one by one. A short journal keeps half
-     * as many as it has, and at least one: on a full disk others may take the room that it would give back.
+     * The most files to keep for recycling. A snapshot can free many segments at once, which the journal then needs one
+     * by one. A short journal keeps half as many spares as it has segments, but at least one, because on a full disk
+     * other files might take the space that it frees.
      */
     private static final int MAX_SPARE = 8;
 
@@ -39,7 +40,7 @@ final class SegmentRemover
         {
             return 0;
         }
-        // Else the next start would refuse the directory, because its first files are missing.
+        // Update the mark first, or the next startup would reject the directory because its first files are missing.
         mark.truncate(firstPosition, isForced);
         while (segments.firstPosition() < firstPosition)
         {
@@ -58,7 +59,7 @@ final class SegmentRemover
         return 1;
     }
 
-    /** Deletes the spare files, if the writer wants that and its truncation is done. Returns false otherwise. */
+    /** Deletes the spare files if the writer has asked for that and the truncation is done. Returns whether it did. */
     boolean erase()
     {
         final long wanted = segments.erasedBefore();
@@ -68,7 +69,7 @@ final class SegmentRemover
         }
         erasedBefore = wanted;
         spare.clear();
-        // The list also has a spare file that could not be renamed.
+        // List the directory, to also find a spare file that was taken but could not be renamed.
         storage.list().stream()
             .filter(name -> SegmentDescriptor.isName(name) &&
                 SegmentDescriptor.basePositionOf(name) < segments.firstPosition())
@@ -76,7 +77,7 @@ final class SegmentRemover
         return true;
     }
 
-    /** A file that may be used for another segment; null if there is none. */
+    /** Takes the name of a file to recycle, or returns null if there is none. */
     String takeSpare()
     {
         return spare.poll();

@@ -2,9 +2,9 @@
 package io.synod.journal;
 
 /**
- * Access of one thread to the segments. Old ones are mapped for this thread alone, a few at a time, so that no other
- * thread can unmap them while they are read. The writer and the syncer share the mappings of the last ones
- * ({@link Segments}). All mappings of a file show the same bytes.
+ * Gives one thread access to the segments. It maps old segments privately, a few at a time, so that no other thread can
+ * unmap them during a read. The writer and the syncer share the mappings of the newest segments ({@link Segments}). All
+ * mappings of a file show the same bytes.
  */
 final class SegmentView implements AutoCloseable
 {
@@ -21,15 +21,15 @@ final class SegmentView implements AutoCloseable
     private final Opener opener;
     private final int shift;
 
-    /** The private mappings; null for each that is not used. */
+    /** The private mappings, with null in unused cells. */
     private final Segment[] own;
 
-    /** When each of them was last used, as a value of {@link #useCount}. */
+    /** When each private mapping was last used, as a value of {@link #useCount}. */
     private final long[] uses;
 
     private long useCount;
 
-    /** Position from which on the shared mappings are used. */
+    /** Segments from this position on are accessed through the shared mappings. */
     private long sharedFrom = Long.MAX_VALUE;
 
     private long lastNumber = NONE;
@@ -61,13 +61,13 @@ final class SegmentView implements AutoCloseable
         return position >> shift == lastNumber ? last : find(position);
     }
 
-    /** The segment after one, whose file may be short; null if there is none. */
+    /** Returns the next segment, even if this one's file is short, or null if there is none. */
     Segment after(final Segment segment)
     {
         return at(endOf(segment));
     }
 
-    /** Where the next segment begins: beyond {@link Segment#limit} if the file is short. */
+    /** Returns where the next segment begins, which is beyond {@link Segment#limit} if the file is short. */
     long endOf(final Segment segment)
     {
         return segment.basePosition + (1L << shift);
@@ -84,7 +84,7 @@ final class SegmentView implements AutoCloseable
         return segments.isGrownByWriter();
     }
 
-    /** Tries to raise {@link #filledLimit} to a position now. For the writer. */
+    /** Tries to raise {@link #filledLimit} to a position immediately. Writer thread only. */
     boolean grow(final long neededLimit)
     {
         return segments.growing() != null && segments.growing().grow(neededLimit);
@@ -96,9 +96,7 @@ final class SegmentView implements AutoCloseable
         return segments.filledLimit();
     }
 
-    /**
-     * From now on uses the shared mappings from this position on, and no others of them. For the writer and the syncer.
-     */
+    /** Uses shared mappings only from this position on. For the writer and the syncer. */
     void shareFrom(final long position)
     {
         sharedFrom = position;
@@ -106,9 +104,9 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * To be called when the writer goes on to another segment. It goes on using the shared mappings of as many older
-     * segments as it may have private mappings. Those that it stops using now are released only at the next call,
-     * because one of them may contain the entry that is being appended.
+     * Called when the writer moves to another segment. The view keeps using as many older shared mappings as it may
+     * have private ones. A mapping that it stops using is released only by the next call, because it may contain the
+     * entry that is being appended.
      */
     void moveOn(final long basePosition)
     {
@@ -117,8 +115,8 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * Gives up the mappings of truncated segments: their files take room on the disk as long as they are mapped. Nobody
-     * may use an entry in them any more.
+     * Unmaps truncated segments, whose disk space is not freed while they are mapped. Their entries must no longer be
+     * in use.
      */
     private void releaseBefore(final long position)
     {
@@ -137,7 +135,7 @@ final class SegmentView implements AutoCloseable
         releaseBefore(segments.neededFrom());
     }
 
-    /** As {@link #releaseBefore}, with the shared mappings. For the writer. */
+    /** Like {@link #releaseBefore}, but also releases the shared mappings. Writer thread only. */
     void truncate(final long position)
     {
         releaseBefore(position);
@@ -148,7 +146,7 @@ final class SegmentView implements AutoCloseable
         }
     }
 
-    /** Forces a range of positions, across segments. */
+    /** Syncs a range of positions, across segments. */
     void force(final long from, final long limit)
     {
         long position = from;
@@ -160,7 +158,7 @@ final class SegmentView implements AutoCloseable
         }
     }
 
-    /** Forces a range of positions, whether or not the system takes it for written. */
+    /** Forces a range of positions, whether or not the operating system considers its pages clean. */
     void forceAnew(final long from, final long limit)
     {
         long position = from;
@@ -173,9 +171,7 @@ final class SegmentView implements AutoCloseable
         }
     }
 
-    /**
-     * Forces the headers of all segments from a position on: at {@link Durability#WRITTEN} they are not forced before.
-     */
+    /** Rewrites and syncs the segment headers from a position on, which {@link Durability#WRITTEN} leaves unsynced. */
     void forceHeadersAnew(final long from)
     {
         for (Segment segment = at(from); segment != null; segment = after(segment))
@@ -244,7 +240,7 @@ final class SegmentView implements AutoCloseable
             {
                 throw ex;
             }
-            // It was removed at this moment.
+            // The segment was removed concurrently.
             return null;
         }
         finally

@@ -8,20 +8,21 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
- * The files of a journal, without gaps between them, and the mappings of the last ones, which the writer and the syncer
- * share. Each thread that reads older ones maps them for itself, for a while: {@link SegmentView}. So the number of
- * mappings does not grow with the journal; Linux allows a process 65,530.
+ * Tracks a journal's contiguous sequence of files, and holds the mappings of the newest ones, which the writer and the
+ * syncer share. A thread that reads an older segment maps it temporarily in its {@link SegmentView}. So the number of
+ * mappings, which Linux limits to 65,530 per process, does not grow with the journal.
+ *
  * <pre>
  *    first file         keepFrom             tail        nextBasePosition
  *      v                   v                  v                v
  *      | not mapped here   | mapped                            |
  * </pre>
- * The syncer's thread adds and unmaps segments, the writer says which ones it no longer needs, and any thread may read
- * the positions.
+ * The syncer thread adds and unmaps segments, the writer publishes which ones it no longer needs, and any thread may
+ * read the positions.
  */
 final class Segments implements AutoCloseable
 {
-    /** Immutable: the syncer publishes a new one for each change. */
+    /** An immutable list of the shared mappings. The syncer publishes a new one for each change. */
     private static final class Shared
     {
         private final long fromNumber;
@@ -44,7 +45,7 @@ final class Segments implements AutoCloseable
     private final Watermark filledLimit = new Watermark();
     private volatile Shared shared;
 
-    /** How many threads have mapped a segment for themselves, by its number; guarded by this. */
+    /** The number of private mappings of each segment, by segment number. Guarded by this. */
     private final Map<Long, Integer> mappings = new HashMap<>();
 
     /** Whether the writer needs the segment after the last one. */
@@ -56,17 +57,17 @@ final class Segments implements AutoCloseable
     /** Whether the writer wants to close its segment early, and to continue in a short file. */
     private volatile boolean isSuccessorWanted;
 
-    /** That file, until the writer has moved to it; otherwise null. */
+    /** The short file that the syncer has offered, until the writer has moved to it; otherwise null. */
     private volatile GrowingSegment successor;
 
     /** Files before this position may be short, and are not recycled. */
     private volatile long shortBefore;
 
-    /** The greatest position before which the writer wants no bytes left on the disk; -1 before the first request. */
+    /** The writer wants all data before this position erased from the disk; -1 before the first request. */
     private volatile long erasedBefore = -1;
     private Runnable onNeeded = () ->
     {
-        // A syncer with a thread of its own looks for work by itself.
+        // A syncer with a dedicated thread polls for work, and needs no wake-up.
     };
 
     Segments(final long firstPosition, final int segmentLength)
@@ -77,7 +78,7 @@ final class Segments implements AutoCloseable
         filledLimit.setRelease(ALL_FILLED);
     }
 
-    // For the start, before there are other threads.
+    // For startup, before there are other threads.
 
     /** Adds an existing file without mapping it. */
     void found(final String name)
@@ -92,13 +93,13 @@ final class Segments implements AutoCloseable
         shared = new Shared(shared.fromNumber - 1);
     }
 
-    /** The file before a position may stay short. */
+    /** Notes that files before this position may stay short. */
     void onClosedEarly(final long nextBasePosition)
     {
         shortBefore = Math.max(shortBefore, nextBasePosition);
     }
 
-    /** Maps the segment that contains a position, where the writer will go on, and all after it. */
+    /** Maps the segment in which the writer will continue, and all later ones. */
     void share(final long position, final SegmentView.Opener opener)
     {
         final long limit = nextBasePosition();
@@ -120,7 +121,7 @@ final class Segments implements AutoCloseable
         growing = newGrowing;
     }
 
-    // For the syncer's thread.
+    // For the syncer thread.
 
     void add(final Segment segment)
     {
@@ -133,8 +134,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Sets the position after which zeros may lack disk blocks: {@link FirstSegment}. While there is a writer, it
-     * decreases only when that moves to a successor.
+     * Sets the position from which the file may lack disk blocks (see {@link FirstSegment}). While there is a writer,
+     * it decreases only when the writer moves to a successor.
      */
     void filledLimit(final long newFilledLimit)
     {
@@ -142,8 +143,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Unmaps the segments that the writer does not need, below the position from which the syncer needs them. Returns
-     * the position of the first one that is still mapped.
+     * Unmaps the segments that the writer has released and that lie before {@code neededFrom}, the first position that
+     * the syncer needs. Returns the position of the first segment that is still mapped.
      */
     long unmapPassed(final long neededFrom)
     {
@@ -159,8 +160,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Removes the first segment, which is truncated. Its file may be deleted afterwards, but changed only if this
-     * returns true: otherwise a thread has it mapped.
+     * Removes the first segment, which must be truncated. The caller may then delete its file, but may recycle it only
+     * if this returns true, which means that no thread has it mapped.
      */
     synchronized boolean removeFirst()
     {
@@ -203,15 +204,15 @@ final class Segments implements AutoCloseable
         return shared.fromNumber << shift;
     }
 
-    // For the writer's thread.
+    // For the writer thread.
 
-    /** The writer no longer uses shared mappings below this position. Never decreases. */
+    /** Publishes that the writer no longer uses shared mappings below this position, which never decreases. */
     void keepFrom(final long position)
     {
         keptFrom.setRelease(position);
     }
 
-    /** The segments before this position are truncated. Never decreases. */
+    /** Publishes that the segments before this position are truncated. The position never decreases. */
     void truncate(final long position)
     {
         neededFrom.setRelease(position);
@@ -220,7 +221,7 @@ final class Segments implements AutoCloseable
     /** Has the syncer delete what is left of the segments before a position, instead of recycling it. */
     void erase(final long position)
     {
-        // Otherwise the writer's last shared mapping of a truncated file is given up only with its next segment.
+        // Otherwise the writer would release its last shared mapping of a truncated file only at the next rollover.
         keepFrom(Math.max(keptFrom.getPlain(), position));
         erasedBefore = position;
         wakeSyncer();
@@ -232,7 +233,7 @@ final class Segments implements AutoCloseable
         wakeSyncer();
     }
 
-    /** The writer has moved to the successor. The syncer does not fill or add files before the last store here. */
+    /** Moves the writer to the successor. The syncer neither fills nor adds files until the last store here. */
     void takeSuccessor()
     {
         successor.begin();
@@ -240,7 +241,7 @@ final class Segments implements AutoCloseable
         successor = null;
     }
 
-    /** The writer cannot go on without the next segment. */
+    /** Signals that the writer cannot continue without the next segment. */
     void onNextMissed()
     {
         if (!isNextMissed)
@@ -286,14 +287,17 @@ final class Segments implements AutoCloseable
         return growing != null && growing.isWritersTurn();
     }
 
-    /** Maps a segment with its full length, even if its file is still growing. */
+    /** Returns an opener that maps each segment with its full length, even if its file is still growing. */
     SegmentView.Opener opener(final Storage storage)
     {
         return name -> growing != null && growing.name.equals(name) ?
             new Segment(name, storage.openGrowing(name, segmentLength())) : Segment.open(storage, name);
     }
 
-    /** Notes that a thread is going to map a segment for itself: until {@link #unmapped} its file stays as it is. */
+    /**
+     * Registers a private mapping, which keeps the file from being recycled until {@link #unmapped}. Returns false if
+     * the segment has been removed.
+     */
     synchronized boolean map(final long position)
     {
         final long number = position >> shift;
@@ -317,8 +321,7 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * The limit, exclusive, up to which records may be appended. {@link #ALL_FILLED} except in a new
-     * journal.
+     * The exclusive limit for appends. {@link #ALL_FILLED} unless the last file is still being filled or is growing.
      */
     long filledLimit()
     {
@@ -347,7 +350,9 @@ final class Segments implements AutoCloseable
         return (nextBasePosition() >> shift) - firstNumber;
     }
 
-    /** Position of the record after one that ends here: in the next segment if no header fits into this one. */
+    /**
+     * Returns where the record after {@code end} starts, which is in the next segment if no header fits into this one.
+     */
     long nextRecordPosition(final long end)
     {
         if (!contains(end))

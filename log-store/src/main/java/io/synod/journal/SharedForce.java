@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-/** The part of a journal in the {@link WriteAhead} file. For the syncer's thread. */
+/** One journal's registration and state in the shared {@link WriteAhead} file. Used only by the syncer thread. */
 final class SharedForce
 {
     final int group;
@@ -10,10 +10,10 @@ final class SharedForce
     final WriteAhead file;
     final Runnable onDurable;
 
-    /** The journal's position up to which the frame that is being built has its records. */
+    /** The frame that is being built has this journal's records up to this position. */
     long stagedLimit;
 
-    /** Whether the next checkpoint that begins will force this journal. */
+    /** Whether the next checkpoint that begins will sync this journal. */
     boolean isListed;
 
     SharedForce(

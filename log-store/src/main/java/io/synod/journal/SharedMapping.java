@@ -9,8 +9,8 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One mapping of each growing file for all threads. Java extends a file to the length that is mapped, so the file is
- * cut back afterwards, which is safe only while nobody else has it open. Thread-safe.
+ * Shares one mapping of each growing file among all threads. Java extends a file to the mapped length, so the file has
+ * to be cut back afterwards, which is safe only while no other thread has it open. Thread-safe.
  */
 final class SharedMapping
 {
@@ -23,7 +23,7 @@ final class SharedMapping
         this.descriptors = descriptors;
     }
 
-    /** A file is unmapped when the last result for it is closed. */
+    /** Returns a handle to the file's mapping. The file is unmapped when its last handle is closed. */
     synchronized Storage.MappedFile open(final Path path, final int length)
     {
         final DiskMapping mapping =

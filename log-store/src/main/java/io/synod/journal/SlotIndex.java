@@ -4,13 +4,14 @@ package io.synod.journal;
 import io.synod.protocol.Slot;
 
 /**
- * The position of the record that counts for each slot. Only the writer's thread changes it; any thread may read it. A
- * thread that has learned that a slot is decided finds a record with the decided value, but perhaps not the newest one.
+ * Maps each slot to the position of its current record. Only the writer thread changes it, but any thread may read it.
+ * A thread that knows a slot to be decided finds a record with the decided value, though perhaps not the newest one.
+ *
  * <pre>
- *    pages.at(slot / pageSlots) --&gt; | position | position | ...      0: none; lowest bit: it cannot be read
+ *    pages.at(slot / pageSlots) --&gt; | position | position | ...      0: none; lowest bit set: damaged body
  * </pre>
- * A slot may be far above all others: it needs one page, and the empty slots before it none. Only the last pages lie in
- * memory: {@link SlotMemory}.
+ * A slot far above all others costs only one page, because empty ranges have no pages. Only the most recent pages are
+ * in memory (see {@link SlotMemory}).
  */
 final class SlotIndex implements AutoCloseable
 {
@@ -78,7 +79,7 @@ final class SlotIndex implements AutoCloseable
         });
     }
 
-    /** Empties the cells of damaged records that are truncated, in a page that is still needed. */
+    /** Clears the cells of damaged records that are being truncated from a page that is retained. */
     private void dropFaulty(final long firstPage, final long throughSlot)
     {
         final SlotPage page = pages.at(firstPage);
@@ -93,15 +94,15 @@ final class SlotIndex implements AutoCloseable
         }
     }
 
-    /** The first slot that is not truncated. For any thread. */
+    /** Returns the first slot that is not truncated. Any thread may call this. */
     long firstSlotKept()
     {
         return firstSlotKept;
     }
 
     /**
-     * The greatest slot below a limit that has a record; the one before {@link #firstSlotKept} if there is none. For
-     * the writer's thread.
+     * Returns the greatest slot below a limit that has a record, or the slot before {@link #firstSlotKept} if there is
+     * none. Writer thread only.
      */
     long lastSlotBelow(final long limit)
     {
@@ -114,14 +115,14 @@ final class SlotIndex implements AutoCloseable
         return Math.max(slot, firstSlotKept - 1);
     }
 
-    /** Position of the record of a slot; 0 if there is none, or a damaged one. */
+    /** Returns the position of a slot's record, or 0 if it is missing or damaged. */
     long position(final long slot)
     {
         final long found = get(slot);
         return (found & FAULTY) == 0 ? found : NONE;
     }
 
-    /** Position of the record of a slot, which may be damaged; 0 if there is none. */
+    /** Returns the position of a slot's record even if it is damaged, or 0 if there is none. */
     long positionOfAny(final long slot)
     {
         return get(slot) & ~FAULTY;
@@ -132,25 +133,25 @@ final class SlotIndex implements AutoCloseable
         return (get(slot) & FAULTY) != 0;
     }
 
-    /** For the writer's thread. */
+    /** Writer thread only. */
     long lastSlot()
     {
         return lastSlot;
     }
 
-    /** The number of slots with damaged records. For the writer's thread. */
+    /** Returns the number of slots with damaged records. Writer thread only. */
     int faultyCount()
     {
         return faultyCount;
     }
 
-    /** Copies a page out of memory if there are too many. For the syncer's thread. Returns 0 if there are not. */
+    /** Writes one surplus page to the index file, on the syncer thread. Returns 0 if there is none. */
     int work()
     {
         return memory.work();
     }
 
-    /** From here to {@link #endReplay} the writer's thread copies such pages itself. */
+    /** Until {@link #endReplay}, the writer thread writes surplus pages to the file itself. */
     void beginReplay()
     {
         memory.beginReplay();

@@ -10,32 +10,33 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Where the pages of a {@link SlotIndex} lie: the last ones that were made or changed in memory, all others in a file.
- * So the memory of a member does not grow with its journal. The file is no part of the journal: it is made anew
- * at each start, and never forced.
+ * Stores the pages of a {@link SlotIndex}: those most recently created or changed in memory, and all others in a file.
+ * So a member's memory use does not grow with its journal. The file is not part of the journal: it is rebuilt at each
+ * startup, and never synced.
+ *
  * <pre>
  *    add, bringBack --&gt; in memory --&gt; being copied --&gt; in the file
  *                           ^               | changed meanwhile, or the disk is full
  *                           +---------------+
  * </pre>
- * The writer's thread makes all calls but {@link #work}, which the syncer's thread makes: the writer does not wait for
- * the disk. During a replay it does, because it would fill the memory faster than the syncer empties it.
+ * The syncer thread calls {@link #work}, and the writer thread makes all other calls, so the writer does not wait for
+ * the disk. The exception is replay, which would otherwise fill memory faster than the syncer can empty it.
  */
 final class SlotMemory implements AutoCloseable
 {
     static final String FILE_NAME = "index";
 
-    /** Entries of the window, and those that a peer sends again or late, are seldom in more pages. */
+    /** The pages kept in memory. Entries in flight, and late or resent ones, rarely span more. */
     static final int MAX_PAGES = 4;
     private static final int SHORT_LENGTH = 512;
 
-    /** Pages to be copied. The writer makes a new batch when it has seen that the last one is done. */
+    /** Pages to copy to the file. The writer creates a new batch only after it has seen the previous one finish. */
     private static final class Batch
     {
         private final SlotPage[] pages;
         private final int[] places;
 
-        /** What the file shows; null for each page that it has no room for. */
+        /** A view of each page in the file, or null if the page could not be written. */
         private final UnsafeBuffer[] copies;
         private volatile int done;
 
@@ -58,14 +59,14 @@ final class SlotMemory implements AutoCloseable
     private final int pageLength;
     private final Storage.ScratchFile file;
 
-    /** In the order in which they came, without those that are being copied. */
+    /** The pages in memory, oldest first, except those that are being copied. */
     private final Deque<SlotPage> inMemory = new ArrayDeque<>();
     private final Deque<UnsafeBuffer> spareMemory = new ArrayDeque<>();
     private final IntArrayList sparePlaces = new IntArrayList();
     private int placeCount;
     private boolean isEmpty = true;
 
-    /** The only page, while it has fewer cells than the others will have; else null. */
+    /** The index's only page, while it is shorter than a full page; otherwise null. */
     private SlotPage shortPage;
     private boolean isReplaying;
     private volatile Batch leaving = NOTHING;
@@ -77,7 +78,7 @@ final class SlotMemory implements AutoCloseable
         this.file = storage.scratch(pageLength);
     }
 
-    /** Makes a page of empty cells. */
+    /** Creates a page of empty cells. */
     SlotPage add(final long number)
     {
         if (shortPage != null)
@@ -99,7 +100,7 @@ final class SlotMemory implements AutoCloseable
         shortPage = page.memory().capacity() < pageLength ? page : null;
     }
 
-    /** Makes a page writable that is not. */
+    /** Makes a page writable again after it was paged out, or while it is being copied. */
     void bringBack(final SlotPage page)
     {
         if (page.memory() != null)
@@ -113,7 +114,7 @@ final class SlotMemory implements AutoCloseable
         keep(page);
     }
 
-    /** Releases a page that nobody needs any more. A reader may still look at it. */
+    /** Releases a truncated page. A concurrent reader may still be reading it. */
     void truncate(final SlotPage page)
     {
         page.onTruncated();
@@ -128,7 +129,7 @@ final class SlotMemory implements AutoCloseable
         }
     }
 
-    /** Until {@link #endReplay}, the writer's thread copies pages itself. */
+    /** Until {@link #endReplay}, the writer thread copies pages itself. */
     void beginReplay()
     {
         isReplaying = true;
@@ -140,13 +141,13 @@ final class SlotMemory implements AutoCloseable
         file.trim();
     }
 
-    /** Copies a page to the file. For the syncer's thread. */
+    /** Copies one page to the file, on the syncer thread. Returns 0 if none is pending. */
     int work()
     {
         return leaving.isDone() ? 0 : copyNext();
     }
 
-    /** Synchronized for the replay, when two threads may come here. */
+    /** Synchronized because both the writer and the syncer call this during replay. */
     private synchronized int copyNext()
     {
         final Batch batch = leaving;
@@ -186,7 +187,7 @@ final class SlotMemory implements AutoCloseable
         }
     }
 
-    /** Gives up the memory of the pages that are copied. */
+    /** Completes a finished batch, and releases the memory of the pages that are now in the file. */
     private void settle()
     {
         final Batch batch = leaving;
@@ -221,7 +222,7 @@ final class SlotMemory implements AutoCloseable
     private UnsafeBuffer takeMemory()
     {
         settle();
-        // A reader that sees what is stored here from now on must also see that the last page has moved.
+        // A reader that sees new data in the reused memory must also see that its previous page has moved.
         VarHandle.storeStoreFence();
         final UnsafeBuffer memory = spareMemory.poll();
         return memory == null ? storage.memory(pageLength) : memory;
@@ -229,14 +230,14 @@ final class SlotMemory implements AutoCloseable
 
     private void release(final UnsafeBuffer memory)
     {
-        // If the disk was full for long there are many. The garbage collector frees them when no reader has them.
+        // A long spell with a full disk leaves many buffers. The garbage collector frees them once readers are done.
         if (spareMemory.size() < MAX_PAGES && memory.capacity() == pageLength)
         {
             spareMemory.add(memory);
         }
     }
 
-    /** Nobody may read pages any more. */
+    /** Closes the file. No thread may read pages afterwards. */
     @Override
     public void close()
     {

@@ -4,10 +4,10 @@ package io.synod.journal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The cells of consecutive slots in a {@link SlotIndex}. They lie in memory or in a file ({@link SlotMemory}). The
- * writer's thread changes them and publishes where they lie; any thread may read them.
+ * The cells of a range of consecutive slots in a {@link SlotIndex}, stored in memory or in a file ({@link SlotMemory}).
+ * The writer thread changes the cells and publishes their location; any thread may read them.
  * <p>
- * A cell is stored as its complement. So none is ever zero, which is what a file shows if the disk has lost a write.
+ * Each cell stores the complement of its value, so a valid cell is never zero. A zero means that the disk lost a write.
  */
 final class SlotPage
 {
@@ -18,18 +18,18 @@ final class SlotPage
     final long number;
 
     /**
-     * Where the cells lie; null if they are truncated. Each move has a new object, also to memory or to a place in the
-     * file that was used before. That is how a reader notices a move.
+     * The current location of the cells, or null once they are truncated. Every move creates a new object, even for
+     * memory or a file offset that was used before, so that a reader can detect the move.
      */
     private volatile UnsafeBuffer cells;
 
     /** The cells in memory, where they can be changed; null if they are only in the file. */
     private UnsafeBuffer memory;
 
-    /** False while the cells are copied to the file, and as long as they are there. */
+    /** False while the cells are being copied to the file, or are only in the file. */
     private boolean isWritable;
 
-    /** In the file, if they are there. */
+    /** The page's index within the file, if it is there. */
     private int place;
     private int faultyCount;
 
@@ -41,12 +41,12 @@ final class SlotPage
         onMemory(memory);
     }
 
-    /** For any thread. Returns 0 for an empty cell. */
+    /** Returns a cell's value, or 0 if it is empty. Any thread may call this. */
     long get(final int index)
     {
         UnsafeBuffer from = cells;
         long cell = cellOf(from, index);
-        // The writer publishes the new place of a page before it uses the old one for other slots.
+        // The writer publishes a page's new location before it reuses the old one for other slots.
         while (hasMoved(from))
         {
             from = cells;
@@ -60,15 +60,15 @@ final class SlotPage
         return ~cell;
     }
 
-    /** Another object counts as another place, whatever is in it. */
+    /** Compares by identity, because a new object means a new location even if the contents are equal. */
     private boolean hasMoved(final Object from)
     {
         return from != cells;
     }
 
-    // For the writer's thread.
+    // For the writer thread.
 
-    /** Only if {@link #isWritable}. */
+    /** The page must be {@linkplain #isWritable writable}. */
     void put(final int index, final long value)
     {
         memory.putLongOrdered(index * Long.BYTES, ~value);
@@ -79,7 +79,7 @@ final class SlotPage
         return isWritable;
     }
 
-    /** The number of cells that say that a record is damaged. */
+    /** The number of cells that point to damaged records. */
     int faultyCount()
     {
         return faultyCount;
@@ -110,7 +110,7 @@ final class SlotPage
         isWritable = false;
     }
 
-    /** The cells stay in memory, or may be changed though they are being copied. */
+    /** Keeps the cells in memory and writable, even if a copy to the file is in progress. */
     void stay()
     {
         isWritable = true;

@@ -13,7 +13,7 @@ final class SlotPages
 {
     static final SlotPages NONE = new SlotPages(2);
 
-    /** At most half of them are used, the others are null, so that every search ends. */
+    /** At least half of the elements are null, so that every search terminates. */
     private final SlotPage[] pages;
 
     private final int mask;
@@ -47,7 +47,7 @@ final class SlotPages
         return grown;
     }
 
-    /** Copies this table without the pages below a number, and hands over those. */
+    /** Returns a table without the pages below a number, and passes each removed page to {@code below}. */
     SlotPages from(final long firstNumber, final Consumer<SlotPage> below)
     {
         int kept = 0;
@@ -74,7 +74,7 @@ final class SlotPages
         return copy;
     }
 
-    /** The greatest number of a page below a limit; -1 if there is none. */
+    /** Returns the greatest page number below a limit, or -1 if there is none. */
     long lastBelow(final long limit)
     {
         long last = -1;
@@ -94,7 +94,7 @@ final class SlotPages
         count++;
     }
 
-    /** Index of a number, or the free one where it belongs. */
+    /** Returns the index of the page with this number, or the free index where it belongs. */
     private int indexOf(final long number)
     {
         int i = (int)(number ^ number >>> Integer.SIZE) & mask;

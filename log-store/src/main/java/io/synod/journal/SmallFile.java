@@ -11,7 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The common format of the small files and segment headers: eight letters, a format version, and a checksum at the end.
+ * Helpers for the format that small files and segment headers share: eight magic letters, a format version, and a
+ * trailing checksum.
  */
 final class SmallFile
 {
@@ -51,10 +52,7 @@ final class SmallFile
         return (int)crc.getValue();
     }
 
-    /**
-     * Writes a file that replaces the one of the same name. After a crash either the old or the new one is there,
-     * complete.
-     */
+    /** Creates or replaces a file atomically. A crash leaves either the old or the new file, complete. */
     static void write(final Storage storage, final String newName, final String name, final UnsafeBuffer content)
     {
         final Storage.NewFile file = storage.create(newName, content.capacity(), content.capacity());

@@ -14,16 +14,16 @@ import java.util.Set;
 import org.agrona.CloseHelper;
 
 /**
- * Opens the files of journals also when the rest of the process, such as a server in it, has used up its file
- * descriptors. Otherwise the member would have to end, because it could not force a directory or map its next file. So
- * some descriptors are kept back, and given up one by one.
+ * Opens journal files even when the rest of the process has exhausted its file descriptors. Otherwise the member would
+ * have to stop, unable to sync a directory or map its next segment. This class holds a few descriptors in reserve, and
+ * releases them one at a time as needed.
  */
 final class SpareDescriptors
 {
     /** More than all journals of a process open at once. */
     private static final int COUNT = 8;
 
-    /** Takes a descriptor and nothing else. */
+    /** Opening this file uses a descriptor and no other resource. */
     private static final Path NOTHING = Path.of("/dev/null");
 
     private static final Deque<FileChannel> KEPT = new ArrayDeque<>();
@@ -38,8 +38,8 @@ final class SpareDescriptors
     }
 
     /**
-     * Like {@link FileChannel#open}. Call {@link #refill} right after closing the file, before others take its
-     * descriptor.
+     * Like {@link FileChannel#open}. Call {@link #refill} right after closing the file, before other code takes the
+     * freed descriptor.
      */
     static FileChannel open(final Path path, final Set<StandardOpenOption> options, final FileAttribute<?>... rights)
         throws IOException
@@ -71,7 +71,7 @@ final class SpareDescriptors
         }
     }
 
-    /** Keeps descriptors back, as many as there are. Quick if none is missing. */
+    /** Replenishes the reserve as far as descriptors are available. Cheap if the reserve is full. */
     static void refill()
     {
         synchronized (KEPT)
@@ -85,7 +85,7 @@ final class SpareDescriptors
             }
             catch (final IOException ex)
             {
-                // There is none left, or the system has no such file.
+                // No descriptor is left, or the system has no /dev/null.
             }
         }
     }

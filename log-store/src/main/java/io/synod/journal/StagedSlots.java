@@ -3,7 +3,7 @@ package io.synod.journal;
 
 import org.agrona.collections.Long2LongHashMap;
 
-/** The records that are staged for their slots until all of their chain are stored. For the writer's thread. */
+/** Holds the positions of staged records until their whole chain is stored. Used only by the writer thread. */
 final class StagedSlots
 {
     private static final long NONE = 0;
@@ -16,7 +16,7 @@ final class StagedSlots
         positions.put(slot, isFaulty ? position | FAULTY : position);
     }
 
-    /** Position of the record staged for a slot; 0 if there is none, or a damaged one. */
+    /** Returns the position of a slot's staged record, or 0 if it is missing or damaged. */
     long position(final long slot)
     {
         final long found = positions.get(slot);
@@ -28,7 +28,7 @@ final class StagedSlots
         return (positions.get(slot) & FAULTY) != 0;
     }
 
-    /** Makes the record staged for a slot the one that counts. If none is staged, the slot becomes empty. */
+    /** Makes a slot's staged record its current record. If none is staged, the slot becomes empty. */
     void moveTo(final SlotIndex index, final long slot)
     {
         final long found = positions.get(slot);

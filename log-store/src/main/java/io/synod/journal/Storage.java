@@ -9,8 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.annotation.Internal;
 
 /**
- * The directory of a journal. Names are plain names of files in it. A failure throws a {@link StorageFault}; but if the
- * disk is full, {@link NewFile#fill}, {@link #fill} and {@link #rename} return false.
+ * The file operations that a journal performs in its directory. Names are plain file names without a path. A failure
+ * throws a {@link StorageFault}, except that {@link NewFile#fill}, {@link #fill} and {@link #rename} return false if
+ * the disk is full.
  */
 @Internal
 public interface Storage extends AutoCloseable
@@ -19,16 +20,13 @@ public interface Storage extends AutoCloseable
     List<String> list();
 
     /**
-     * Creates a file, in place of the one with that name. It has no blocks yet, and appears in the directory with its
-     * first write. Zeros are written {@code pieceLength} bytes at a time, and the system may cache the file in pieces
-     * of this size: with small ones a force writes less, with large ones stores into new pages are cheaper.
+     * Creates a file, replacing any with that name. It has no blocks yet, and appears in the directory with its first
+     * write. Zeros are written {@code pieceLength} bytes at a time, and the operating system may cache the file in
+     * units of that size. Small pieces make an fsync write less, and large ones make access to new pages cheaper.
      */
     NewFile create(String name, int length, int pieceLength);
 
-    /**
-     * As {@link #create}, out of an old file of this name and length that is no longer read: its bytes are replaced by
-     * zeros and by what is written.
-     */
+    /** Like {@link #create}, but overwrites an existing file of this name and length, which must have no readers. */
     NewFile reuse(String name, int length, int pieceLength);
 
     /** Maps the whole of an existing file. */
@@ -45,8 +43,8 @@ public interface Storage extends AutoCloseable
     }
 
     /**
-     * Whether this is one of many directories of a process. Its journal then starts with a short file, and takes memory
-     * only when it needs it.
+     * Returns whether this is one of many journal directories in a process. Such a small journal starts with a short
+     * file, and allocates memory only on demand.
      */
     default boolean isSmall()
     {
@@ -61,36 +59,36 @@ public interface Storage extends AutoCloseable
     boolean fill(String name, int offset, int length, int pieceLength);
 
     /**
-     * Renames a file, and replaces the one that has the new name. Durable after {@link #forceDirectory}. Returns false
-     * if there is no room for the new name; it may be tried again.
+     * Renames a file, replacing any with the new name. The change is durable after {@link #forceDirectory}. Returns
+     * false if the disk has no space for the new name; the caller may retry.
      */
     boolean rename(String from, String to);
 
     /**
-     * Number of old segments that the writer may keep mapped just before the one that it appends to; as many again may
-     * be mapped for reading. At least 1.
+     * Returns how many segments before the active one the writer may keep mapped, at least 1. As many again may be
+     * mapped for reading.
      */
     default int mappedSegments()
     {
         return 8;
     }
 
-    /** Whether the disk has room for a file. Other files may take the room before this one is created. */
+    /** Returns whether the disk has space for a file. This does not reserve the space. */
     boolean hasRoomFor(int length);
 
-    /** The same for several files together. */
+    /** Like {@link #hasRoomFor(int)}, for the total length of several files. */
     default boolean hasRoomFor(final long length)
     {
         return hasRoomFor((int)Math.min(Integer.MAX_VALUE, length));
     }
 
-    /** As {@link #hasRoomFor}, for a file that lets the journal be truncated. It may use space reserved for that. */
+    /** Like {@link #hasRoomFor}, for a file that a truncation needs. It may release space reserved for that purpose. */
     default boolean makeRoomToTruncate(final long length)
     {
         return hasRoomFor(length);
     }
 
-    /** The reason of the last failure for lack of room. For the thread that creates files. */
+    /** Describes the last failure for lack of space. Only for the thread that creates files. */
     String refusal();
 
     /** Deletes an existing file. Durable after {@link #forceDirectory}. */
@@ -99,16 +97,16 @@ public interface Storage extends AutoCloseable
     /** Makes the names of all files durable. */
     void forceDirectory();
 
-    /** Identifies the present start of the machine: a different number after each restart. */
+    /** Returns a number that changes with each reboot of the machine. */
     long bootId();
 
     /** Allocates memory that belongs to no file. */
     UnsafeBuffer memory(int length);
 
     /**
-     * Opens a file for pages of memory that are seldom needed. Nothing that an earlier process has written is read, but
-     * its room is used again: so a member whose disk is full has as much as before when it is started again. The file
-     * takes no more room until more is written. The page length is a power of two. The default file is always full.
+     * Opens a file for paging out rarely used memory. The contents that an earlier process wrote are never read, but
+     * their space is reused, so a member that restarts on a full disk has as much space as before. The file grows only
+     * when more is written. The page length is a power of two. The default implementation is always full.
      */
     default ScratchFile scratch(final int pageLength)
     {
@@ -118,21 +116,20 @@ public interface Storage extends AutoCloseable
     @Override
     void close();
 
-    /** A file that is being created. For one thread. */
+    /** A file that is being created. Not thread-safe. */
     interface NewFile
     {
         /**
-         * Sets the length of the file and writes its first bytes, before it has all its blocks. Neither this nor
-         * {@link #finish} forces anything then; that is left to the user of the mapped file. After a crash of the
-         * machine the file may lack blocks, and has zeros there. For files whose contents are not forced: most of their
-         * zeros need never be written to the disk. The head must not be longer than a piece. Returns false as
-         * {@link #fill} does.
+         * Sets the file's length and writes its first bytes before it has all its blocks. After this call,
+         * {@link #finish} does not sync; that is left to the user of the mapped file. A machine crash may then leave
+         * the file sparse. This suits files whose contents are not synced, because most of their zeros never have to
+         * reach the disk. The head must not be longer than a piece. Returns false as {@link #fill} does.
          */
         boolean begin(UnsafeBuffer head);
 
         /**
-         * Writes the next zeros, up to the end of the file, so that the file system allocates disk blocks. Returns
-         * false if there is no room: the file is removed then, and this object is of no further use.
+         * Writes the next zeros, at most to the end of the file, so that the file system allocates disk blocks. If the
+         * disk is full, it deletes the file and returns false, and this object must not be used again.
          */
         boolean fill(int length);
 
@@ -142,7 +139,7 @@ public interface Storage extends AutoCloseable
         /** Writes bytes into the part that is filled. */
         void write(int offset, UnsafeBuffer bytes);
 
-        /** Closes the file. Forces all of it first, unless it was begun by {@link #begin}. */
+        /** Syncs the whole file, unless {@link #begin} was called, and closes it. */
         void finish();
 
         /** Closes and deletes the file, unless it is finished or was deleted already. */
@@ -153,19 +150,19 @@ public interface Storage extends AutoCloseable
     interface ScratchFile extends AutoCloseable
     {
         /**
-         * Writes a whole buffer from {@link Storage#memory} at a place, which counts pages from the start of the file.
-         * Forces nothing. Returns a new object that shows the page in the file until {@link #close}; null if it could
-         * not be written, because the disk is full or for another reason.
+         * Writes a whole buffer from {@link Storage#memory} as page number {@code place} of the file, without syncing.
+         * Returns a new view of the page in the file, which is valid until {@link #close}, or null if the write failed
+         * for any reason.
          */
         UnsafeBuffer write(int place, UnsafeBuffer page);
 
-        /** Gives room back that an earlier process has used, and this one has not yet. */
+        /** Frees the space that an earlier process used and this one has not. */
         default void trim()
         {
             // Nothing was written.
         }
 
-        /** Releases the file. Nobody may read it any more. */
+        /** Releases the file. No thread may read it afterwards. */
         @Override
         default void close()
         {
@@ -180,37 +177,33 @@ public interface Storage extends AutoCloseable
         UnsafeBuffer buffer();
 
         /**
-         * Writes bytes by a system call instead of stores into {@link #buffer}, which shows them afterwards. For one
-         * thread. If the process is killed during the call, only a part may be written. The file must have all its
-         * blocks.
+         * Writes bytes with a system call; they are then visible in {@link #buffer}. Only one thread may call this. If
+         * the process is killed during the call, only a part may be written. The file must have all its blocks.
          */
         void writeThrough(int offset, ByteBuffer bytes);
 
         /**
-         * Stores the whole capacity of a small buffer, so that a thread which waits for the disk meanwhile holds up no
-         * others: a store into {@link #buffer} can, because Java cannot pause its thread.
+         * Writes the whole capacity of a small buffer without stalling other threads if the disk is slow. A direct
+         * store into {@link #buffer} could stall them, because a thread in a page fault cannot reach a JVM safepoint.
          */
         default void put(final int offset, final ByteBuffer bytes)
         {
             buffer().putBytes(offset, bytes, 0, bytes.capacity());
         }
 
-        /** Releases the resources of {@link #writeThrough}; another call of it acquires them again. */
+        /** Releases the resources of {@link #writeThrough}, which acquires them again if needed. */
         void endWriting();
 
-        /** Makes bytes durable: all that this thread has stored or seen before the call. */
+        /** Syncs a range to disk, including everything that this thread has stored or seen there before the call. */
         void force(int offset, int length);
 
-        /**
-         * Makes the next force write a range even if the system takes its pages for written, as it does after a failed
-         * force.
-         */
+        /** Dirties a range, so that the next fsync writes it even if a failed fsync has marked its pages clean. */
         void rewrite(int offset, int length);
 
         /**
-         * Reads every byte once by system calls, to find sectors that the disk cannot read. This throws a
-         * {@link StorageFault} for them; a read from the mapping would throw an error or kill the JVM (SIGBUS). The
-         * position is for the message: that of the first byte in the journal, or {@link StorageFault#NO_POSITION}.
+         * Reads the whole file with system calls, and throws a {@link StorageFault} if a sector is unreadable. Reading
+         * such a sector through the mapping would throw an error or crash the JVM with SIGBUS. {@code position} is for
+         * the error message: the file's base position in the journal, or {@link StorageFault#NO_POSITION}.
          */
         void readThrough(long position);
 

@@ -9,9 +9,9 @@ import org.agrona.CloseHelper;
 import io.synod.annotation.Internal;
 
 /**
- * Forces a journal to the disk, and creates segments ahead of use. Each force covers everything that was appended
- * during the one before it (group commit), so that under load the forces become larger, not more. Runs on a thread of
- * its own; the writer's thread may force in between ({@link #tryForce}).
+ * Syncs a journal to disk and preallocates its segments. Each fsync covers everything that was appended during the
+ * previous one (group commit), so under load the fsyncs become larger rather than more frequent. It runs on a separate
+ * thread, but an idle writer thread may also sync ({@link #tryForce}).
  */
 @Internal
 public final class Syncer
@@ -26,7 +26,7 @@ public final class Syncer
     private final Watermark tail;
     private final Watermark durable;
     private final Durability durability;
-    /** Whether a thread is in here. It hands all other fields over to the next one. */
+    /** A try-lock for the writer and syncer threads, which also makes the other fields visible to the next owner. */
     private final AtomicBoolean isAtWork = new AtomicBoolean();
     private boolean isFailed;
     private boolean isClosed;
@@ -35,12 +35,12 @@ public final class Syncer
     /** Null unless short runs of records become durable in a {@link WriteAhead} file. */
     private SharedForce shared;
 
-    /** From this position on, durable records are in the write-ahead file but perhaps not in the journal's. */
+    /** Durable records from this position on are in the write-ahead file, but may be unsynced in the journal. */
     private long sharedFrom = NOT_SHARED;
     private long forces;
     private LongConsumer forceTimes = ns ->
     {
-        // Nobody measures them.
+        // No listener by default.
     };
 
     Syncer(
@@ -64,10 +64,10 @@ public final class Syncer
     }
 
     /**
-     * Forces new records if there are any, and does one step of creating a segment if one is needed. Returns 0 if there
-     * was nothing to do, or if the writer's thread is forcing.
+     * Syncs any new records, and does one step of preallocation if needed. Returns 0 if there was nothing to do, or if
+     * the writer thread is syncing.
      *
-     * @throws StorageFault if the disk fails. Do not call this again then: it is unknown what is on the disk.
+     * @throws StorageFault if the disk fails. Do not call this again, because the data on disk is then unknown.
      */
     public int doWork(final long nowNs)
     {
@@ -86,7 +86,7 @@ public final class Syncer
         }
     }
 
-    /** Leaves the new records to the write-ahead file, if there is one and they are few and in one segment. */
+    /** Hands the new records to the write-ahead file, if there is one and they are short and within one segment. */
     private boolean tryShare()
     {
         if (shared == null)
@@ -107,7 +107,7 @@ public final class Syncer
         return true;
     }
 
-    /** The write-ahead file has the records up to a position. */
+    /** Called when the write-ahead file has made the records up to a position durable. */
     void onShared(final long limit, final long tookNs)
     {
         forceTimes.accept(tookNs);
@@ -120,12 +120,12 @@ public final class Syncer
         return sharedFrom != NOT_SHARED;
     }
 
-    /** Forces what the write-ahead file has of this journal. Another thread may be closing the journal. */
+    /** Syncs the records that are durable only in the write-ahead file. Another thread may be closing the journal. */
     synchronized void checkpoint()
     {
         if (needsCheckpoint())
         {
-            // A journal that was closed in order needs no checkpoint.
+            // A clean close leaves nothing to checkpoint, so if the journal is closed, its last fsync failed.
             isFailed |= isClosed;
             refuseAfterFailure();
             force(sharedFrom, tail.getAcquire());
@@ -140,8 +140,8 @@ public final class Syncer
     }
 
     /**
-     * Has the writer report when it waits for this syncer although it has appended nothing. Call this before any thread
-     * uses the journal.
+     * Sets the callback with which the writer wakes this syncer when it needs work other than an fsync, such as a new
+     * segment. Call this before any thread uses the journal.
      */
     public void onNeeded(final Runnable wake)
     {
@@ -149,9 +149,9 @@ public final class Syncer
     }
 
     /**
-     * Forces new records if there are any, and waits for the disk. For the writer's thread, when it has nothing else to
-     * do: no other thread has to wake up then. Does nothing at {@link Durability#WRITTEN}. Returns false if nothing was
-     * forced, or if the syncer's thread is at work. Call {@link #tryMark} once the votes have been sent.
+     * Syncs any new records, blocking on the disk. The writer thread calls this when it is otherwise idle, which saves
+     * waking the syncer thread. Returns false if there was nothing to sync or the syncer thread is busy, and always at
+     * {@link Durability#WRITTEN}. Call {@link #tryMark} once the votes have been sent.
      *
      * @throws StorageFault if the disk fails.
      */
@@ -172,8 +172,8 @@ public final class Syncer
     }
 
     /**
-     * Stores the position of the last {@link #tryForce} in the mark. If the syncer's thread is at work, it does so in
-     * its next step.
+     * Stores the position of the last {@link #tryForce} in the mark. If the syncer thread is busy, that thread stores
+     * it in its next iteration.
      */
     public void tryMark()
     {
@@ -200,7 +200,7 @@ public final class Syncer
     }
 
     /**
-     * Does one step of creating a segment if one is needed, removes truncated ones, and keeps the slot index small.
+     * Does one step of preallocation if needed, removes truncated segments, and pages out the slot index.
      *
      * @throws StorageFault if the disk fails.
      */
@@ -209,7 +209,7 @@ public final class Syncer
         refuseAfterFailure();
         unmapPassed();
         final int erasures = maker.erasures();
-        // Stays set if the call throws: a file whose force failed must not be forced again and then used.
+        // Stays set if the call throws, because a file whose fsync failed must not be synced again and then used.
         isFailed = true;
         final int workCount = maker.work(tail.getAcquire(), nowNs);
         isFailed = false;
@@ -220,14 +220,14 @@ public final class Syncer
         return workCount + index.work();
     }
 
-    /** If records are forced, the segments with records that are not durable yet stay mapped. */
+    /** Unmaps old segments. At {@link Durability#FLUSHED}, segments with unsynced records stay mapped. */
     private void unmapPassed()
     {
         segments.shareFrom(files.unmapPassed(durability == Durability.WRITTEN ? Long.MAX_VALUE : durable.getPlain()));
     }
 
     /**
-     * Forces new records if there are any. Does nothing at {@link Durability#WRITTEN}.
+     * Syncs any new records. Does nothing at {@link Durability#WRITTEN}.
      *
      * @throws StorageFault if the disk fails.
      */
@@ -241,7 +241,7 @@ public final class Syncer
     private boolean forceUnmarked()
     {
         refuseAfterFailure();
-        // Read the tail before the force: records that are appended during the force are covered by the next one.
+        // Read the tail before the fsync. Records that are appended meanwhile wait for the next one.
         final long position = tail.getAcquire();
         final long from = durable.getPlain();
         if (durability == Durability.WRITTEN || position <= from)
@@ -252,37 +252,39 @@ public final class Syncer
         return true;
     }
 
-    /** Leaves this many bytes of the disk free when it makes new segments; 0 at first. Any thread may call this. */
+    /** Sets how many bytes of the disk new segments must leave free; initially 0. Any thread may call this. */
     public void leave(final long bytes)
     {
         maker.leave(bytes);
     }
 
-    /** Whether the disk has no room for the next segment; the syncer keeps trying. Any thread may call this. */
+    /** Returns whether the disk is too full for the next segment, which is retried. Any thread may call this. */
     public boolean isOutOfRoom()
     {
         return maker.isOutOfRoom();
     }
 
-    /** Why the disk has no room, in the system's words if there are any. For the thread that runs this. */
+    /** Describes why the disk has no space, with the system's error message if there is one. Syncer thread only. */
     public String refusal()
     {
         return maker.refusal();
     }
 
-    /** Reports to a listener how many nanoseconds each force takes. Call this before any thread runs this. */
+    /**
+     * Reports the duration of each fsync to a listener, in nanoseconds. Call this before any thread runs the syncer.
+     */
     public void measure(final LongConsumer times)
     {
         forceTimes = times;
     }
 
-    /** The number of forces since the journal was opened. For the thread that runs this. */
+    /** Returns the number of fsyncs since the journal was opened. Syncer thread only. */
     public long forces()
     {
         return forces;
     }
 
-    /** The position up to which the member may vouch for its records. */
+    /** Returns the position up to which the member may acknowledge records. */
     long vouchablePosition(final long tailPosition)
     {
         return durability == Durability.WRITTEN ? tailPosition : durable.getAcquire();
@@ -299,7 +301,7 @@ public final class Syncer
         storeMark();
     }
 
-    /** Removes a segment that is not finished, and unmaps files. The syncer's thread must have stopped. */
+    /** Deletes an unfinished segment, and unmaps files. The syncer thread must have stopped. */
     void close()
     {
         isClosed = true;

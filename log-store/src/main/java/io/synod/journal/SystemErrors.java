@@ -18,7 +18,7 @@ public final class SystemErrors
     /** Loads this class, which may be impossible later, when the process has no descriptors or memory left. */
     static void load()
     {
-        // The call is enough.
+        // Calling this method loads the class.
     }
 
     /** ENOSPC or EDQUOT. */

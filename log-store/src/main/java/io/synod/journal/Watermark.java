@@ -6,8 +6,8 @@ import java.lang.invoke.VarHandle;
 
 /**
  * A position that one thread sets and any thread may read. A thread that reads a value also sees everything that the
- * writing thread did before setting it. It is padded on both sides by two cache lines, which a processor may fetch
- * together, to prevent false sharing.
+ * writing thread did before setting it. To prevent false sharing, it is padded on each side by two cache lines, which a
+ * CPU may fetch together.
  */
 final class Watermark
 {
@@ -22,7 +22,7 @@ final class Watermark
         return (long)CELLS.getAcquire(cells, CELL);
     }
 
-    /** For the thread that sets it. */
+    /** Only for the thread that sets the value. */
     long getPlain()
     {
         return cells[CELL];

@@ -14,7 +14,7 @@ import io.synod.annotation.Internal;
 
 /**
  * Makes the new records of many journals durable with one fsync ({@code docs/internals/small-journals.md}). Their
- * syncers copy the records into a frame, and {@link #work} appends the frame to a ring in a file. A checkpoint forces
+ * syncers copy the records into a frame, and {@link #work} appends the frame to a ring in a file. A checkpoint syncs
  * the journals themselves, a few between frames, and then releases the older part of the ring. All syncers and this
  * class run on one thread.
  */
@@ -23,14 +23,14 @@ public final class WriteAhead implements AutoCloseable
 {
     private static final int MAX_FRAME_LENGTH = 1 << 20;
 
-    /** A frame takes at most this part of the ring, and a piece this part of a frame. */
+    /** A frame takes at most 1/8 of the ring, and a piece at most 1/4 of a frame. */
     private static final int FRAME_PART = 8;
     private static final int PIECE_PART = 4;
 
-    /** A checkpoint begins when half of the ring is used, and ends before this part more is. */
+    /** A checkpoint begins when half of the ring is used, and ends before another quarter is. */
     private static final int CHECKPOINT_PART = 4;
 
-    /** The pause after a wipe: this long at least, and longer if its checkpoint has forced many journals. */
+    /** The minimum pause between wipes. It is longer if the wipe's checkpoint had to sync many journals. */
     private static final long WIPE_PAUSE_NS = 2_000_000_000L;
     private static final long WIPE_PAUSE_PER_JOURNAL_NS = 30_000_000L;
 
@@ -40,7 +40,7 @@ public final class WriteAhead implements AutoCloseable
     private final UnsafeBuffer frame;
     private final ArrayList<SharedForce> staged = new ArrayList<>();
 
-    /** The journals with pieces since the last checkpoint began, and those that it has yet to force. */
+    /** The journals with pieces since the last checkpoint began. {@code unforced} has those that it has yet to sync. */
     private ArrayDeque<SharedForce> listed = new ArrayDeque<>();
     private ArrayDeque<SharedForce> unforced = new ArrayDeque<>();
     private int frameLength = WriteAheadFile.FRAME_HEADER_LENGTH;
@@ -49,7 +49,10 @@ public final class WriteAhead implements AutoCloseable
     private int checkpointCount;
     private boolean isFailed;
 
-    /** Frames before the first position are overwritten; those before the others must be, now and in the next wipe. */
+    /**
+     * Frames before this position are zeroed. The current wipe runs up to {@code wipingPosition}, and the next one must
+     * reach {@code wantedPosition}.
+     */
     private long wipedPosition;
     private long wipingPosition;
     private long wantedPosition;
@@ -93,11 +96,11 @@ public final class WriteAhead implements AutoCloseable
                 WriteAheadFile.create(storage, ringLength, salt);
             }
             storage.forceDirectory();
-            // The scan has a mapping of its own, so that its pages do not stay in this process.
+            // The scan uses a separate mapping, so that its pages do not stay resident in this process.
             try (WriteAheadFile scanned = WriteAheadFile.open(storage))
             {
                 WriteBack.run(scanned.read(), groups, journals);
-                // Beyond all frames that may have been written: a torn one must not turn up in a later life.
+                // Skip past every frame that may have been written, so that a torn one cannot reappear in a later life.
                 scanned.start(scanned.start() + scanned.ringLength());
             }
             return new WriteAhead(storage, WriteAheadFile.open(storage));
@@ -109,7 +112,7 @@ public final class WriteAhead implements AutoCloseable
         }
     }
 
-    /** Longer ranges are cheaper to force where they are. */
+    /** Returns the longest range to copy into a frame. A longer one is cheaper to sync in its own journal. */
     int maxPieceLength()
     {
         return frame.capacity() / PIECE_PART;
@@ -124,7 +127,7 @@ public final class WriteAhead implements AutoCloseable
         staged.add(journal);
     }
 
-    /** Makes sure that the longest piece fits into the next frame. May force any journal. */
+    /** Ensures that the longest piece fits into the next frame. This may sync any journal. */
     void makeRoom()
     {
         if (frameLength + WriteAheadFile.PIECE_HEADER_LENGTH + maxPieceLength() > frame.capacity())
@@ -134,8 +137,7 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /**
-     * Makes the records durable that syncers have added, and continues a checkpoint. Returns 0 if there was nothing to
-     * do.
+     * Syncs the records that the syncers have added, and continues a checkpoint. Returns 0 if there was nothing to do.
      *
      * @throws StorageFault if the disk fails. All later calls fail too.
      */
@@ -156,13 +158,13 @@ public final class WriteAhead implements AutoCloseable
         return workCount;
     }
 
-    /** Has {@link #work(long)} overwrite all present frames, because they may have copies of expired records. */
+    /** Asks {@link #work(long)} to zero all existing frames, because they may hold copies of expired records. */
     void wantWipe()
     {
         wantedPosition = position;
     }
 
-    /** As {@link #work()}, and does one step of overwriting frames with expired records. */
+    /** Like {@link #work()}, but also does one step of zeroing frames with expired records. */
     public int work(final long nowNs)
     {
         final int workCount = work();
@@ -178,7 +180,7 @@ public final class WriteAhead implements AutoCloseable
         isFailed = true;
         if (file.start() >= wipingPosition)
         {
-            // Newer frames have replaced everything that is more than a ring behind.
+            // Newer frames have already overwritten everything that is more than one ring length old.
             final long from = Math.max(wipedPosition, position - file.ringLength());
             wipedPosition = from < wipingPosition ? file.wipe(from, wipingPosition, bytes, frame) : from;
         }
@@ -206,7 +208,10 @@ public final class WriteAhead implements AutoCloseable
         staged.clear();
     }
 
-    /** Less than 3/4 of the ring and two frames are ever needed, which fits because a frame takes at most 1/8. */
+    /**
+     * Begins or continues a checkpoint. It is paced so that live frames take less than 3/4 of the ring plus two frames,
+     * which fits because a frame takes at most 1/8.
+     */
     private int checkpoint(final boolean isIdle)
     {
         if (unforced.isEmpty())
@@ -240,7 +245,7 @@ public final class WriteAhead implements AutoCloseable
         checkpointCount = unforced.size();
     }
 
-    /** Call this after the journals were closed. If they all were forced, the next start has nothing to write back. */
+    /** Call this after closing the journals. If they were all synced, the next startup has nothing to write back. */
     @Override
     public void close()
     {

@@ -14,15 +14,16 @@ import io.synod.protocol.BufferCrc;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The format of the file {@code write-ahead}: two copies of a header, and a ring of frames. All numbers are
+ * Reads and writes the {@code write-ahead} file: two copies of a header, and a ring of frames. All numbers are
  * little-endian. A frame's position counts bytes without wrapping around.
+ *
  * <pre>
  *   header, at 0 and 4096   "SYNODWAL" | format 4 | ring length 4 | salt 8 | start 8 | crc 4
  *   frame, from 8192        crc 4 | length 4 | position 8 | salt 8 | pieces, then zeros up to a multiple of 512
  *   piece                   group 4 | length 4 | incarnation digest 8 | segment's position 8 | offset 8 | bytes
  * </pre>
- * The frames from {@code start} on are needed. The random salt keeps the bytes of a command in an old frame from being
- * taken for a frame. For one thread at a time.
+ * The frames from {@code start} on are needed. The random salt keeps a command's bytes in an old frame from being
+ * mistaken for a frame. Not thread-safe.
  */
 final class WriteAheadFile implements AutoCloseable
 {
@@ -80,7 +81,7 @@ final class WriteAheadFile implements AutoCloseable
         SmallFile.refuseNoRoom(storage, NAME, storage.rename(NEW_NAME, NAME));
     }
 
-    /** Reads the header. */
+    /** Opens the file and reads its header. */
     static WriteAheadFile open(final Storage storage)
     {
         final WriteAheadFile opened = new WriteAheadFile(storage.open(NAME));
@@ -205,7 +206,7 @@ final class WriteAheadFile implements AutoCloseable
         return at + PIECE_HEADER_LENGTH + length;
     }
 
-    /** Completes a frame, writes it and forces it. Both buffers show the same memory. Returns the next position. */
+    /** Completes, writes and syncs a frame. Both buffers must wrap the same memory. Returns the next position. */
     long append(final long position, final ByteBuffer bytes, final UnsafeBuffer frame, final int length)
     {
         final int aligned = BitUtil.align(length, SECTOR_LENGTH);
@@ -227,8 +228,8 @@ final class WriteAheadFile implements AutoCloseable
     }
 
     /**
-     * Overwrites the first part of a range of frames that are not needed with zeros, and forces them. Both buffers show
-     * the same memory. Returns the end of that part.
+     * Zeroes and syncs the first part of a range of obsolete frames, and returns the end of that part. Both buffers
+     * must wrap the same memory.
      */
     long wipe(final long from, final long limit, final ByteBuffer bytes, final UnsafeBuffer zeros)
     {
@@ -240,7 +241,7 @@ final class WriteAheadFile implements AutoCloseable
         return from + length;
     }
 
-    /** Gives up the frames before a position. Both copies are forced, because either may be the one that is left. */
+    /** Releases the frames before a position. Both header copies are synced, because either may be the survivor. */
     void start(final long newStart)
     {
         putHeader(new UnsafeBuffer(headerBytes.clear()), ringLength, salt, newStart);

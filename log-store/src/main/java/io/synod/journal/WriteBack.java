@@ -15,8 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.journal.WriteAheadFile.Piece;
 
 /**
- * Restores at startup what a crash of the machine has taken from journals, out of the {@link WriteAhead} file. A
- * durable position of a journal never gets other bytes, so this can be repeated, also after later records were written.
+ * Copies records from the {@link WriteAhead} file back into their journals at startup, in case a machine crash lost
+ * them there. The bytes at a durable position never change, so this can be repeated, even after later records were
+ * written.
  */
 final class WriteBack
 {
@@ -24,7 +25,7 @@ final class WriteBack
     {
     }
 
-    /** Writes and forces the pieces whose segments still exist. */
+    /** Writes and syncs the pieces whose segments still exist. */
     static void run(final List<Piece> pieces, final Set<Integer> groups, final IntFunction<Storage> journals)
     {
         final Map<Integer, List<Piece>> byGroup = pieces.stream().filter(piece -> groups.contains(piece.group()))
@@ -78,7 +79,7 @@ final class WriteBack
         }
     }
 
-    /** A log that was dropped from this member and has returned has a new incarnation, and takes no old pieces. */
+    /** Returns a segment's pieces. A log that left this member and returned has a new incarnation, so none match. */
     static List<Piece> piecesOf(final UnsafeBuffer segment, final List<Piece> ofGroup)
     {
         return ofGroup.stream()
@@ -94,7 +95,10 @@ final class WriteBack
         return end <= length ? length : BitUtil.align(end, WriteAheadFile.SECTOR_LENGTH);
     }
 
-    /** Without the file, a journal that was open when the machine went down cannot know what it has acknowledged. */
+    /**
+     * Rejects a missing write-ahead file if a journal was open when the machine went down, because that journal cannot
+     * know what it has acknowledged.
+     */
     static void refuseLostFile(final Set<Integer> groups, final IntFunction<Storage> journals)
     {
         for (final int group : groups)

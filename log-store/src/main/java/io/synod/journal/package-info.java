@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The journal on disk. It consists of mapped segments, is forced by group commit, and is recovered after a crash.
+ * The on-disk journal: memory-mapped segments, group commit, and crash recovery.
  *
  * <pre>
  *   replica's thread          MappedJournal ----&gt; JournalTail ----&gt; tail ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
@@ -9,11 +9,10 @@
  *                                                 ^            ^                                      |
  *   readers' threads               JournalReader -+------------+        durable &lt; ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *
- *   at the start    JournalDirectory: Identity, Mark, FirstSegment, Recovery with its RecordScanner, Replayer
+ *   at startup      JournalDirectory: Identity, Mark, FirstSegment, Recovery with its RecordScanner, Replayer
  *   files           Storage: a directory; DiskStorage is the real one, tests have others
  *   for tools       JournalInspection: reads a journal, also of a running member, and changes nothing
  * </pre>
- *
  * May import: port, protocol.
  */
 package io.synod.journal;
