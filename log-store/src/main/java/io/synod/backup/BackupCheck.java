@@ -20,18 +20,18 @@ import static io.synod.backup.BackupFormat.HEAD_LENGTH;
 import static io.synod.backup.BackupFormat.OTHERS;
 
 /**
- * Checks every byte of a backup, in the order of the file, and hands on what is sound. The same code checks what a
- * member sends and what a file holds.
+ * Verifies every byte of a backup in file order, and passes the valid contents on. It checks both what a member sends
+ * and what a file holds.
  */
 final class BackupCheck
 {
-    /** Takes what was checked. */
+    /** Receives the verified contents. */
     interface Contents
     {
-        /** Bytes of the snapshot file. They are checked, but the file may still turn out to be cut short. */
+        /** Receives bytes of the snapshot file. The file may still turn out to be damaged or truncated. */
         void onSnapshot(BackupHead head, DirectBuffer buffer, int index, int length) throws IOException;
 
-        /** The entry of the next slot; valid during the call. */
+        /** Receives the next slot's entry, which is valid only during the call. */
         void onEntry(BackupHead head, Entry entry) throws IOException;
     }
 
@@ -57,7 +57,7 @@ final class BackupCheck
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry entry = new Entry();
 
-    /** The part that has begun: the head, an entry, or the end. Grows to the longest entry. */
+    /** Buffers the current part: the head, an entry, or the end block. It grows to the longest entry. */
     private UnsafeBuffer part = new UnsafeBuffer(new byte[1 << 16]);
     private int partLength = HEAD_LENGTH;
     private int filled;
@@ -66,7 +66,7 @@ final class BackupCheck
     private BlockChecksum checksums;
     private SnapshotCheck snapshot;
     private long snapshotLeft;
-    /** Where the part that has begun lies in the file. */
+    /** The file offset of the current part. */
     private long offset;
     private long slot;
     private boolean isBodyKnown;
@@ -80,7 +80,7 @@ final class BackupCheck
         this.contents = contents;
     }
 
-    /** Takes the next bytes, in any lengths. Throws a {@link BackupDamage} at the first part that is not sound. */
+    /** Accepts the next bytes, in chunks of any length. Throws a {@link BackupDamage} at the first invalid part. */
     void accept(final DirectBuffer buffer, final int index, final int length) throws IOException
     {
         int taken = 0;
@@ -95,7 +95,7 @@ final class BackupCheck
         }
     }
 
-    /** What the whole backup holds. Throws a {@link BackupDamage} if its end is not here. */
+    /** Returns a summary of the backup. Throws a {@link BackupDamage} if the end block has not arrived. */
     BackupSummary finish() throws BackupDamage
     {
         if (summary == null)
@@ -110,7 +110,7 @@ final class BackupCheck
         return summary != null;
     }
 
-    /** Number of bytes that were taken. */
+    /** Returns the number of bytes accepted so far. */
     long length()
     {
         return offset + filled;
@@ -142,7 +142,7 @@ final class BackupCheck
         final int length = Math.min(room, partLength - filled);
         if (filled + length > part.capacity())
         {
-            // It grows with the bytes that arrive, not with the length that an entry claims.
+            // Grow with the bytes that arrive, not with the length that an entry claims.
             final int capacity = (int)Math.min(partLength, Math.max(filled + length, 2L * part.capacity()));
             final UnsafeBuffer longer = new UnsafeBuffer(new byte[capacity]);
             longer.putBytes(0, part, 0, filled);
@@ -177,7 +177,7 @@ final class BackupCheck
         }
     }
 
-    /** Goes on behind the present part. */
+    /** Advances past the current part. */
     private void begin()
     {
         offset += filled;

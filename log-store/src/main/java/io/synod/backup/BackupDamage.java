@@ -3,7 +3,7 @@ package io.synod.backup;
 
 import java.io.IOException;
 
-/** A backup cannot be used: it is damaged, cut short, or of another kind. */
+/** Signals that a backup is damaged, truncated, or of another format. */
 public final class BackupDamage extends IOException
 {
     private static final long serialVersionUID = 1;

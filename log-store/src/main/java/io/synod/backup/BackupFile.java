@@ -16,10 +16,10 @@ import org.agrona.DirectBuffer;
 
 import io.synod.journal.DiskStorage;
 
-/** A file that has its name only when it is whole and on the disk. Until then it has another one. */
+/** Writes a backup under a temporary name, and renames it once it is complete and synced to disk. */
 final class BackupFile implements BackupOutput
 {
-    /** One force of a whole backup would hold up the journal of a member on the same disk. */
+    /** The bytes between two fsyncs. One fsync of a whole backup would stall a member's journal on the same disk. */
     private static final int FORCE_LENGTH = 8 << 20;
 
     private final Path file;
@@ -44,7 +44,7 @@ final class BackupFile implements BackupOutput
         refuseExisting(file, isReplacing);
         final FileChannel channel = FileChannel.open(
             temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
-        // Without its name it was finished or given up by another process, between the two calls.
+        // If the name is gone, another process finished or abandoned the file between the open and the lock.
         if (!tryLock(channel) || !Files.exists(temporary))
         {
             channel.close();
@@ -112,7 +112,7 @@ final class BackupFile implements BackupOutput
     @Override
     public void finish() throws IOException
     {
-        // A backup of another member, given up further on, may have left more.
+        // An abandoned attempt from another member may have written more.
         channel.truncate(position);
         channel.force(true);
         refuseExisting(file, isReplacing);

@@ -13,7 +13,8 @@ import io.synod.snapshot.SnapshotInfo;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The bytes of a backup file; all numbers are little-endian. {@code docs/internals/snapshots.md} has the pictures.
+ * Encodes and decodes the blocks of a backup file. All numbers are little-endian. {@code docs/internals/snapshots.md}
+ * has the layouts.
  *
  * <pre>
  *   head | snapshot file, as it is | entry | entry | ... | end
@@ -28,17 +29,16 @@ final class BackupFormat
     static final int ENTRY_HEAD_LENGTH = 64;
     static final int END_LENGTH = 64;
 
-    /** The longest body of an entry: a segment of the journal has no more. */
+    /** The maximum length of an entry's body, which is the length of the largest journal segment. */
     static final int MAX_BODY_LENGTH = 1 << 30;
 
     private static final long HEAD_MAGIC = magic("SYNODBAK");
     private static final long END_MAGIC = magic("SYNODBEN");
     private static final int HEAD_CHECKSUM_OFFSET = HEAD_LENGTH - Integer.BYTES;
 
-    /** Within the head of an entry, and within the end. */
+    /** The offset of the checksum in an entry's header, and in the end block. */
     private static final int CHECKSUM_OFFSET = 60;
 
-    /** The end of a file. */
     record End(long length, long entries, long nextSequence, long digest)
     {
     }
@@ -111,7 +111,7 @@ final class BackupFormat
 
     static final String OTHERS = "Use another backup.";
 
-    /** Writes the head of an entry into a buffer, and returns its checksum. */
+    /** Writes an entry's header into a buffer, and returns its checksum. */
     static int encode(final Entry entry, final BlockChecksum checksums, final long offset, final UnsafeBuffer into)
     {
         into.putLong(0, entry.slot(), LITTLE_ENDIAN);
@@ -127,7 +127,7 @@ final class BackupFormat
         return seal(into, checksums, offset);
     }
 
-    /** Reads the head of an entry whose checksum fits. */
+    /** Reads an entry's header, whose checksum must have been verified. */
     static void decode(final DirectBuffer head, final Entry into)
     {
         into.slot(head.getLong(0, LITTLE_ENDIAN))
@@ -175,7 +175,7 @@ final class BackupFormat
         return checksum;
     }
 
-    /** Whether the head of an entry, or the end, fits its checksum at this place of this file. */
+    /** Whether an entry's header or the end block matches its checksum at this offset of this file. */
     static boolean isWhole(final UnsafeBuffer block, final BlockChecksum checksums, final long offset)
     {
         return checksums.compute(offset, block, CHECKSUM_OFFSET) == checksumOf(block);
@@ -186,7 +186,7 @@ final class BackupFormat
         return block.getInt(CHECKSUM_OFFSET, LITTLE_ENDIAN);
     }
 
-    /** The digest of a file goes over the checksum of its head and those of all entries. */
+    /** Adds a checksum to a file's digest, which covers the checksums of the head and of all entries. */
     static long addToDigest(final long digest, final int checksum)
     {
         final long mixed = (digest ^ Integer.toUnsignedLong(checksum)) * 0x9E3779B97F4A7C15L;

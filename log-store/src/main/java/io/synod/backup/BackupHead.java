@@ -6,27 +6,27 @@ import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * What a backup holds.
+ * The head of a backup file, which describes its contents.
  *
- * @param clusterId of the cluster that it was taken of.
- * @param writtenMs when it was taken, in milliseconds since 1970, by the clock of the member that gave it.
- * @param firstSlot the first slot whose entry is in it.
- * @param lastSlot  the last slot that it stands for; {@code firstSlot - 1} if it has no entries.
- * @param snapshot  stands for a slot from {@code firstSlot - 1} to {@code lastSlot}; null if the log was never cut and
- *                  the member had none.
+ * @param clusterId the id of the cluster that was backed up.
+ * @param writtenMs when it was taken, in epoch milliseconds, by the clock of the member that served it.
+ * @param firstSlot the slot of its first entry.
+ * @param lastSlot  the last slot that it covers; {@code firstSlot - 1} if it has no entries.
+ * @param snapshot  a snapshot at a slot from {@code firstSlot - 1} to {@code lastSlot}; null if the member had none, in
+ *                  which case the log was never truncated.
  */
 public record BackupHead(long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot)
 {
     /** The greatest slot and sequence that members accept from each other. */
     static final long MAX_NUMBER = 1L << 62;
 
-    /** Length of the snapshot file inside; 0 without one. */
+    /** The length of the embedded snapshot file, or 0 if there is none. */
     long snapshotLength()
     {
         return snapshot == null ? 0 : snapshot.length();
     }
 
-    /** Whether the slots follow each other as they must. */
+    /** Whether the fields are in range, and the entries continue the snapshot without a gap. */
     boolean isSensible()
     {
         return firstSlot >= 1 && lastSlot <= MAX_NUMBER && (snapshot == null || isSensible(snapshot)) &&
@@ -42,7 +42,7 @@ public record BackupHead(long clusterId, long writtenMs, long firstSlot, long la
             head.nextSequence() >= 1 && head.nextSequence() <= MAX_NUMBER && head.timeNs() >= 0 && head.epoch() >= 1;
     }
 
-    /** Whether a snapshot stands for a slot. */
+    /** Whether the backup has a snapshot that covers this slot. */
     boolean hasSnapshotOf(final long slot)
     {
         return snapshot != null && slot <= snapshot.head().slot();

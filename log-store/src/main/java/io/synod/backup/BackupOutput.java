@@ -5,30 +5,30 @@ import java.io.IOException;
 
 import org.agrona.DirectBuffer;
 
-/** Where the bytes of a backup go, in their order. For one thread. */
+/** The destination of a backup's bytes, which are written in order. Not thread-safe. */
 public interface BackupOutput extends AutoCloseable
 {
     /**
-     * Whether it takes more bytes now. Until then, the member that gives the backup waits.
+     * Returns whether the output can take more bytes now. Until it can, the member that serves the backup waits.
      *
-     * @throws IOException if it takes no more at all.
+     * @throws IOException if it will never take more.
      */
     boolean pollRoom() throws IOException;
 
-    /** Takes the next bytes: all, whether there is room or not. */
+    /** Writes all the bytes, even if {@link #pollRoom} returned false. */
     void write(DirectBuffer buffer, int index, int length) throws IOException;
 
     /**
-     * Forgets what was written: the bytes of another backup follow.
+     * Discards what was written, so that another backup can follow.
      *
-     * @throws IOException if somebody may have read it already.
+     * @throws IOException if a consumer may already have read it.
      */
     void startAgain() throws IOException;
 
-    /** Ends a whole backup. When this returns, it is where it was to go. */
+    /** Completes the backup, and returns once it has reached its destination. */
     void finish() throws IOException;
 
-    /** Without {@link #finish}, what was written must not look like a whole backup. */
+    /** Unless {@link #finish} was called, what was written must not look like a complete backup afterwards. */
     @Override
     void close() throws IOException;
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads the file of a backup from start to end. */
+/** Reads and verifies a backup from start to end. */
 public final class BackupReader
 {
     private static final int PIECE_LENGTH = 1 << 20;
@@ -19,10 +19,10 @@ public final class BackupReader
     }
 
     /**
-     * Checks every byte of a backup.
+     * Verifies every byte of a backup.
      *
-     * @throws BackupDamage if it is damaged, cut short, or no backup.
-     * @throws IOException  if it cannot be read.
+     * @throws BackupDamage if it is damaged, truncated, or not a backup.
+     * @throws IOException if it cannot be read.
      */
     public static BackupSummary verify(final Path file) throws IOException
     {

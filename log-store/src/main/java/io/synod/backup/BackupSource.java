@@ -15,8 +15,8 @@ import static io.synod.backup.BackupFormat.ENTRY_HEAD_LENGTH;
 import static io.synod.backup.BackupFormat.HEAD_LENGTH;
 
 /**
- * The bytes of a backup, read piece by piece from the files of a member that goes on working. The receiver checks them.
- * For one thread.
+ * Produces the bytes of a backup incrementally from a running member's snapshot and log. The receiver verifies them.
+ * Not thread-safe.
  */
 public final class BackupSource implements AutoCloseable
 {
@@ -36,7 +36,7 @@ public final class BackupSource implements AutoCloseable
     private final BlockChecksum checksums;
     private final Entry entry = new Entry();
 
-    /** The head, the head of an entry, or the end: what is next if its last byte was not read yet. */
+    /** The block that is being copied: the file's head, an entry's header, or the end block. */
     private final UnsafeBuffer block = new UnsafeBuffer(new byte[HEAD_LENGTH]);
     private int blockLength = HEAD_LENGTH;
     private int blockOffset;
@@ -51,8 +51,8 @@ public final class BackupSource implements AutoCloseable
     private boolean isEnded;
 
     /**
-     * Begins a backup of the snapshot and the entries that a head names. The snapshot is closed with this source, and
-     * is null if the head names none.
+     * Begins a backup of the snapshot and entries that {@code head} describes. The snapshot is null if the head has
+     * none; otherwise it is closed with this source.
      */
     public BackupSource(final BackupHead head, final SnapshotReader snapshot, final Log log)
     {
@@ -67,9 +67,9 @@ public final class BackupSource implements AutoCloseable
     }
 
     /**
-     * Copies the next bytes of the file, and returns how many; 0 at its end.
+     * Copies the next bytes of the file, and returns how many, or 0 at its end.
      *
-     * @throws IOException if the snapshot or an entry cannot be read: the backup cannot go on.
+     * @throws IOException if the snapshot or an entry cannot be read, so that the backup cannot continue.
      */
     public int read(final MutableDirectBuffer into, final int index, final int maxLength) throws IOException
     {
@@ -95,7 +95,7 @@ public final class BackupSource implements AutoCloseable
         return isEnded && blockOffset == blockLength;
     }
 
-    /** Copies what is left of the present part, or prepares the next one and copies nothing. */
+    /** Copies as much of the current part as fits, or prepares the next part and returns 0. */
     private int readPart(final MutableDirectBuffer into, final int index, final int room) throws IOException
     {
         if (blockOffset < blockLength)
@@ -113,7 +113,7 @@ public final class BackupSource implements AutoCloseable
         }
         if (bodyOffset < bodyLength)
         {
-            // Others may have used the reader of the log since the last piece.
+            // Read the entry again, because other code may have used the log's reader since the last call.
             find(slot - 1);
             final int length = Math.min(room, bodyLength - bodyOffset);
             into.putBytes(index, entry.buffer(), entry.offset() + bodyOffset, length);

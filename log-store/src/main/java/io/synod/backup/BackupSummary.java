@@ -2,27 +2,25 @@
 package io.synod.backup;
 
 /**
- * What a backup holds, all of it checked.
+ * Describes a backup that has been verified completely.
  *
- * @param length        of the file in bytes.
- * @param firstSequence of the first command that is in it, and not only in its snapshot.
- * @param nextSequence  one above the last command that it stands for.
- * @param longestBody   bytes of the longest entry.
- * @param epoch         of the last membership in it; 1 if the members never changed.
- * @param digest        of all contents: equal in equal files.
+ * @param length        the file's length in bytes.
+ * @param firstSequence the sequence of the first command in its entries.
+ * @param nextSequence  the sequence after the last command that it covers.
+ * @param longestBody   the length of the longest entry's body in bytes.
+ * @param epoch         the epoch of its last membership; 1 if the members never changed.
+ * @param digest        a hash of all contents, which is equal for equal files.
  */
 public record BackupSummary(
     BackupHead head, long length, long firstSequence, long nextSequence, int longestBody, int epoch, long digest)
 {
-    /** The sequence of the last command that the backup stands for; 0 if there is none. */
+    /** The sequence of the last command that the backup covers, or 0 if there is none. */
     public long lastSequence()
     {
         return nextSequence - 1;
     }
 
-    /**
-     * The lowest sequence, at least 1, to which a log can be restored: the snapshot stands for all commands before it.
-     */
+    /** The lowest sequence to which the log can be restored: the snapshot's last command, but at least 1. */
     public long lowestThrough()
     {
         return head.snapshot() == null ? 1 : Math.max(1, head.snapshot().head().nextSequence() - 1);

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * Writes a backup, and checks every byte on its way. A file has its name only when it is whole and on the disk. For one
- * thread.
+ * Writes a backup, and verifies every byte as it passes. A file gets its final name only once it is complete and synced
+ * to disk. Not thread-safe.
  */
 public final class BackupWriter implements AutoCloseable
 {
@@ -28,9 +28,9 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Begins a file. Until it is whole it is {@code FILE.new}, which is deleted if anything fails.
+     * Begins a backup file. It is named {@code FILE.new} until it is complete, and is deleted if anything fails.
      *
-     * @throws FileAlreadyExistsException if there is one and it may not be replaced.
+     * @throws FileAlreadyExistsException if the file exists and may not be replaced.
      * @throws IOException if the file cannot be written, or another process is writing it.
      */
     public static BackupWriter create(final Path file, final boolean isReplacing) throws IOException
@@ -38,7 +38,7 @@ public final class BackupWriter implements AutoCloseable
         return create(file, file.resolveSibling(file.getFileName() + SUFFIX), isReplacing);
     }
 
-    /** As {@link #create(Path, boolean)}, with another name in the same directory until the file is whole. */
+    /** Like {@link #create(Path, boolean)}, with another temporary name in the same directory. */
     public static BackupWriter create(final Path file, final Path temporary, final boolean isReplacing)
         throws IOException
     {
@@ -46,9 +46,9 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Forgets what was written: another member gives the backup, from its start.
+     * Discards what was written, so that another member can serve the backup from its start.
      *
-     * @throws IOException if the output cannot forget it.
+     * @throws IOException if the output cannot discard it.
      */
     public void startAgain() throws IOException
     {
@@ -62,16 +62,16 @@ public final class BackupWriter implements AutoCloseable
         return check.length();
     }
 
-    /** Whether all bytes are here. */
+    /** Whether the whole backup has been written. */
     public boolean isComplete()
     {
         return check.isComplete();
     }
 
     /**
-     * Whether the output takes more bytes now.
+     * Returns whether the output can take more bytes now.
      *
-     * @throws IOException if it takes no more at all.
+     * @throws IOException if it will never take more.
      */
     public boolean pollRoom() throws IOException
     {
@@ -81,7 +81,7 @@ public final class BackupWriter implements AutoCloseable
     /**
      * Writes the next bytes.
      *
-     * @throws BackupDamage if they are damaged: start again with those of another member.
+     * @throws BackupDamage if they are damaged. The caller should start again with another member.
      * @throws IOException if they cannot be written.
      */
     public void write(final DirectBuffer buffer, final int index, final int length) throws IOException
@@ -91,9 +91,9 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Describes the bytes that were written.
+     * Describes the backup that was written.
      *
-     * @throws BackupDamage if not all bytes are here.
+     * @throws BackupDamage if it is incomplete.
      */
     public BackupSummary summary() throws BackupDamage
     {
@@ -101,9 +101,9 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Makes the backup durable, and gives a file its name.
+     * Makes the backup durable, and gives a file its final name.
      *
-     * @throws IOException if that fails, or not all bytes are here.
+     * @throws IOException if that fails, or the backup is incomplete.
      */
     public BackupSummary finish() throws IOException
     {
@@ -119,7 +119,6 @@ public final class BackupWriter implements AutoCloseable
         output.close();
     }
 
-    /** The name of the output. */
     @Override
     public String toString()
     {

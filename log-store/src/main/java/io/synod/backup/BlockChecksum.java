@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Computes the checksums of the blocks of one backup. They cover the file and the place in it, so that a block from
- * elsewhere does not fit. Does not allocate, because a member computes one for each entry.
+ * Computes the checksums of one backup's blocks. Each also covers the head's checksum and the block's offset, which
+ * detects a block from another file or place. It does not allocate, because a member runs it for every entry.
  */
 final class BlockChecksum
 {
@@ -18,7 +18,7 @@ final class BlockChecksum
     private final CRC32C crc = new CRC32C();
     private final UnsafeBuffer place = new UnsafeBuffer(new byte[PLACE_LENGTH]);
 
-    /** For a file whose head has this checksum; 0 for the head itself. */
+    /** Takes the checksum of the file's head, or 0 to compute that checksum itself. */
     BlockChecksum(final int headChecksum)
     {
         place.putInt(0, headChecksum, LITTLE_ENDIAN);

@@ -5,7 +5,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 
-/** Ends a log with a given command: leaves out the entries behind it, and cuts the batch that holds it. */
+/** Ends a restored log at a given command: it drops all later entries, and shortens the batch with that command. */
 final class LogCut
 {
     private final long throughSequence;
@@ -17,10 +17,10 @@ final class LogCut
         this.throughSequence = throughSequence;
     }
 
-    /** Cuts the next entry if it must be. Returns false if it does not belong to the log. */
+    /** Shortens the next entry if necessary. Returns false if the entry lies after the cut. */
     boolean take(final BackupHead head, final Entry entry)
     {
-        // What the snapshot stands for stays, entries without commands behind the last command too.
+        // Keep every entry that the snapshot covers, even one without commands after the last command.
         isPassed |= !head.hasSnapshotOf(entry.slot()) && entry.firstSequence() > throughSequence;
         if (!isPassed && entry.nextSequence() - 1 > throughSequence)
         {

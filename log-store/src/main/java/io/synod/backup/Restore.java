@@ -27,8 +27,8 @@ import io.synod.snapshot.IncomingSnapshot;
 import io.synod.snapshot.SnapshotStore;
 
 /**
- * Makes the data directory of a new member from a backup. All members of the new cluster have to be restored from the
- * same file to the same command.
+ * Creates a new member's data directory from a backup. All members of the new cluster must be restored from the same
+ * file up to the same command.
  */
 public final class Restore implements BackupCheck.Contents, AutoCloseable
 {
@@ -36,14 +36,14 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     public static final long ALL = Long.MAX_VALUE;
 
     /**
-     * Makes the origin differ from that of members that the first release has restored, which had 1 here: those would
-     * refuse the entry that the members made here decide first.
+     * Mixed into the origin, so that restored members do not form a cluster with members that the first release
+     * restored. That release used 1, and would reject the first entry that the newer members decide.
      */
     private static final int RULES = 2;
 
     private static final String JOURNAL = "journal";
 
-    /** The root of a file system has this directory, and counts as empty all the same. */
+    /** The root of a file system has this directory, but is still considered empty. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private final RestoredLog log;
@@ -64,11 +64,11 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     }
 
     /**
-     * Makes a data directory. Checks the whole backup before it writes anything, and again while it reads it for the
-     * second time. If it fails on its way, no member starts with what it has written.
+     * Creates a data directory. It verifies the whole backup before it writes anything, and again while it copies it.
+     * If it fails midway, no member will start from the partial directory.
      *
-     * @param directory       of the new member; empty, or not there yet.
-     * @param throughSequence last command that the member will have, or {@link #ALL}.
+     * @param directory       the new member's directory, which must be empty or missing.
+     * @param throughSequence the last command that the member will have, or {@link #ALL}.
      * @throws BackupDamage if the backup is damaged.
      * @throws ConfigException if the directory is not empty, or the backup cannot be restored to that command or with
      *     that configuration.
@@ -88,7 +88,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         void write() throws IOException;
     }
 
-    /** As above. The directory counts as complete only when the rest is written too. */
+    /** As above, but runs {@code rest} before it marks the directory as complete. */
     public static BackupSummary restore(
         final Path file, final Path directory, final JournalConfig config, final long throughSequence, final Rest rest)
         throws IOException
@@ -109,7 +109,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final BackupSummary backup = BackupReader.verify(file);
         checkThrough(backup, throughSequence);
         checkSegments(backup, config);
-        // Entries without commands may follow the last command: all members must have them, or none.
+        // Entries without commands may follow the last command. Either all members get them, or none does.
         final long through = throughSequence == backup.lastSequence() ? ALL : throughSequence;
         DiskStorage.makeDirectory(directory);
         RestoreMark.begin(directory);

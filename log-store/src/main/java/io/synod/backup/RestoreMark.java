@@ -18,29 +18,29 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
 
 /**
- * Says that a data directory was made of a backup: the file {@code restoring} until it is whole, and {@code restored}
- * from then on.
+ * Records that a data directory was restored from a backup. The file is named {@code restoring} until the directory is
+ * complete, and then {@code restored}.
  *
- * @param origin   a number that members have in common if they were restored from the same backup to the same command;
- *                 0 of a member that begins with an empty log.
- * @param epoch    with which the members of the new cluster begin. The log may have memberships of the old one, up to
- *                 this epoch: nobody takes those for its own.
- * @param nextSlot the first one behind the backup, whose entry tells state machines of the restore. {@link Slot#NONE}
- *                 if the first release has restored this log: it has no such entries.
+ * @param origin   equal on members that were restored from the same backup to the same command; 0 for a member that
+ *                 began with an empty log.
+ * @param epoch    the new cluster's first epoch. The log may hold memberships of the old cluster up to this epoch,
+ *                 which the new members ignore.
+ * @param nextSlot the first slot after the backup, whose entry notifies state machines of the restore. It is
+ *                 {@link Slot#NONE} if the first release restored this log, because that release has no such entry.
  */
 public record RestoreMark(long origin, int epoch, long nextSlot)
 {
     private static final RestoreMark EMPTY_LOG = new RestoreMark(0, 1);
     private static final String UNFINISHED = "restoring";
     private static final String FINISHED = "restored";
-    /** With origin and epoch, or the origin alone. The first release reads only this one, and refuses the other. */
+    /** Format 1, followed by the origin and optionally the epoch. The first release reads only this format. */
     private static final String FIRST_HEAD = "synod-restored 1 ";
-    /** With origin, epoch and next slot. */
+    /** Format 2, followed by the origin, the epoch and the next slot. */
     private static final String HEAD = "synod-restored 2 ";
     private static final String NEWER = "(?s)synod-restored [3-9] .*";
     private static final String DAMAGED = "cannot be read; copy it from another member of this cluster";
 
-    /** The mark of a log without entries that tell of a restore. */
+    /** Creates the mark of a log that has no entry to announce the restore. */
     public RestoreMark(final long origin, final int epoch)
     {
         this(origin, epoch, Slot.NONE);
@@ -79,10 +79,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
         }
     }
 
-    /**
-     * Refuses a directory in which a restore has ended before it was complete: a member would vouch for a log that is
-     * only partly there.
-     */
+    /** Rejects a directory whose restore was interrupted, because a member would treat its partial log as complete. */
     public static void refuseUnfinished(final Path dataDirectory)
     {
         if (Files.exists(dataDirectory.resolve(UNFINISHED)))
@@ -93,8 +90,8 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
     }
 
     /**
-     * Makes the members of a restored directory begin with at least this epoch. The directory has never been used, and
-     * is incomplete after a crash in this method.
+     * Raises the first epoch of a restored directory to at least this value. The directory must never have been used. A
+     * crash in this method leaves it marked as incomplete.
      */
     public static void raiseEpoch(final Path dataDirectory, final int leastEpoch) throws IOException
     {

@@ -12,24 +12,24 @@ import io.synod.protocol.Entry;
 import io.synod.role.Acceptor;
 
 /**
- * Writes the journal of a restored member, through the acceptor that will replay it. The member looks as if it had got
- * everything from a peer: a snapshot for what was truncated, and then each entry as a decided one.
+ * Writes a restored member's journal, through the same acceptor code that will replay it. The journal looks as if a
+ * peer had supplied everything: a snapshot for the truncated prefix, and then each entry as a decided one.
  * <p>
- * <b>Why members that were made so never decide something else in an old slot.</b> All of them begin with
- * {@code decidedThrough = acceptedThrough = N}, the last slot of the backup, because each record says of its slot that
- * it is decided. None has a chain: {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So the promises
- * to the first candidate have nothing to recover, its fence is {@code N}, and it proposes from {@code N + 1} on.
- * {@code promisedBallot} is the greatest ballot of the old cluster that the entries name. Candidates go above it, so
- * each new entry has a higher ballot than all old ones, as every log must. What the old cluster promised or accepted
- * beyond the backup does not count: its members are strangers, because each directory gets a new incarnation.
+ * <b>Why restored members never decide another value in an old slot.</b> Every record marks its slot as decided, so all
+ * members begin with {@code decidedThrough = acceptedThrough = N}, the backup's last slot. No member has a chain:
+ * {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So the first candidate has nothing to recover,
+ * its fence is {@code N}, and it proposes from {@code N + 1} on. {@code promisedBallot} is the greatest ballot in the
+ * entries. Candidates choose a higher one, so each new entry has a higher ballot than all old ones, as every log
+ * requires. What the old cluster promised or accepted after the backup is irrelevant: each directory gets a new
+ * incarnation, so the old members are not part of the new cluster.
  * <p>
- * All that needs the same {@code N} on all members. With different ones, those that know less could form a quorum and
- * fill slots that the others know to be decided. So members tell each other at their first start what they were
- * restored from, and do not take part if that differs ({@link RestoreMark}).
+ * This argument needs the same {@code N} on all members. Otherwise members with a shorter log could form a quorum and
+ * fill slots that the others know to be decided. So at their first startup, members exchange what they were restored
+ * from, and do not participate if that differs ({@link RestoreMark}).
  */
 final class RestoredLog
 {
-    /** Bytes that are appended between two forces. */
+    /** The bytes between two fsyncs. */
     private static final long FORCE_STEP = 8L << 20;
 
     private final Journal journal;
@@ -39,7 +39,7 @@ final class RestoredLog
     private final AcceptorState state = new AcceptorState();
     private long forcedPosition;
 
-    /** Begins with an empty journal. */
+    /** The journal must be empty. */
     RestoredLog(final Journal journal, final Syncer syncer, final NanoClock clock)
     {
         this.clock = clock;
@@ -48,7 +48,7 @@ final class RestoredLog
         acceptor = new Acceptor(journal);
     }
 
-    /** Begins the log behind a slot that only a snapshot stands for. */
+    /** Starts the log after a slot that only the snapshot covers. */
     void beginBehind(final long slot, final long ballot) throws IOException
     {
         while (acceptor.install(ballot, slot) == Journal.FULL)
@@ -66,8 +66,8 @@ final class RestoredLog
         }
         if (journal.isStateDue() && acceptor.describe(state))
         {
-            // As a running member does, so that the log can be truncated here one day. If there is no room now, the
-            // next entry brings it.
+            // Like a running member, so that the log can later be truncated here. If there is no space now, the next
+            // entry retries.
             journal.appendState(state.decided(entry.slot(), entry.timeNs()));
         }
         if (journal.tailPosition() - forcedPosition >= FORCE_STEP)

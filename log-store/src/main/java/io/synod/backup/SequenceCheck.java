@@ -7,7 +7,8 @@ import io.synod.protocol.MembershipDescriptor;
 import io.synod.snapshot.SnapshotHead;
 
 /**
- * Checks the entries of a backup against each other and against its snapshot: sequences are dense, time never falls.
+ * Checks that a backup's entries agree with each other and with its snapshot: sequences have no gaps, and time never
+ * decreases.
  */
 final class SequenceCheck
 {
@@ -31,7 +32,7 @@ final class SequenceCheck
         }
         else
         {
-            // Only the first entry says where a log begins that was cut some way before its snapshot.
+            // If a truncated log starts before its snapshot, only its first entry reveals the first sequence.
             next = head.firstSlot() == 1 ? 1 : UNKNOWN;
         }
         first = next;
@@ -60,7 +61,7 @@ final class SequenceCheck
             next == snapshot.nextSequence() && timeNs == snapshot.timeNs();
     }
 
-    /** Sequence of the first command in the log; that of the next one if there is none. */
+    /** Returns the sequence of the log's first command, or the next sequence if it has no commands. */
     long first()
     {
         return first;

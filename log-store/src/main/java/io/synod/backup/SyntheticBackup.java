@@ -36,7 +36,7 @@ public final class SyntheticBackup
         this.timeNs = timeNs;
     }
 
-    /** Writes a log with one session, which appends each command in an entry of its own and is closed. */
+    /** Writes a log with one session, which appends each command in a separate entry and is then closed. */
     public static void write(final Path file, final long writtenMs, final List<byte[]> commands) throws IOException
     {
         final SyntheticBackup log = new SyntheticBackup(commands, TimeUnit.MILLISECONDS.toNanos(writtenMs));

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A backup: one file with a snapshot and the decided entries of a log, and the new members that are made of it.
+ * Backup files, each with a log's snapshot and decided entries, and restoring new members from them.
  *
  * <pre>
  *   at a member    BackupSource: the bytes of the file, piece by piece
- *   at a client    BackupWriter ----&gt; BackupOutput: a file, written whole or not at all, or a pipe
- *   later          BackupReader ----&gt; Restore: the directory of a new member; RestoreMark: whether it is whole
+ *   at a client    BackupWriter ----&gt; BackupOutput: a file, written atomically, or a pipe
+ *   later          BackupReader ----&gt; Restore: the directory of a new member; RestoreMark: whether it is complete
  *
- *   bytes          BackupFormat;  BackupCheck checks them, for all who read or receive
+ *   bytes          BackupFormat;  BackupCheck verifies them on reading and receiving
  * </pre>
- *
  * May import: snapshot, journal, role, port, protocol.
  */
 @Internal

@@ -19,26 +19,24 @@ import org.agrona.CloseHelper;
 import io.synod.journal.DiskStorage;
 
 /**
- * The directory {@code snapshots} in the data directory of a member. Only its owner can access it, where the file
- * system has such rights.
+ * Stores a member's snapshots in the {@code snapshots} subdirectory of its data directory. Where the file system has
+ * POSIX permissions, only the owner can access it.
  */
 public final class DiskSnapshotStorage implements SnapshotStorage
 {
-    /** Name of the directory. */
     public static final String DIRECTORY_NAME = "snapshots";
 
     private final Path directory;
 
     /**
-     * Names the directory; {@link SnapshotStore#open} makes it. The member's data directory must be locked before a
-     * store is opened.
+     * Does not touch the disk; {@link SnapshotStore#open} creates the directory. The member's data directory must be
+     * locked before a store is opened.
      */
     public DiskSnapshotStorage(final Path dataDirectory)
     {
         this.directory = dataDirectory.resolve(DIRECTORY_NAME);
     }
 
-    /** The directory of the snapshots. */
     public Path directory()
     {
         return directory;
@@ -131,7 +129,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         Files.deleteIfExists(directory.resolve(name));
     }
 
-    /** Also on an interrupted thread, for which Java closes the channel: the disk has not failed then. */
+    /** Retries if an interrupt closes the channel, which is not a disk failure, and keeps the interrupt status. */
     @Override
     public void forceDirectory() throws IOException
     {
@@ -184,7 +182,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         return ByteBuffer.allocateDirect(length);
     }
 
-    /** Finds out whether the disk is full. Others than Linux may say so in words that are not known here. */
+    /** Returns a {@link SnapshotDiskFull} if the error means a full disk, and otherwise the error itself. */
     private IOException explain(final Path path, final long offset, final long needed, final IOException refused)
     {
         if (!(refused instanceof ClosedChannelException) && DiskStorage.isNoRoom(path, refused, needed))
@@ -194,12 +192,11 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         return refused;
     }
 
-    /** An open file. */
     private final class DiskFile implements SnapshotFile
     {
         private final Path path;
         private final FileChannel channel;
-        /** Takes what is written to a new file; null for one that was there. */
+        /** Writes a new file with direct I/O; null for an existing file. */
         private final UncachedOutput output;
         private long written;
 

@@ -11,7 +11,7 @@ import static io.synod.snapshot.SnapshotFormat.END_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.HEAD_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.OTHERS;
 
-/** The head and the end of a file, which tell whether it is complete without reading all of it. */
+/** The head and end block of a snapshot file, which show whether it is complete without reading all of it. */
 record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
 {
     static FileEnds read(final String name, final SnapshotFile file) throws IOException
@@ -37,7 +37,7 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
         return new FileEnds(new SnapshotInfo(head, length, end.writtenMs(), end.digest()), end);
     }
 
-    /** Fills a buffer. What the disk cannot read counts as damaged. */
+    /** Fills a buffer from the file. A read error or a short file is reported as {@link SnapshotDamage}. */
     static void readFully(final String name, final SnapshotFile file, final long offset, final ByteBuffer into)
         throws IOException
     {
@@ -62,7 +62,7 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
         }
     }
 
-    /** Closes a file that was only read: there is nothing to lose. */
+    /** Closes a file that was only read, and ignores any error. */
     static void close(final SnapshotFile file)
     {
         try

@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
-/** A file that is being written from start to end. It is deleted by the first failure. */
+/** Writes a file sequentially, with periodic fsyncs and an optional rate limit. Any failure deletes the file. */
 final class GrowingFile
 {
-    /** This much is forced at once: more would delay the forces of the journal. */
+    /** The bytes between two fsyncs. Larger fsyncs would delay the journal's. */
     static final int FORCE_STEP = 8 * 1024 * 1024;
 
     private static final long SECOND_NS = 1_000_000_000;
 
-    /** A writer that was slower than its rate may catch up for this long. */
+    /** A writer that has fallen behind its rate may make up for at most this much time in a burst. */
     private static final long BURST_NS = SECOND_NS / 100;
 
     private final SnapshotStorage storage;
@@ -42,7 +42,7 @@ final class GrowingFile
         return length;
     }
 
-    /** Time of the day, by the clock of the disk that the file is on. */
+    /** Returns the wall-clock time of the file's storage. */
     long timeMs()
     {
         return storage.timeMs();
@@ -74,7 +74,7 @@ final class GrowingFile
         pause(count);
     }
 
-    /** Goes past bytes that the file has already. */
+    /** Advances past bytes that the file already contains. */
     void skip(final int count)
     {
         length += count;
@@ -150,7 +150,7 @@ final class GrowingFile
         }
         catch (final IOException e)
         {
-            // The next start deletes it.
+            // The next startup deletes it.
             reason.addSuppressed(e);
         }
         return reason;

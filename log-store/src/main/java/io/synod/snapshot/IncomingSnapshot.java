@@ -11,9 +11,9 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 import static io.synod.snapshot.SnapshotFormat.MAX_PIECE_LENGTH;
 
 /**
- * A snapshot that a peer sends. Only checked pieces reach the file, so what is there can be continued after a break:
- * keep this open over a break of the connection; after a restart {@link SnapshotStore#receive} continues it. For one
- * thread.
+ * Receives a snapshot from a peer. Only verified pieces are written to the file, so an interrupted transfer can be
+ * resumed: keep this object open across a lost connection, or call {@link SnapshotStore#receive} again after a restart.
+ * Not thread-safe.
  */
 public final class IncomingSnapshot implements AutoCloseable
 {
@@ -41,19 +41,19 @@ public final class IncomingSnapshot implements AutoCloseable
         return offered;
     }
 
-    /** Offset of the next byte that is needed; the length of the snapshot if all are here. */
+    /** Returns the offset of the next byte that is needed, or the snapshot's length if all have arrived. */
     public long nextOffset()
     {
         return check.offset() + part.position();
     }
 
     /**
-     * Takes the next bytes of the file, in any lengths. Returns false, with nothing changed, if the offset is not the
-     * next one.
+     * Accepts the next bytes of the file, in chunks of any length. Returns false and changes nothing unless the offset
+     * is {@link #nextOffset}.
      *
-     * @throws SnapshotDamage if the bytes are damaged. {@link #nextOffset} is then where the damaged piece begins, and
-     *     it can be sent again. If it is refused again, the peer's file is damaged.
-     * @throws SnapshotDiskFull if there is no room. What was received is deleted then.
+     * @throws SnapshotDamage if the bytes are damaged. {@link #nextOffset} then points to the damaged piece, which can
+     *     be sent again. If that fails too, the peer's file is damaged.
+     * @throws SnapshotDiskFull if the disk is full. The partial file is then deleted.
      */
     public boolean write(final long offset, final DirectBuffer buffer, final int index, final int length)
         throws IOException
@@ -98,10 +98,7 @@ public final class IncomingSnapshot implements AutoCloseable
         }
     }
 
-    /**
-     * Makes the snapshot durable, and one of the member's own, as if it had written it. All of it was checked when it
-     * came.
-     */
+    /** Makes the snapshot durable and adds it to the store. All its bytes were verified on arrival. */
     public SnapshotInfo finish() throws IOException
     {
         if (!check.isComplete())
@@ -125,7 +122,7 @@ public final class IncomingSnapshot implements AutoCloseable
         }
     }
 
-    /** Leaves what was received, so that it can be continued. */
+    /** Closes the partial file but keeps it, so that the transfer can be resumed. */
     @Override
     public void close()
     {
@@ -137,7 +134,7 @@ public final class IncomingSnapshot implements AutoCloseable
         }
     }
 
-    /** Continues the part that is there of the same snapshot, and deletes those of others. */
+    /** Starts or resumes the transfer of a snapshot, and deletes the partial files of all others. */
     static IncomingSnapshot open(
         final SnapshotStore store, final SnapshotStorage storage, final SnapshotInfo offered, final ByteBuffer part,
         final boolean isForced) throws IOException
@@ -177,8 +174,8 @@ public final class IncomingSnapshot implements AutoCloseable
     }
 
     /**
-     * Reads the sound part of a file that was received before. Writes it again if files are forced: after a force that
-     * failed, the system shows bytes that the disk does not have.
+     * Verifies the prefix that was received earlier. If files are synced, it also rewrites the prefix, because after a
+     * failed fsync the page cache can show bytes that are not on disk.
      */
     private static void resume(
         final SnapshotFile source, final GrowingFile file, final PartCheck check, final ByteBuffer part,
@@ -209,7 +206,7 @@ public final class IncomingSnapshot implements AutoCloseable
         }
         catch (final SnapshotDamage damage)
         {
-            // From here on the peer sends it again.
+            // The peer sends the rest again.
             part.clear();
         }
     }

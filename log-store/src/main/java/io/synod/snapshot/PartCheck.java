@@ -11,8 +11,8 @@ import static io.synod.snapshot.SnapshotFormat.PIECE_HEADER_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
 
 /**
- * Checks the parts of a file one after the other: head, pieces, table of sections, end. A part that is refused changes
- * nothing: another copy of it can be tried.
+ * Verifies the parts of a snapshot file in order: head, pieces, section table and end block. A rejected part changes no
+ * state, so another copy of it can be tried.
  */
 final class PartCheck
 {
@@ -33,7 +33,7 @@ final class PartCheck
         this.expected = expected;
     }
 
-    /** Where the next part begins. All bytes before it are sound. */
+    /** Returns the offset of the next part. All bytes before it are verified. */
     long offset()
     {
         return offset;
@@ -45,7 +45,8 @@ final class PartCheck
     }
 
     /**
-     * The length of the next part, judged by its first bytes. It is more than are available, unless the part is whole.
+     * Returns the length of the next part, as far as its first {@code available} bytes reveal it. The result exceeds
+     * {@code available} until the part is complete.
      */
     int partLength(final ByteBuffer part, final int available) throws SnapshotDamage
     {
@@ -70,7 +71,7 @@ final class PartCheck
         return PIECE_HEADER_LENGTH + bodyLength;
     }
 
-    /** Checks the next part, which begins at index 0 of the buffer, and goes on to the one behind it. */
+    /** Verifies the next part, which begins at index 0 of the buffer, and advances past it. */
     void accept(final ByteBuffer part) throws SnapshotDamage
     {
         if (offset == 0)

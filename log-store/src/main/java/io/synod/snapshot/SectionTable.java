@@ -5,15 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where each section of a file begins and how long it is, in the order in which they were written. */
+/** The offset and length of each section of a snapshot file, in the order in which they were written. */
 final class SectionTable
 {
     private static final int ENTRY_LENGTH = 20;
 
-    /** As many as one piece can list, rounded down. */
+    /** The number of entries that fit into one piece, rounded down. */
     static final int MAX_SECTIONS = 3_000;
 
-    /** All bytes of one section; its first piece begins at the offset. */
+    /** The offset of a section's first piece, and the total length of its pieces' bodies. */
     record Section(int id, long offset, long length)
     {
     }
@@ -35,7 +35,7 @@ final class SectionTable
         sections.forEach(section -> body.putInt(section.id).putLong(section.offset).putLong(section.length));
     }
 
-    /** Adds the body of a piece to its section, which begins with it if the last piece was of another one. */
+    /** Adds a piece's body to its section, and starts a new section if the previous piece had another id. */
     void addPiece(final int id, final long offset, final int bodyLength)
     {
         final int last = sections.size() - 1;

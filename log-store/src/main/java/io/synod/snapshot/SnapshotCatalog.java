@@ -10,7 +10,10 @@ import java.util.TreeMap;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
-/** The snapshots of a directory, sound and damaged. The store's lock guards changes; any thread may read the sound. */
+/**
+ * Lists the valid and the damaged snapshots of a directory. The store's lock guards changes, but any thread may read
+ * the list of valid snapshots.
+ */
 final class SnapshotCatalog
 {
     private static final Comparator<SnapshotInfo> NEWEST_FIRST =
@@ -19,7 +22,7 @@ final class SnapshotCatalog
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
     private volatile List<SnapshotInfo> sound = List.of();
 
-    /** Reads head and end of each file. Forces the files if asked, as an earlier life may not have done that. */
+    /** Reads each file's head and end block. Also syncs the files if asked, as an earlier run may not have done so. */
     void readAll(final SnapshotStorage storage, final boolean isForced) throws IOException
     {
         final List<SnapshotInfo> found = new ArrayList<>();
@@ -84,7 +87,7 @@ final class SnapshotCatalog
         return List.copyOf(damaged.values());
     }
 
-    /** Adds a new snapshot, which replaces that of the same slot. */
+    /** Adds a snapshot, replacing any other of the same slot. */
     void add(final SnapshotInfo info)
     {
         remove(SnapshotNames.complete(info.head().slot()));

@@ -7,20 +7,20 @@ import org.agrona.DirectBuffer;
 
 import static io.synod.snapshot.SnapshotFormat.MAX_PIECE_LENGTH;
 
-/** Checks the bytes of a snapshot that lies in another file, without storing them. They come in order. */
+/** Verifies a snapshot that is embedded in another file, as its bytes arrive in order, without storing them. */
 public final class SnapshotCheck
 {
     private final PartCheck check;
     private final ByteBuffer part = SnapshotFormat.buffer(MAX_PIECE_LENGTH);
 
-    /** Begins to check that the bytes in the named file are the expected snapshot. */
+    /** Creates a check for the expected snapshot. The file name is for error messages. */
     public SnapshotCheck(final String file, final SnapshotInfo expected)
     {
         check = new PartCheck(file, expected);
     }
 
     /**
-     * Checks the next bytes, which must not be more than are left of the snapshot.
+     * Verifies the next bytes, which must not extend beyond the end of the snapshot.
      *
      * @throws SnapshotDamage if they are damaged.
      */

@@ -4,8 +4,8 @@ package io.synod.snapshot;
 import java.io.IOException;
 
 /**
- * A snapshot file cannot be used: it is damaged, cut short, of another kind, or not there. The member goes on with an
- * older snapshot, or with one of a peer.
+ * Signals that a snapshot file is damaged, truncated, of another format, or missing. The member continues with an older
+ * snapshot or a peer's.
  */
 public final class SnapshotDamage extends IOException
 {
@@ -15,7 +15,7 @@ public final class SnapshotDamage extends IOException
     private final long offset;
     private final String reason;
 
-    /** The arguments are as the getters say; the cause may be null. */
+    /** The cause may be null. */
     public SnapshotDamage(final String file, final long offset, final String reason, final Throwable cause)
     {
         super("snapshot " + file + " at byte " + offset + ": " + reason, cause);
@@ -29,7 +29,7 @@ public final class SnapshotDamage extends IOException
         this(file, offset, reason, null);
     }
 
-    /** Name of the file in the directory of snapshots. */
+    /** The name of the file in the snapshot directory. */
     public String file()
     {
         return file;

@@ -3,18 +3,18 @@ package io.synod.snapshot;
 
 import java.io.IOException;
 
-/** The disk has no room for a snapshot. What was written of it is deleted, and the member serves on. */
+/** Signals that the disk has no space for a snapshot. The partial file is deleted, and the member keeps serving. */
 public final class SnapshotDiskFull extends IOException
 {
     private static final long serialVersionUID = 1;
 
-    /** The number of bytes is not known. */
+    /** Stands for an unknown number of bytes. */
     public static final long UNKNOWN = -1;
 
     private final long neededBytes;
     private final long freeBytes;
 
-    /** The numbers of bytes are as the getters say; the cause may be null. */
+    /** The cause may be null. */
     public SnapshotDiskFull(
         final String file, final long offset, final long neededBytes, final long freeBytes, final Throwable cause)
     {

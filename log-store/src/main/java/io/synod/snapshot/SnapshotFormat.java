@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a snapshot file; all numbers are little-endian. {@code docs/internals/snapshots.md} has the pictures.
+ * Encodes and decodes the blocks of a snapshot file. All numbers are little-endian. {@code docs/internals/snapshots.md}
+ * has the layouts.
  *
  * <pre>
  *   head | piece | piece | ... | table of sections, a piece too | end
@@ -18,17 +19,17 @@ final class SnapshotFormat
     static final int FORMAT = 1;
     static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    /** Length of the head, and of the end. */
+    /** The length of the head. The end block has the same length. */
     static final int HEAD_LENGTH = 64;
     static final int END_LENGTH = 64;
 
     static final int PIECE_HEADER_LENGTH = 12;
 
-    /** Greatest length of a piece with its header. */
+    /** The maximum length of a piece, including its header. */
     static final int MAX_PIECE_LENGTH = 64 * 1024;
     static final int MAX_BODY_LENGTH = MAX_PIECE_LENGTH - PIECE_HEADER_LENGTH;
 
-    /** The section of the last piece, which is the table of all others. */
+    /** The section number of the last piece, which holds the section table. */
     static final int TABLE_SECTION = -1;
 
     static final long MIN_FILE_LENGTH = HEAD_LENGTH + PIECE_HEADER_LENGTH + END_LENGTH;
@@ -38,7 +39,6 @@ final class SnapshotFormat
     private static final int CHECKSUM_OFFSET = 60;
     private static final int PIECE_CHECKSUM_OFFSET = 8;
 
-    /** The end of a file. */
     record End(long length, long pieces, long tableOffset, long digest, long writtenMs, int headChecksum)
     {
     }
@@ -81,7 +81,7 @@ final class SnapshotFormat
         return (int)crc.getValue();
     }
 
-    /** The checksum that a head contains. It goes into those of all pieces, and so ties them to their file. */
+    /** Returns the checksum stored in a head. Each piece's checksum covers it, which ties the piece to its file. */
     static int headChecksum(final ByteBuffer head)
     {
         return head.getInt(CHECKSUM_OFFSET);
@@ -131,7 +131,7 @@ final class SnapshotFormat
 
     static final String OTHERS = "Use an older snapshot, or a peer's snapshot.";
 
-    /** Writes the header of a piece whose body begins behind it. */
+    /** Writes the header of a piece whose body is already in the buffer, and returns the piece's checksum. */
     static int sealPiece(
         final ByteBuffer piece, final int headChecksum, final long offset, final int section, final int bodyLength)
     {
@@ -171,7 +171,7 @@ final class SnapshotFormat
         return piece.getInt(PIECE_CHECKSUM_OFFSET);
     }
 
-    /** The digest of a file goes over its head's checksum and those of all its pieces. */
+    /** Adds a checksum to a file's digest, which covers the checksums of the head and of all pieces. */
     static long addToDigest(final long digest, final int checksum)
     {
         final long mixed = (digest ^ Integer.toUnsignedLong(checksum)) * 0x9E3779B97F4A7C15L;

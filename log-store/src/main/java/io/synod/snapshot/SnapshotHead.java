@@ -2,12 +2,13 @@
 package io.synod.snapshot;
 
 /**
- * What a snapshot stands for: all of the log up to a slot.
+ * Describes the prefix of the log that a snapshot covers.
  *
- * @param ballot       the greatest of the entries that it stands for.
- * @param nextSequence of the first command behind it.
+ * @param slot         the last slot that it covers.
+ * @param ballot       the greatest ballot of the entries that it covers.
+ * @param nextSequence the sequence of the first command after the snapshot.
  * @param timeNs       replicated time at that slot.
- * @param epoch        number of the membership at that slot.
+ * @param epoch        the number of the membership at that slot.
  */
 public record SnapshotHead(long slot, long ballot, long nextSequence, long timeNs, int epoch)
 {

@@ -3,7 +3,7 @@ package io.synod.snapshot;
 
 import java.util.regex.Pattern;
 
-/** Names of files in the directory of snapshots. Slots are in hex, so that names sort like slots. */
+/** Builds and parses the file names in the snapshot directory. Slots are zero-padded hex, so names sort by slot. */
 final class SnapshotNames
 {
     private static final Pattern COMPLETE = Pattern.compile("[0-9a-f]{16}\\.snapshot");
@@ -25,7 +25,7 @@ final class SnapshotNames
         return String.format("%016x.new", slot);
     }
 
-    /** A snapshot that is being received. The name tells which one, so that no other is continued in its place. */
+    /** A snapshot that is being received. The digest in the name keeps a different snapshot from resuming it. */
     static String received(final SnapshotInfo offered)
     {
         return String.format("%016x-%016x.part", offered.head().slot(), offered.digest());

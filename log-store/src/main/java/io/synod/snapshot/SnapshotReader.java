@@ -15,7 +15,7 @@ import static io.synod.snapshot.SnapshotFormat.OTHERS;
 import static io.synod.snapshot.SnapshotFormat.PIECE_HEADER_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
 
-/** Reads a snapshot. While it is open, the file is not deleted. For one thread. */
+/** Reads a snapshot file. The store does not delete the file while a reader is open. Not thread-safe. */
 public final class SnapshotReader implements AutoCloseable
 {
     private final SnapshotStore store;
@@ -52,21 +52,20 @@ public final class SnapshotReader implements AutoCloseable
         }
     }
 
-    /** What the snapshot stands for. */
     public SnapshotHead head()
     {
         return info.head();
     }
 
-    /** What a peer needs to receive the snapshot. */
+    /** Returns the description that a peer needs in order to receive the snapshot. */
     public SnapshotInfo info()
     {
         return info;
     }
 
     /**
-     * Opens a section; the stream is empty if there is no such section. Several can be open at once. The stream throws
-     * a {@link SnapshotDamage} before it returns a byte of a damaged piece, and from then on.
+     * Opens a section, or returns an empty stream if there is no such section. Several can be open at once. The stream
+     * returns no byte of a damaged piece; that read and all later ones throw {@link SnapshotDamage}.
      */
     public InputStream section(final int id)
     {
@@ -82,8 +81,8 @@ public final class SnapshotReader implements AutoCloseable
     }
 
     /**
-     * Reads bytes of the file as they are, to send them to a peer, which checks them. Returns how many: at most 64 KiB,
-     * and 0 at the end of the file or outside of it.
+     * Reads raw bytes of the file for a peer, which verifies them. Returns the number of bytes read: at most 64 KiB,
+     * and 0 if the offset is outside the file.
      */
     public int readPiece(final long offset, final MutableDirectBuffer into, final int index, final int maxLength)
         throws IOException

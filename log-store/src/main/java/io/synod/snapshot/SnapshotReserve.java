@@ -7,13 +7,13 @@ import java.nio.ByteBuffer;
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
 /**
- * A file of zeros that holds room for the next snapshot. A member whose disk is full needs a snapshot before it can
- * truncate its log. So it deletes this file, writes the snapshot, and makes the file again when there is room.
- * {@link SnapshotStore} has the lock.
+ * Reserves disk space for the next snapshot with a file of zeros. A member with a full disk needs a snapshot before it
+ * can truncate its log, so it deletes this file, writes the snapshot, and recreates the file when there is space. The
+ * {@link SnapshotStore}'s lock guards changes.
  */
 final class SnapshotReserve
 {
-    /** Older releases pass over files whose names they do not know. */
+    /** Older releases ignore files whose names they do not know. */
     static final String NAME = "reserve";
 
     private final SnapshotStorage storage;
@@ -28,7 +28,7 @@ final class SnapshotReserve
         this.isForced = isForced;
     }
 
-    /** Looks for the file of an earlier life. A crash may have left a part of it. */
+    /** Finds the file that an earlier run created. A crash may have left it short. */
     void find() throws IOException
     {
         if (storage.list().contains(NAME))
@@ -60,7 +60,7 @@ final class SnapshotReserve
         return Math.max(0, wanted - length);
     }
 
-    /** Makes the file if it is missing or too short, and there is room for it. */
+    /** Creates the file if it is missing or too short, and there is space for it. */
     void make()
     {
         final long free = lacking() == 0 ? 0 : storage.freeBytes();
@@ -82,12 +82,12 @@ final class SnapshotReserve
         }
         catch (final IOException refused)
         {
-            // Others were quicker to take the room. GrowingFile has deleted the file, and it is tried again.
+            // Other files took the space first. GrowingFile has deleted the file, and a later call retries.
             length = 0;
         }
     }
 
-    /** Deletes the file if a snapshot may not fit beside it. */
+    /** Deletes the file if a snapshot of this length might not fit otherwise. */
     void giveUpFor(final long snapshotLength) throws IOException
     {
         final long free = length == 0 ? 0 : storage.freeBytes();

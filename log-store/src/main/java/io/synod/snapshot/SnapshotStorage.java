@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The directory of a member's snapshots. Names are plain names of files in it. Any thread may call it; a file is for
- * one thread at a time. A failure throws an {@link IOException}; if the disk is full, a {@link SnapshotDiskFull}.
+ * The file operations that a {@link SnapshotStore} performs in its directory. Names are plain file names without a
+ * path. Any thread may call these methods, but only one at a time may use a file. A failure throws an
+ * {@link IOException}, which is a {@link SnapshotDiskFull} if the disk is full.
  */
 public interface SnapshotStorage
 {
@@ -18,7 +19,7 @@ public interface SnapshotStorage
     /** The names of the files in the directory, in any order; none if there is no directory. */
     List<String> list() throws IOException;
 
-    /** Creates an empty file, in place of the one with that name. It is to be written from start to end. */
+    /** Creates an empty file, replacing any with that name. It must be written sequentially. */
     SnapshotFile create(String name) throws IOException;
 
     /** Opens an existing file for reading. */
@@ -28,8 +29,8 @@ public interface SnapshotStorage
     SnapshotFile openForWriting(String name) throws IOException;
 
     /**
-     * Renames a file, and replaces the one that has the new name; those who have that one open keep it. Durable after
-     * {@link #forceDirectory}.
+     * Renames a file, replacing any with the new name; open handles of the replaced file stay valid. The change is
+     * durable after {@link #forceDirectory}.
      */
     void rename(String from, String to) throws IOException;
 
@@ -42,25 +43,27 @@ public interface SnapshotStorage
     /** The free bytes on the disk, or {@link SnapshotDiskFull#UNKNOWN}. */
     long freeBytes();
 
-    /** Allocates the buffer that pieces are written from, direct if that saves a copy. One is used for all files. */
+    /**
+     * Allocates the buffer from which pieces are written, off-heap if that saves a copy. It is reused for all files.
+     */
     default ByteBuffer buffer(final int length)
     {
         return ByteBuffer.allocate(length);
     }
 
-    /** Time of the day, in milliseconds since 1970. */
+    /** Returns the wall-clock time in epoch milliseconds. */
     default long timeMs()
     {
         return System.currentTimeMillis();
     }
 
-    /** A clock that never goes back. */
+    /** Returns monotonic time. */
     default long nanoTime()
     {
         return System.nanoTime();
     }
 
-    /** Holds up the thread that writes for at most this long, to limit its rate. */
+    /** Pauses the writing thread for at most this long, to limit its rate. */
     default void pause(final long nanos)
     {
         LockSupport.parkNanos(nanos);
@@ -69,7 +72,6 @@ public interface SnapshotStorage
     /** An open file. */
     interface SnapshotFile extends AutoCloseable
     {
-        /** Its length in bytes. */
         long length() throws IOException;
 
         /** Fills a buffer from its position to its limit, or to the end of the file. */
@@ -78,7 +80,7 @@ public interface SnapshotStorage
         /** Writes all remaining bytes of a buffer, at an offset that is at most the length of the file. */
         void write(long offset, ByteBuffer from) throws IOException;
 
-        /** Makes durable what was written, and the length of the file. */
+        /** Syncs the file's contents and length to disk. */
         void force() throws IOException;
 
         @Override

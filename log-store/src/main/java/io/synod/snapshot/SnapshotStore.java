@@ -13,12 +13,11 @@ import io.synod.journal.StorageFault;
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
 /**
- * The snapshot files of one member. A snapshot appears in the list when it is complete and durable, and never before.
- * Thread-safe: one thread may write a snapshot and one receive another while others read or list.
- *
+ * Manages a member's snapshot files. A snapshot is listed only once it is complete and durable. Thread-safe: one thread
+ * may write a snapshot and another receive one, while others read or list.
  * <p>
- * Only a failure that leaves it unknown which snapshots a crash would leave throws a {@link StorageFault}: then the
- * member stops. Every other failure costs one snapshot, and is an {@link IOException}.
+ * A failure after which it is unknown which snapshots would survive a crash throws a {@link StorageFault}, and the
+ * member stops. Any other failure costs only one snapshot, and throws an {@link IOException}.
  */
 public final class SnapshotStore implements AutoCloseable
 {
@@ -28,7 +27,7 @@ public final class SnapshotStore implements AutoCloseable
     private final SnapshotCatalog catalog = new SnapshotCatalog();
     private final SnapshotReserve reserve;
 
-    /** Number of readers of each file that has any. */
+    /** The number of open readers, by file name. */
     private final Map<String, Integer> readers = new HashMap<>();
 
     private ByteBuffer writersPiece;
@@ -39,7 +38,7 @@ public final class SnapshotStore implements AutoCloseable
     private StorageFault fault;
     private volatile LongConsumer roomMaker = length ->
     {
-        // There is no reserve but this store's own.
+        // By default, only this store's reserve can be released.
     };
 
     private SnapshotStore(final SnapshotStorage storage, final boolean isForced, final boolean isReadOnly)
@@ -51,10 +50,10 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Opens the snapshots of a member, and removes what a crash has left unfinished. No other process or store may use
-     * the directory. Forced files survive a failure of the machine.
+     * Opens a member's snapshots, and removes files that a crash left unfinished. No other process or store may use the
+     * directory. With {@code isForced}, files are synced, so that they survive a machine crash.
      *
-     * @throws StorageFault if the directory cannot be read or forced.
+     * @throws StorageFault if the directory cannot be read or synced.
      */
     public static SnapshotStore open(final SnapshotStorage storage, final boolean isForced)
     {
@@ -78,8 +77,7 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Opens the snapshots of a member only to list, read and verify them, also while the member runs. The directory may
-     * be missing.
+     * Opens a member's snapshots read-only, which is safe while the member runs. The directory may be missing.
      *
      * @throws IOException if the directory cannot be read.
      */
@@ -90,7 +88,7 @@ public final class SnapshotStore implements AutoCloseable
         return store;
     }
 
-    /** A received part is kept if it is newer than all complete snapshots: then the member may still need it. */
+    /** Deletes unfinished files, except the newest partial transfer if it is newer than all complete snapshots. */
     private void removeUnfinished() throws IOException
     {
         final List<String> names = storage.list();
@@ -107,15 +105,15 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** The complete snapshots whose heads and ends are sound, newest first. Does not touch the disk. */
+    /** Returns the complete snapshots with a valid head and end block, newest first. Does not touch the disk. */
     public List<SnapshotInfo> list()
     {
         return catalog.sound();
     }
 
     /**
-     * The first damage of each snapshot that cannot be used, sorted by name. Those that are damaged inside are known
-     * only after they were read or verified.
+     * Returns the first damage found in each unusable snapshot, sorted by name. Damage between the head and the end
+     * block is found only when the snapshot is read or verified.
      */
     public synchronized List<SnapshotDamage> damaged()
     {
@@ -125,7 +123,7 @@ public final class SnapshotStore implements AutoCloseable
     /**
      * Begins a new snapshot. Only one can be written at a time, and its writer must be closed.
      *
-     * @throws SnapshotDiskFull if there is no room for it.
+     * @throws SnapshotDiskFull if there is no space for it.
      */
     public synchronized SnapshotWriter create(final SnapshotHead head) throws IOException
     {
@@ -148,7 +146,7 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * How many bytes the next snapshot may have: a quarter more than the last one, or 0 if there is none yet. Does not
+     * Estimates the next snapshot's length as a quarter more than the last one's, or 0 if there is none yet. Does not
      * touch the disk.
      */
     public long expectedLength()
@@ -158,9 +156,9 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Opens a snapshot of {@link #list}. The reader must be closed.
+     * Opens a {@linkplain #list listed} snapshot. The reader must be closed.
      *
-     * @throws SnapshotDamage if the file is damaged or not there any more.
+     * @throws SnapshotDamage if the file is damaged or no longer exists.
      */
     public SnapshotReader open(final SnapshotInfo info) throws IOException
     {
@@ -192,7 +190,7 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Checks every byte of a snapshot of {@link #list}. One that is damaged is not listed any more.
+     * Verifies every byte of a {@linkplain #list listed} snapshot, and removes it from the list if it is damaged.
      *
      * @throws SnapshotDamage if it is damaged.
      */
@@ -205,8 +203,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Deletes the files that are older than the newest ones, also if they are damaged or were received in part, but
-     * none that is in use. The count of sound snapshots that stay must be at least 1.
+     * Keeps the newest {@code count} valid snapshots, at least 1, and deletes older files unless they are in use. That
+     * includes damaged files and partial transfers.
      *
      * @throws StorageFault if a file cannot be deleted.
      */
@@ -226,8 +224,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Deletes the snapshots that the log does not continue any more, except for the newest one. Otherwise as
-     * {@link #keepNewest}.
+     * Deletes the snapshots that end too early to be followed by a log that starts at {@code firstSlot}, but never the
+     * newest one. Otherwise like {@link #keepNewest}.
      */
     public synchronized void keepContinued(final long firstSlot)
     {
@@ -261,19 +259,19 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** Sets how many bytes of the disk are kept for the next snapshot, in the file {@code reserve}; 0 at first. */
+    /** Sets how many bytes the {@code reserve} file holds for the next snapshot; initially 0. */
     public void reserve(final long length)
     {
         reserve.want(length);
     }
 
-    /** Announces the expected length of each new file, 0 if unknown, to somebody who can free space for it. */
+    /** Sets a callback that can free disk space for each new file. It gets the expected length, or 0 if unknown. */
     public void beforeEachFile(final LongConsumer newRoomMaker)
     {
         roomMaker = newRoomMaker;
     }
 
-    /** Makes the reserve if it is missing and there is room for it. Waits for the disk. */
+    /** Creates the reserve if it is missing and there is space for it. Blocks on the disk. */
     public synchronized void makeReserve()
     {
         if (!isClosed && !isWriting && receiving == null)
@@ -288,21 +286,18 @@ public final class SnapshotStore implements AutoCloseable
         return reserve.length();
     }
 
-    /**
-     * The bytes that others must leave free until the reserve is there; 0 if it is, or if none is wanted. Does not
-     * touch the disk.
-     */
+    /** Returns the bytes that the reserve lacks, which other files must leave free. Does not touch the disk. */
     public long lackingReserve()
     {
         return reserve.lacking();
     }
 
     /**
-     * Receives a snapshot of a peer, and continues it if a part of the same one is there: then that part is read and
-     * checked first. Parts of others are deleted. Only one can be received at a time. The result must be closed.
+     * Starts to receive a peer's snapshot. If a part of the same snapshot exists, it is verified and resumed; parts of
+     * other snapshots are deleted. Only one can be received at a time, and the result must be closed.
      *
-     * @throws SnapshotDamage if there can be no such snapshot.
-     * @throws SnapshotDiskFull if there is no room for it.
+     * @throws SnapshotDamage if the offered length is impossible.
+     * @throws SnapshotDiskFull if there is no space for it.
      */
     public IncomingSnapshot receive(final SnapshotInfo offered) throws IOException
     {
@@ -348,7 +343,7 @@ public final class SnapshotStore implements AutoCloseable
         receiving = name;
     }
 
-    /** Gives a file that is complete and durable its name. */
+    /** Renames a complete and durable file to its final name, and lists it. */
     synchronized void publish(final GrowingFile file, final SnapshotInfo info) throws IOException
     {
         checkWritable();
@@ -420,7 +415,7 @@ public final class SnapshotStore implements AutoCloseable
         receiving = null;
     }
 
-    /** Refuses further changes. Writers and readers are closed by those who opened them. */
+    /** Rejects further changes. Open writers and readers must be closed by their owners. */
     @Override
     public synchronized void close()
     {

@@ -14,14 +14,14 @@ import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
 
 /**
  * Writes a new snapshot, section by section. If it is closed before {@link #finish}, or a write fails, the file is
- * deleted and the other snapshots stay as they are. For one thread.
+ * deleted and the other snapshots are unaffected. Not thread-safe.
  */
 public final class SnapshotWriter implements AutoCloseable
 {
-    /** The lowest rate that can be asked for: a piece a second. */
+    /** The lowest rate limit allowed: one piece per second. */
     public static final long MIN_BYTES_PER_SECOND = SnapshotFormat.MAX_PIECE_LENGTH;
 
-    /** For a snapshot that nobody waits for: clients do not feel it. */
+    /** The rate for a background snapshot, low enough that clients do not notice it. */
     public static final long UNFELT_BYTES_PER_SECOND = 16L << 20;
 
     private final SnapshotStore store;
@@ -50,8 +50,8 @@ public final class SnapshotWriter implements AutoCloseable
     }
 
     /**
-     * Limits the rate from now on: the thread that writes is held up. The limit is at least
-     * {@link #MIN_BYTES_PER_SECOND}, or {@link Long#MAX_VALUE} for none.
+     * Limits the rate of further writes by pausing the writing thread. The limit must be at least
+     * {@link #MIN_BYTES_PER_SECOND}; {@link Long#MAX_VALUE} means no limit.
      */
     public void bytesPerSecond(final long limit)
     {
@@ -64,9 +64,9 @@ public final class SnapshotWriter implements AutoCloseable
     }
 
     /**
-     * Begins a section, and ends the one before it. Ids count from 0, and each is used only once. The stream buffers:
-     * closing it ends the section, and flushing it does nothing. It throws an {@link IOException} if the snapshot
-     * cannot be written; a {@link SnapshotDiskFull} if the disk is full.
+     * Begins a section, and ends the previous one. Ids must not be negative, and each may be used only once. The stream
+     * is buffered: closing it ends the section, and flushing it does nothing. It throws an {@link IOException} if the
+     * snapshot cannot be written, which is a {@link SnapshotDiskFull} if the disk is full.
      */
     public OutputStream section(final int id) throws IOException
     {
@@ -80,7 +80,7 @@ public final class SnapshotWriter implements AutoCloseable
         return current;
     }
 
-    /** Completes the file, makes it durable, and adds it to the snapshots of the member. */
+    /** Completes the file, makes it durable, and adds it to the store. */
     public SnapshotInfo finish() throws IOException
     {
         endSection();
@@ -132,7 +132,7 @@ public final class SnapshotWriter implements AutoCloseable
         }
     }
 
-    /** Collects the bytes of a section in pieces. */
+    /** Splits a section's bytes into pieces. */
     private final class SectionOutput extends OutputStream
     {
         private final int id;

@@ -15,34 +15,33 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
 /**
- * Writes a new file from start to end, past the system's cache. A snapshot is as long as the state. In the cache it
- * would take memory that the machine has to find first; and as soon as much there waits for the disk, Linux writes out
- * all files, and whoever stores into a page of the journal then waits, for a second and more.
+ * Writes a new file sequentially with direct I/O, bypassing the page cache. A snapshot is as large as the state, so
+ * caching it would take much memory. Worse, that many dirty pages make Linux write back all files, and a store into a
+ * journal page can then block for a second or more.
  * <p>
- * Only whole blocks can be written so. The rest of the last one goes through the cache, with the next {@link #flush}.
- * So does everything if the file system has no other way.
+ * Direct I/O writes only whole blocks, so {@link #flush} writes the last partial block through the cache. Everything
+ * goes through the cache if the file system does not support direct I/O.
  */
 final class UncachedOutput implements AutoCloseable
 {
     private static final int MAX_LENGTH = 1 << 20;
     /**
-     * The block length of nearly all file systems. If it is wrong the system refuses the first write, and the cache
-     * takes it.
+     * The block length of nearly all file systems. If it is wrong, the first direct write fails, and the cache is used.
      */
     private static final int USUAL_BLOCK_LENGTH = 4096;
 
     private final FileChannel cached;
     private final int blockLength;
     private final ByteBuffer memory;
-    /** What is not written yet, or not as a whole block. */
+    /** The bytes that have not yet been written as part of a whole block. */
     private final ByteBuffer pending;
     /** Offset of {@link #pending} in the file. */
     private long pendingOffset;
-    /** Null if the file system refuses it. */
+    /** The channel for direct I/O, or null if the file system does not support that. */
     private FileChannel uncached;
 
     /**
-     * Opens an empty file a second time. The caller has it open for writing as {@code cached}, and closes that later.
+     * Opens an empty file again for direct I/O. The caller has it open as {@code cached}, and must close that channel.
      */
     UncachedOutput(final Path path, final FileChannel cached) throws IOException
     {
@@ -76,7 +75,7 @@ final class UncachedOutput implements AutoCloseable
         }
         catch (final IOException | UnsupportedOperationException | NoClassDefFoundError refused)
         {
-            // The class is missing if the program runs on the module path without the module jdk.unsupported.
+            // The class is missing on a module path without jdk.unsupported.
             return null;
         }
     }
@@ -95,7 +94,7 @@ final class UncachedOutput implements AutoCloseable
         }
     }
 
-    /** Hands everything to the system. More can be written after it. */
+    /** Passes all pending bytes to the operating system. More can be written afterwards. */
     void flush() throws IOException
     {
         writeBlocks();
@@ -115,7 +114,7 @@ final class UncachedOutput implements AutoCloseable
             }
             catch (final IOException refused)
             {
-                // If the reason is another one than the way of writing, the other way fails too, and says why.
+                // Fall back to the cache. If direct I/O was not the cause, that write fails too and reports the error.
                 uncached.close();
                 uncached = null;
             }

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The files of snapshots: written whole or not at all, checked piece by piece, received from peers, and continued after
- * a break.
+ * Snapshot files, which are written atomically, verified piece by piece, and received from peers in resumable
+ * transfers.
  *
  * <pre>
  *   SnapshotStore ----&gt; SnapshotWriter, IncomingSnapshot ----&gt; GrowingFile ---+
  *        |                                                                    |
  *        +------------&gt; SnapshotReader ---------------------------------------+----&gt; SnapshotStorage: a directory
  *
- *   bytes    SnapshotFormat  SectionTable;  PartCheck checks them, for all who read or receive
+ *   bytes    SnapshotFormat  SectionTable;  PartCheck verifies them on reading and receiving
  * </pre>
- *
  * May import: journal.
  */
 @Internal

@@ -17,20 +17,19 @@ import io.synod.journal.Storage;
 import io.synod.journal.StorageFault;
 
 /**
- * A directory in memory that simulates the failures of disks. A power failure loses any selection of the blocks that
- * were not forced, and all changes of names after some point that were not forced. A force can fail, and its pages then
- * count as written. The disk can become full, and blocks can be damaged. A crash of the process loses nothing. Not
- * thread-safe.
+ * An in-memory directory that simulates disk failures. A power failure loses any subset of the unsynced blocks, and a
+ * suffix of the unsynced directory changes. An fsync can fail, after which its pages are considered clean. The disk can
+ * fill up, and blocks can be corrupted. A process crash loses nothing. Not thread-safe.
  */
 public final class BlockStorage implements Storage
 {
-    /** Number of bytes that reach the disk all together or not at all. */
+    /** The number of bytes that reach the disk atomically. */
     public static final int BLOCK_LENGTH = 512;
 
-    /** Decides at a power failure about each block that was not forced. */
+    /** Decides which unsynced blocks survive a power failure. */
     public interface Selection
     {
-        /** Whether a block, counted from 0 in its file, has reached the disk although it was not forced. */
+        /** Returns whether an unsynced block, numbered from 0 in its file, has reached the disk. */
         boolean isKept(String name, int block);
     }
 
@@ -49,7 +48,7 @@ public final class BlockStorage implements Storage
     private int mostMapped;
     private int allocations;
 
-    /** The pages of the scratch file by their places. */
+    /** The pages of the scratch file, by page number. */
     private final Map<Integer, UnsafeBuffer> scratch = new HashMap<>();
 
     public BlockStorage()
@@ -67,8 +66,8 @@ public final class BlockStorage implements Storage
     }
 
     /**
-     * Copies the directory, so that another crash can be tried from the same state. The copy shares nothing with this
-     * one, and has its own hook.
+     * Copies the directory, so that another crash can be tried from the same state. The copy shares no state with the
+     * original, and has a separate hook.
      */
     public BlockStorage copy(final Runnable newBeforeOperation)
     {
@@ -150,7 +149,7 @@ public final class BlockStorage implements Storage
         return isSmall;
     }
 
-    /** Makes this one of many directories: see {@link #isSmall}. */
+    /** Makes this the directory of a {@linkplain #isSmall small} journal. */
     public BlockStorage small()
     {
         isSmall = true;
@@ -183,7 +182,7 @@ public final class BlockStorage implements Storage
         return true;
     }
 
-    /** True unless {@link #tellRoom} was called, so that lack of room shows only when a file is filled. */
+    /** Always true until {@link #tellRoom} is called, so that a full disk shows only when a file is filled. */
     @Override
     public boolean hasRoomFor(final int length)
     {
@@ -226,7 +225,7 @@ public final class BlockStorage implements Storage
         return new UnsafeBuffer(new byte[length]);
     }
 
-    /** A new process has a new one. It takes no room, but fails if there is none. */
+    /** Returns an empty file. It uses no space, but its writes fail while the disk is full. */
     @Override
     public ScratchFile scratch(final int pageLength)
     {
@@ -264,14 +263,14 @@ public final class BlockStorage implements Storage
     @Override
     public void close()
     {
-        // Everything stays for the next one that opens the directory.
+        // The contents stay, so that the directory can be opened again.
     }
 
-    // Failures of disks.
+    // Disk failures.
 
     /**
-     * Simulates a power failure. The selection decides which unforced blocks have reached the disk. The operator gets
-     * the number of changes of names since the last force, and returns how many of them have reached it.
+     * Simulates a power failure. The selection decides which unsynced blocks survive. {@code keptNameChanges} gets the
+     * number of unsynced directory changes, and returns how many of them survive.
      */
     public void losePower(final Selection selection, final IntUnaryOperator keptNameChanges)
     {
@@ -287,7 +286,7 @@ public final class BlockStorage implements Storage
         isForceFailing = false;
     }
 
-    /** Makes the next force fail. Its pages then count as written, although they are not on the disk. */
+    /** Makes the next fsync fail. Its pages are then considered clean, although they are not on the disk. */
     public void failNextForce()
     {
         isForceFailing = true;
@@ -299,7 +298,7 @@ public final class BlockStorage implements Storage
         room = newRoom;
     }
 
-    /** From now on the free room is known before a file is filled. */
+    /** Makes {@link #hasRoomFor(int)} report the real free space from now on. */
     public void tellRoom()
     {
         isRoomTold = true;
@@ -317,16 +316,13 @@ public final class BlockStorage implements Storage
         names.get(name).loseSector(offset);
     }
 
-    /** Runs code in the middle of each force, which writes the blocks as they were when it began. */
+    /** Sets code to run during each fsync. That fsync writes the blocks as they were when it began. */
     public void whileForcing(final Runnable newWhileForcing)
     {
         whileForcing = newWhileForcing;
     }
 
-    /**
-     * Whether the present contents of a range of a file are on the disk, so that a power failure would lose nothing of
-     * it.
-     */
+    /** Returns whether the current contents of a range are on the disk, and so would survive a power failure. */
     public boolean isForced(final String name, final int offset, final int length)
     {
         return names.get(name).isForced(offset, length);
@@ -338,7 +334,7 @@ public final class BlockStorage implements Storage
         return names.get(name).filledLength();
     }
 
-    /** Simulates a crash of the machine when only this many bytes of a file have blocks: the rest reads as zeros. */
+    /** Simulates a machine crash that leaves a sparse file, in which only this many bytes have blocks. */
     public void loseBlocks(final String name, final int filledLength)
     {
         names.get(name).loseBlocks(filledLength);
@@ -350,7 +346,7 @@ public final class BlockStorage implements Storage
         return mostMapped;
     }
 
-    /** How often {@link #memory} was called. */
+    /** How many times {@link #memory} was called. */
     public int allocations()
     {
         return allocations;
@@ -380,7 +376,7 @@ public final class BlockStorage implements Storage
         names.get(name).flip(offset, bits);
     }
 
-    /** Marks changes of {@link #bytes} as forced. */
+    /** Marks changes made through {@link #bytes} as synced. */
     public void makeDurable(final String name)
     {
         names.get(name).copyToDisk();
@@ -433,7 +429,7 @@ public final class BlockStorage implements Storage
         beforeOperation.run();
     }
 
-    /** Whether the next force will fail. */
+    /** Whether the next fsync will fail. */
     public boolean isForceFailing()
     {
         return isForceFailing;

@@ -15,10 +15,10 @@ import io.synod.journal.StorageFault;
 
 import static io.synod.journal.memory.BlockStorage.BLOCK_LENGTH;
 
-/** A file of a {@link BlockStorage}, with the contents that programs see and those that are on the disk. */
+/** A file of a {@link BlockStorage}. It keeps two copies of the contents: the page cache's and the disk's. */
 final class Blocks implements Storage.NewFile
 {
-    /** Length of a file that the directory had no room for. */
+    /** The length of a file for which the directory had no free entry. */
     static final int WITHOUT_NAME = -1;
 
     private static final int NOT_REUSED = -1;
@@ -32,16 +32,18 @@ final class Blocks implements Storage.NewFile
     /** Bytes that have disk blocks. */
     private int filled;
 
-    /** The length of a growing file, and what the disk has of it. The arrays have the length of its mapping. */
+    /**
+     * The file's current length; {@code durableSize} is its length on the disk. The arrays are as long as its mapping.
+     */
     private int size;
     private int durableSize;
-    /** Bytes that were overwritten with zeros since the file is used again. */
+    /** The bytes that were zeroed since the file was recycled. */
     private int zeroed = NOT_REUSED;
     private int lostSector = Integer.MAX_VALUE;
     private boolean isFinished;
     private boolean isBegun;
 
-    /** Contents of the blocks whose force failed. They count as written until they are changed again. */
+    /** The contents of blocks whose fsync failed. They are considered clean until they change again. */
     private final Map<Integer, byte[]> dropped = new HashMap<>();
 
     Blocks(final BlockStorage storage, final String name, final int length)
@@ -137,7 +139,7 @@ final class Blocks implements Storage.NewFile
         return size;
     }
 
-    /** As Java maps more than a file has: it extends the file, which is then cut back. */
+    /** Simulates how Java maps beyond the end of a file: it extends the file, which is then cut back. */
     void mapBeyondEnd(final int mappedLength)
     {
         if (mappedLength > length)
@@ -201,14 +203,14 @@ final class Blocks implements Storage.NewFile
         {
             throw new IllegalStateException(name + " has no blocks at " + offset + ", and a record is written there");
         }
-        // In two parts, so that a crash between them leaves only one written.
+        // Write in two parts, so that a crash between them leaves a partial write.
         final int first = firstPart(offset, bytes);
         buffer.putBytes(offset, bytes, first);
         storage.onOperation();
         buffer.putBytes(offset + first, bytes, bytes.remaining());
     }
 
-    /** Half of the bytes; none if the other half is there already, as zeros are: the first would be the whole. */
+    /** Returns half the length, or 0 if the second half is already in the file, so that the write stays partial. */
     private int firstPart(final int offset, final ByteBuffer bytes)
     {
         final int half = bytes.remaining() / 2;
@@ -267,7 +269,7 @@ final class Blocks implements Storage.NewFile
         name = nameNow;
         for (final int block : unforced())
         {
-            // The system does not write pages that count as written.
+            // The operating system does not write back pages that it considers clean.
             if (selection.isKept(nameNow, block) && !isDropped(block))
             {
                 copyBlock(block);
@@ -350,7 +352,7 @@ final class Blocks implements Storage.NewFile
         }
     }
 
-    /** Whether the last force of a block failed, and the block was not changed since. */
+    /** Whether a block's last fsync failed, and the block has not changed since. */
     private boolean isDropped(final int block)
     {
         final int from = block * BLOCK_LENGTH;

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.journal.Storage;
 
-/** One mapping of a file. All mappings show the same bytes. Access after it was unmapped throws an exception. */
+/** One mapping of a simulated file. All mappings show the same bytes, and access after unmapping throws. */
 final class MappedBlocks implements Storage.MappedFile
 {
     private final Blocks file;

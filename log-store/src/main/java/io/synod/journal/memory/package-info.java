@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Disks in memory that simulate failures of real ones, for the tests of the journal and for the simulator.
+ * An in-memory disk that simulates failures, for the journal's tests and the simulator.
  *
  * May import: journal.
  */

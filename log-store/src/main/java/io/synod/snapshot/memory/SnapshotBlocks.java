@@ -12,7 +12,7 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
 import static io.synod.snapshot.memory.SnapshotDisk.BLOCK_LENGTH;
 
-/** A file of a {@link SnapshotDisk}, with the bytes that programs see and those that are on the disk. */
+/** A file of a {@link SnapshotDisk}. It keeps two copies of the contents: the page cache's and the disk's. */
 final class SnapshotBlocks implements SnapshotFile
 {
     private final SnapshotDisk storage;
@@ -94,7 +94,7 @@ final class SnapshotBlocks implements SnapshotFile
         diskLength = length;
     }
 
-    /** Writes a selection of the blocks to the disk. The others count as written too. */
+    /** Writes each unsynced block to the disk with the given probability, and marks all of them clean. */
     private void keep(final RandomGenerator random, final double chance)
     {
         disk = Arrays.copyOf(disk, seen.length);
@@ -116,7 +116,7 @@ final class SnapshotBlocks implements SnapshotFile
         seen = disk.clone();
     }
 
-    /** Whether it has other bytes than were written. */
+    /** Whether {@link #flip} has corrupted this file. */
     boolean isFlipped()
     {
         return isFlipped;

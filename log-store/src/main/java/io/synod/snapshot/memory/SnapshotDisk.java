@@ -14,14 +14,14 @@ import io.synod.snapshot.SnapshotDiskFull;
 import io.synod.snapshot.SnapshotStorage;
 
 /**
- * A directory of snapshots in memory that simulates the failures of disks. A power failure loses any selection of the
- * blocks that were not forced, and all changes of names after some point that were not forced. A force can fail, and
- * its blocks then count as written. The disk can become full, and bytes can be damaged. A crash of the process loses
- * nothing. The same random numbers and calls give the same disk. Not thread-safe.
+ * An in-memory snapshot directory that simulates disk failures. A power failure loses any subset of the unsynced
+ * blocks, and a suffix of the unsynced directory changes. An fsync can fail, after which its blocks are considered
+ * clean. The disk can fill up, and bytes can be corrupted. A process crash loses nothing. The results are deterministic
+ * for the same random numbers and calls. Not thread-safe.
  */
 public final class SnapshotDisk implements SnapshotStorage
 {
-    /** Number of bytes that reach the disk all together or not at all. */
+    /** The number of bytes that reach the disk atomically. */
     public static final int BLOCK_LENGTH = 512;
 
     private static final long MS_IN_NS = 1_000_000;
@@ -36,8 +36,8 @@ public final class SnapshotDisk implements SnapshotStorage
     private long nowNs;
 
     /**
-     * Creates an empty disk. The hook runs before each operation. It may throw to simulate a crash of the process
-     * there, and must then go on throwing until the process starts again.
+     * Creates an empty disk. The hook runs before each operation. It may throw to simulate a process crash, and must
+     * then keep throwing until the process restarts.
      */
     public SnapshotDisk(final RandomGenerator random, final Runnable beforeOperation)
     {
@@ -151,7 +151,7 @@ public final class SnapshotDisk implements SnapshotStorage
         nowNs += nanos;
     }
 
-    // Failures of disks.
+    // Disk failures.
 
     /** Simulates a power failure. */
     public void losePower()
@@ -165,7 +165,7 @@ public final class SnapshotDisk implements SnapshotStorage
         isForceFailing = false;
     }
 
-    /** Makes the next force fail. Its blocks then count as written, although some of them are not on the disk. */
+    /** Makes the next fsync fail. Its blocks are then considered clean, although some of them are not on the disk. */
     public void failNextForce()
     {
         isForceFailing = true;
@@ -183,7 +183,7 @@ public final class SnapshotDisk implements SnapshotStorage
         room = newRoom;
     }
 
-    /** Sets both clocks, in nanoseconds since 1970. Only pauses of a writer move them on. */
+    /** Sets both clocks, in epoch nanoseconds. Otherwise they advance only when a writer pauses. */
     public void time(final long newNowNs)
     {
         nowNs = newNowNs;
@@ -195,19 +195,19 @@ public final class SnapshotDisk implements SnapshotStorage
         names.get(name).flip(offset, bits);
     }
 
-    /** Whether {@link #flip} has damaged a file; false if it is not there any more. */
+    /** Whether {@link #flip} has damaged a file; false if the file no longer exists. */
     public boolean isFlipped(final String name)
     {
         return names.containsKey(name) && names.get(name).isFlipped();
     }
 
-    /** Whether {@link #flip} has damaged any of the files that are there. */
+    /** Whether {@link #flip} has damaged any existing file. */
     public boolean hasFlipped()
     {
         return names.values().stream().anyMatch(SnapshotBlocks::isFlipped);
     }
 
-    /** Cuts a file short. */
+    /** Truncates a file. */
     public void cut(final String name, final int length)
     {
         names.get(name).cut(length);

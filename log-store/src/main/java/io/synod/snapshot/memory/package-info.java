@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A disk for snapshots that forgets, fails, fills up and rots.
+ * An in-memory snapshot disk that loses writes, fails, fills up and corrupts data.
  *
  * May import: snapshot.
  */
