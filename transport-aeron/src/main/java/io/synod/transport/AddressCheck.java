@@ -7,8 +7,8 @@ import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.protocol.MemberSet;
 
 /**
- * Checks that a frame is undamaged, is for this member and comes from a peer. The sender's incarnation is checked
- * elsewhere.
+ * Checks that a frame is intact, is addressed to this member and comes from a peer. It does not check the sender's
+ * incarnation.
  */
 class AddressCheck
 {
@@ -39,7 +39,7 @@ class AddressCheck
         return whole.layout();
     }
 
-    /** Does the checks in the order of {@link FrameError}. Only senders in the {@link MemberSet} are taken. */
+    /** Runs the checks in the order of {@link FrameError}. The sender must be in the given {@link MemberSet}. */
     final FrameError checkFrom(final long members, final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError unharmed = whole.check(buffer, offset, length);

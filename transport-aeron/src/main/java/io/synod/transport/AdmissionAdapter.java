@@ -11,8 +11,8 @@ import io.synod.protocol.BufferCrc;
 import io.synod.protocol.MembershipDescriptor;
 
 /**
- * Decodes the messages by which a member comes into a cluster that exists. They may come from anybody who has the name
- * of the cluster, so the checks are those of {@link PeerAdapter} without the sender's incarnation.
+ * Decodes the messages by which a member joins an existing cluster. Any process that knows the cluster's name may send
+ * them, so this runs {@link PeerAdapter}'s checks except for the sender's membership and incarnation.
  */
 public final class AdmissionAdapter extends CountedFrames
 {
@@ -22,20 +22,19 @@ public final class AdmissionAdapter extends CountedFrames
     private final AddressCheck addresses;
     private final Admissions inbox;
 
-    /** Creates an adapter for one member of one group. */
     public AdmissionAdapter(final MemberIdentity own, final Admissions inbox)
     {
         addresses = new AddressCheck(own, PeerFormats.ADMISSIONS);
         this.inbox = inbox;
     }
 
-    /** Whether this adapter takes a message. */
+    /** Returns whether this adapter handles a message type. */
     public static boolean takes(final int templateId)
     {
         return templateId == ApplicationDecoder.TEMPLATE_ID || templateId == AdmissionDecoder.TEMPLATE_ID;
     }
 
-    /** Takes a frame, and returns whether it was accepted. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);

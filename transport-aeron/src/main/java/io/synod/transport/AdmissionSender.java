@@ -10,7 +10,9 @@ import io.synod.codecs.peer.AdmissionEncoder;
 import io.synod.codecs.peer.ApplicationEncoder;
 import io.synod.protocol.BufferCrc;
 
-/** Sends the messages by which a member comes into a cluster that exists. Rare, so it may allocate. Not thread-safe. */
+/**
+ * Sends the messages by which a member joins an existing cluster. They are rare, so it may allocate. Not thread-safe.
+ */
 public final class AdmissionSender
 {
     private final ApplicationEncoder application = new ApplicationEncoder();
@@ -18,15 +20,15 @@ public final class AdmissionSender
     private final BufferCrc crc = new BufferCrc();
     private final FrameHead head;
 
-    /** Creates a sender for one member of one group. The digest of its incarnation must not be 0. */
+    /** The digest of the member's incarnation must not be 0. */
     public AdmissionSender(final MemberIdentity own, final long ownDigest, final FrameSink sink)
     {
         head = new FrameHead(own, ownDigest, sink);
     }
 
     /**
-     * Asks to be admitted, or to be found at another {@code host:port}. With {@code autoReplace} it takes the place of
-     * the member with its id, even if no operator says so.
+     * Requests admission, or announces a new {@code host:port}. With {@code autoReplace}, the sender may replace the
+     * member with its id without an operator's approval.
      */
     public boolean sendApplication(final int to, final String address, final boolean autoReplace)
     {
@@ -38,7 +40,7 @@ public final class AdmissionSender
             to, ApplicationEncoder.TEMPLATE_ID, ApplicationEncoder.BLOCK_LENGTH, body, 0, body.capacity());
     }
 
-    /** Tells a member that was admitted who the members are, as {@link Admissions#onAdmission} describes. */
+    /** Sends the membership to a member that was admitted; see {@link Admissions#onAdmission}. */
     public boolean sendAdmission(
         final int to, final long fromSlot, final long formation, final DirectBuffer description)
     {

@@ -3,26 +3,27 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Takes the messages by which a member comes into a cluster that exists. */
+/** Receives the messages by which a member joins an existing cluster. */
 public interface Admissions
 {
     /**
-     * A member wants to be admitted, or to be found at another address.
+     * Called when a member requests admission, or announces a new address.
      *
-     * @param from              id that it has, or wants to have.
-     * @param incarnationDigest of the sender; not 0.
-     * @param address           {@code host:port}, not checked.
-     * @param autoReplace       whether it takes the place of the member with its id, which has lost its directory, even
-     *                          if no operator says so.
+     * @param from              the id that the sender has or wants.
+     * @param incarnationDigest the digest of the sender's incarnation; not 0.
+     * @param address           {@code host:port}, not validated.
+     * @param autoReplace       whether the sender may replace the member with its id, which has lost its directory,
+     *                          without an operator's approval.
      */
     void onApplication(int from, long incarnationDigest, String address, boolean autoReplace);
 
     /**
-     * A member says who the members are, because they have admitted this one.
+     * Called when a peer reports that this member was admitted.
      *
-     * @param fromSlot    whose entry has made them the members.
-     * @param formation   which cluster this is, for clients.
-     * @param description as in {@link io.synod.protocol.MembershipDescriptor}, well-formed; a copy.
+     * @param fromSlot    the slot of the entry that established the membership.
+     * @param formation   identifies this formation of the cluster to clients.
+     * @param description a validated copy of the membership, in the format of
+     *                    {@link io.synod.protocol.MembershipDescriptor}.
      */
     void onAdmission(int from, long fromSlot, long formation, DirectBuffer description);
 }

@@ -8,14 +8,14 @@ import io.synod.codecs.peer.SnapshotPieceDecoder;
 
 /**
  * Keeps fills and snapshot pieces out of a peer's stream until the link is about to need them, as
- * {@code TCP_NOTSENT_LOWAT} does. Otherwise the messages of an election would wait for seconds behind them on a slow
- * link, and an abandoned fetch could not be cut short. If accepts keep the stream full, bulk frames get as many bytes
- * as they do.
+ * {@code TCP_NOTSENT_LOWAT} does. Otherwise election messages would queue behind them for seconds on a slow link, and
+ * an abandoned fetch could not be cancelled. If accepts keep the stream full, bulk frames get as many bytes as accepts
+ * do.
  */
 @Internal
 public final class BulkPacer
 {
-    /** The unsent bytes may last this long, which is several cycles of an idle sender. */
+    /** How long the unsent bytes may take to send. This is several cycles of an idle sender. */
     private static final double BACKLOG_SECONDS = 0.05;
     private static final int MIN_BACKLOG = 16 << 10;
     private static final int MAX_CREDIT = 1 << 20;

@@ -2,8 +2,8 @@
 package io.synod.transport;
 
 /**
- * Counts the frames that it takes, and those that it refuses by their {@link FrameError}. Adapters take frames in
- * buffers over an array or a {@link java.nio.ByteBuffer}. Not thread-safe.
+ * Base class of adapters, which counts accepted frames, and rejected frames by {@link FrameError}. Adapters need
+ * buffers that wrap an array or a {@link java.nio.ByteBuffer}. Not thread-safe.
  */
 public abstract class CountedFrames
 {
@@ -16,13 +16,13 @@ public abstract class CountedFrames
         return refusal == FrameError.NONE;
     }
 
-    /** Returns how many frames were refused for a reason, or accepted for {@link FrameError#NONE}. */
+    /** Returns how many frames were rejected for a reason, or accepted for {@link FrameError#NONE}. */
     public final long count(final FrameError refusal)
     {
         return counts[refusal.id()];
     }
 
-    /** Returns how many frames were refused, for any reason. */
+    /** Returns how many frames were rejected for any reason. */
     public final long refused()
     {
         long sum = 0;

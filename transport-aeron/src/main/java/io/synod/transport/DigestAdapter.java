@@ -6,10 +6,10 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.StateDigestDecoder;
 
-/** Decodes frames with digests of state machines. The messages of the core are decoded by {@link PeerAdapter}. */
+/** Decodes the frames in which peers report their state machines' digests. */
 public final class DigestAdapter extends CountedFrames
 {
-    /** Template id of the frames that this adapter takes. */
+    /** The template id of the frames that this adapter handles. */
     public static final int TEMPLATE_ID = StateDigestDecoder.TEMPLATE_ID;
 
     private final StateDigestDecoder stateDigest = new StateDigestDecoder();
@@ -18,14 +18,13 @@ public final class DigestAdapter extends CountedFrames
     private final FrameCheck check;
     private final StateDigests inbox;
 
-    /** Creates an adapter for one member of one group. */
     public DigestAdapter(final PeerIdentity identity, final StateDigests inbox)
     {
         check = new FrameCheck(identity, PeerFormats.STATE_DIGESTS);
         this.inbox = inbox;
     }
 
-    /** Takes a frame, and returns whether it was accepted. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);
@@ -39,7 +38,7 @@ public final class DigestAdapter extends CountedFrames
         final long lastSequence = stateDigest.lastSequence();
         final StateDigestDecoder.DigestsDecoder entries = stateDigest.digests();
         final int count = entries.count();
-        // A sequence has the range of a slot. There are not more digests than commands.
+        // Sequences have the same range as slots, and there cannot be more digests than commands.
         if (!FieldRules.isSlotOrNone(lastSequence) || count > lastSequence)
         {
             return FrameError.SEQUENCE;

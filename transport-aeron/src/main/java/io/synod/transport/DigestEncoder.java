@@ -10,15 +10,14 @@ public final class DigestEncoder
     private final StateDigestEncoder stateDigest = new StateDigestEncoder();
     private final FrameHead head;
 
-    /** Creates an encoder for one member of one group. */
     public DigestEncoder(final PeerIdentity identity, final FrameSink sink)
     {
         head = new FrameHead(identity, sink);
     }
 
     /**
-     * Sends {@code count} digests from an offset on, one for each of the last commands in their order, through
-     * {@code lastSequence}. The count is at most {@link StateDigests#MAX_DIGESTS}, and not above that sequence.
+     * Sends {@code count} digests from {@code offset} on, one for each consecutive command up to {@code lastSequence}.
+     * The count must exceed neither {@link StateDigests#MAX_DIGESTS} nor that sequence.
      */
     public boolean sendStateDigest(
         final int to, final long lastSequence, final long[] digests, final int offset, final int count)

@@ -10,10 +10,10 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
 
-/** Encodes entries, and decodes them. A decoded entry is accepted only if it is undamaged. */
+/** Encodes entries, and decodes and validates them. */
 final class EntryCodec
 {
-    /** The entry decoded last. Valid only if it was not refused. */
+    /** The entry decoded last. Valid only if it was not rejected. */
     final Entry entry = new Entry();
     private final EntryChecksum checksum = new EntryChecksum();
 
@@ -31,8 +31,8 @@ final class EntryCodec
     }
 
     /**
-     * Reads and checks an entry that was accepted or is proposed at a valid ballot. Its body must lie inside the frame.
-     * Returns {@link FrameError#NONE} if {@link #entry} may be stored.
+     * Decodes and validates an entry. The caller must have checked that the ballot is valid and that the body lies
+     * within the frame. Returns {@link FrameError#NONE} if {@link #entry} may be stored.
      */
     FrameError decode(
         final EntryHeaderDecoder header,

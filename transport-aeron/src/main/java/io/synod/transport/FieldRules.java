@@ -4,7 +4,7 @@ package io.synod.transport;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Slot;
 
-/** Checks numbers of received messages before the core gets them. */
+/** Validates the numeric fields of received messages before the protocol core sees them. */
 public final class FieldRules
 {
     /** Greatest slot and greatest sequence. Small enough that adding a length or a count cannot overflow. */
@@ -19,7 +19,7 @@ public final class FieldRules
         return slot >= Slot.FIRST && slot <= MAX_SLOT;
     }
 
-    /** Whether a number is a slot or {@link Slot#NONE}, which a watermark is before the first slot. */
+    /** Whether a number is a slot or {@link Slot#NONE}, the value of a watermark in an empty log. */
     public static boolean isSlotOrNone(final long slot)
     {
         return slot >= Slot.NONE && slot <= MAX_SLOT;
@@ -45,7 +45,7 @@ public final class FieldRules
         return Ballot.memberId(ballot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
     }
 
-    /** Checks the ballot at which a value was made: it is never above the ballot at which the value is accepted. */
+    /** Checks a value's origin ballot, which cannot be above the ballot at which the value is accepted. */
     static FrameError checkOrigin(final long ballot, final long originBallot)
     {
         if (!Ballot.isValid(originBallot))
@@ -55,10 +55,7 @@ public final class FieldRules
         return originBallot <= ballot ? FrameError.NONE : FrameError.BALLOT_ORDER;
     }
 
-    /**
-     * Checks the fields that describe a leader's stream in each accept: they must be slots, and the slot must lie in
-     * the stream.
-     */
+    /** Checks the slot fields of an accept: all must be in range, and the slot must not precede its chain. */
     static FrameError checkStream(final long slot, final long chainFrom, final long fence, final long decidedThrough)
     {
         if (!isSlot(slot) || !isSlot(chainFrom) || !isSlotOrNone(fence) || !isSlotOrNone(decidedThrough))

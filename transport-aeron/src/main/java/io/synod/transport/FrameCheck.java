@@ -3,7 +3,7 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Checks everything of a frame except the fields of its message: schema, length, checksum, addresses and layout. */
+/** Checks everything in a frame except the message's fields: schema, length, checksum, addresses and layout. */
 final class FrameCheck extends AddressCheck
 {
     private final PeerIdentity identity;

@@ -7,8 +7,8 @@ import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.protocol.BufferCrc;
 
 /**
- * CRC32C of a frame without its checksum field, which has the same offset in every schema. In frames between members
- * the body of an entry is left out too: it has the checksum of the entry, and should not be read twice. Not
+ * Computes a frame's CRC32C, excluding the checksum field, which has the same offset in every schema. Frames between
+ * members also exclude an entry's body, because the entry's checksum covers it and it should not be read twice. Not
  * thread-safe.
  */
 public final class FrameChecksum
@@ -19,9 +19,8 @@ public final class FrameChecksum
     private final BufferCrc crc = new BufferCrc();
 
     /**
-     * Computes the checksum of a frame that lies in one buffer, without the checksum field and without
-     * {@code [bodyFrom, bodyLimit)}. These count from the frame's first byte, and are its length if nothing is left
-     * out.
+     * Computes the checksum of a frame in one buffer, excluding {@code [bodyFrom, bodyLimit)}. Both bounds are relative
+     * to the frame's first byte, and equal its length if nothing is excluded.
      */
     public int compute(
         final DirectBuffer buffer, final int offset, final int bodyFrom, final int bodyLimit, final int length)

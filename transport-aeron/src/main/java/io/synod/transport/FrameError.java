@@ -2,8 +2,8 @@
 package io.synod.transport;
 
 /**
- * The reason why a frame was dropped. Up to {@link #MALFORMED_BODY} the reasons are in the order of the checks: a later
- * one means that all earlier checks were passed. The others may come from any check of a field.
+ * The reason why a frame was dropped. Up to {@link #MALFORMED_BODY}, the constants are in the order of the checks, so
+ * each implies that the earlier checks passed. The rest may come from any field check.
  */
 public enum FrameError
 {
@@ -13,7 +13,7 @@ public enum FrameError
     /** The frame is shorter than a header, or longer than its buffer. */
     SHORT_FRAME(1),
 
-    /** The length in the header is not that of the frame. */
+    /** The length in the header differs from the frame's length. */
     FRAME_LENGTH(2),
 
     /** The frame has another schema. */
@@ -25,7 +25,7 @@ public enum FrameError
     /** The body does not lie inside the frame. */
     BODY_LENGTH(5),
 
-    /** The checksum is wrong: the frame was damaged on the way. */
+    /** The checksum does not match, so the frame was corrupted in transit. */
     FRAME_CHECKSUM(6),
 
     /** The frame belongs to another cluster. */
@@ -34,7 +34,7 @@ public enum FrameError
     /** The frame belongs to another group, which has another log. */
     FOREIGN_GROUP(8),
 
-    /** The frame is for another member: an address is configured wrongly somewhere. */
+    /** The frame is for another member, so an address is misconfigured. */
     MISROUTED(9),
 
     /** The sender is not in this member's membership. */
@@ -46,7 +46,7 @@ public enum FrameError
     /** The sender's data directory is not the expected one: it was wiped or replaced, or belongs to another member. */
     FOREIGN_INCARNATION(12),
 
-    /** The number of the sender's membership is invalid. */
+    /** The sender's epoch is invalid. */
     EPOCH(13),
 
     /** A block of the message does not have the length that its version requires. */
@@ -85,7 +85,7 @@ public enum FrameError
     /** The checksum of an entry is wrong. */
     ENTRY_CHECKSUM(25),
 
-    /** The body of an entry does not fit its kind and command count, or of an append does not consist of commands. */
+    /** An entry's body does not match its kind and command count, or an append's body is not a list of commands. */
     MALFORMED_BODY(26),
 
     /** The connection id is missing, or belongs to another client. */
@@ -121,7 +121,7 @@ public enum FrameError
     /** A digest is missing. */
     DIGEST(37),
 
-    /** A count, a length, a time or the number of a membership is out of range. */
+    /** A count, a length, a time or an epoch is out of range. */
     RANGE(38);
 
     /** Number of reasons, including {@link #NONE}. */
@@ -134,7 +134,7 @@ public enum FrameError
         this.id = id;
     }
 
-    /** The number of the reason's counter, in {@code [0, COUNT)}. */
+    /** The index of the reason's counter, in {@code [0, COUNT)}. */
     public int id()
     {
         return id;

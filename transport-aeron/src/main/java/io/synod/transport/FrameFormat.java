@@ -4,8 +4,8 @@ package io.synod.transport;
 import java.util.Arrays;
 
 /**
- * The common properties of the frames of one schema, and the layout of the messages that one reader takes. It refuses
- * all other messages. Not changed after it is built.
+ * Describes a schema's frame header, and the layouts of the messages that one reader accepts. The reader rejects all
+ * other messages. Not modified after it is built.
  */
 public final class FrameFormat
 {
@@ -18,7 +18,7 @@ public final class FrameFormat
     final int headerLength;
     final boolean isBodyUnderChecksum;
     private final int[] blockLengths = new int[TEMPLATE_LIMIT];
-    /** For each block that has grown: its length in each version before the last growth. */
+    /** For each block that has grown, its length in each version before the last growth. */
     private final int[][] formerBlockLengths = new int[TEMPLATE_LIMIT][0];
     private final int[] groupEntryLengths = new int[TEMPLATE_LIMIT];
     private final int[] groupLimits = new int[TEMPLATE_LIMIT];
@@ -40,7 +40,7 @@ public final class FrameFormat
         return new FrameFormat(schemaId, schemaVersion, headerLength, true);
     }
 
-    /** Creates a format of frames whose checksum does not cover the body, which has its own. */
+    /** Creates a format of frames whose checksum excludes the body, which has a separate checksum. */
     public static FrameFormat checkedWithoutBody(final int schemaId, final int schemaVersion, final int headerLength)
     {
         return new FrameFormat(schemaId, schemaVersion, headerLength, false);
@@ -70,8 +70,8 @@ public final class FrameFormat
     }
 
     /**
-     * Tells how long the block of a message that was added before was until it grew in a version. Blocks for which this
-     * is not called have not grown. If a block has grown several times, call this for the earliest version first.
+     * Declares that a message's block had this length before {@code version}. Call this after adding the message, and
+     * only for blocks that have grown. If a block has grown several times, start with the earliest version.
      */
     public FrameFormat grownAt(final int templateId, final int version, final int blockLength)
     {
@@ -82,8 +82,8 @@ public final class FrameFormat
     }
 
     /**
-     * Length of the message's block in a version, or in the newest one known here; {@link #UNKNOWN} if the message is
-     * not taken. The methods below are for known ones.
+     * Returns the length of a message's block in a version, or {@link #UNKNOWN} if this format lacks the message. A
+     * newer version gets the newest known length. The methods below require a known message.
      */
     int blockLength(final int templateId, final int version)
     {

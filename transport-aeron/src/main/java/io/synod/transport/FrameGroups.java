@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.FrameHeaderDecoder;
 
-/** Tells which log a frame is for. Member frames and client frames have the {@code groupId} at the same offset. */
+/** Reads which log a frame is for. Member frames and client frames have the {@code groupId} at the same offset. */
 public final class FrameGroups
 {
     private static final int OFFSET = FrameHeaderDecoder.groupIdEncodingOffset();

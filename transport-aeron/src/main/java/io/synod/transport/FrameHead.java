@@ -10,15 +10,15 @@ import io.synod.codecs.peer.PromiseEncoder;
 import io.synod.protocol.PromisePart;
 
 /**
- * The head of a frame: everything except the body of an entry. All frames are built in the same short buffer. The
- * fields that are the same in all frames of a member are written once, at construction.
+ * Builds and sends a frame's head, which is everything except the body. All frames are built in one short buffer, and
+ * the header fields that never change are written once, at construction.
  */
 final class FrameHead
 {
     /** Offset of a message's block. */
     static final int BLOCK = FrameHeaderEncoder.ENCODED_LENGTH;
 
-    /** The longest head: that of a full part of a promise. It fits into one datagram. */
+    /** The length of the longest head, which is a full promise part. It fits into one datagram. */
     static final int MAX_LENGTH = BLOCK + PromiseEncoder.BLOCK_LENGTH + PromiseEncoder.HeadersEncoder.HEADER_SIZE +
         PromisePart.MAX_HEADERS * PromiseEncoder.HeadersEncoder.sbeBlockLength();
 
@@ -61,7 +61,7 @@ final class FrameHead
         return offer(to, templateId, blockLength, headLength, buffer, 0, 0);
     }
 
-    /** Sends the block that was written and a body, without copying that first as the generated encoder would. */
+    /** Sends the block in the buffer followed by a body, without the copy that the generated encoder would make. */
     boolean sendWithBody(
         final int to,
         final int templateId,

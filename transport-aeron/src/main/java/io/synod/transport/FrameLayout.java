@@ -8,13 +8,14 @@ import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.GroupSizeDecoder;
 
 /**
- * The offsets of the parts of a frame, counted from its first byte. Nothing is read before it is known to lie inside
- * the frame. A peer's header is 48 bytes long, a client's 40.
+ * Locates the parts of a frame, as offsets from its first byte, and reads nothing before it has checked the bounds. A
+ * member frame's header is 48 bytes long, and a client frame's 40.
+ *
  * <pre>
  *    0         headerLength  headerLength + blockLength
  *   +---------+-------------+-----------------------+- - - - - - - - - - - -+
- *   | header  | block       | group, or length, body| what only newer       |
- *   |         |             | (some messages)       | versions know         |
+ *   | header  | block       | group, or length, body| fields that newer     |
+ *   |         |             | (some messages)       | versions append       |
  *   +---------+-------------+-----------------------+- - - - - - - - - - - -+
  * </pre>
  */
@@ -75,9 +76,8 @@ public final class FrameLayout
     }
 
     /**
-     * Finds the body by the lengths in the header, so that the checksum can be computed. They are not verified yet,
-     * except that the body must lie inside the frame. Returns {@link FrameError#NONE} if it does, or if a known message
-     * has no body.
+     * Locates the body from the lengths in the header, so that the checksum can be computed. It checks only that the
+     * message is known and that its body, if any, lies within the frame.
      */
     FrameError locate(final FrameHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -112,8 +112,8 @@ public final class FrameLayout
     }
 
     /**
-     * Checks the layout of the frame against its version. To be called after the checksum was found right. After
-     * {@link FrameError#NONE} the message can be read without further checks of lengths.
+     * Checks the frame's layout against its version. Call this after the checksum has been verified. After
+     * {@link FrameError#NONE}, the message can be read without further bounds checks.
      */
     public FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 public interface FrameSink
 {
     /**
-     * Sends a complete frame, or nothing. Both buffers are copied before the call returns. The head begins at offset 0.
-     * The body may be empty, and its buffer is then any buffer.
+     * Sends a complete frame and returns true, or sends nothing. Both buffers are copied before the call returns. The
+     * head begins at offset 0. If the body is empty, its buffer is ignored.
      */
     boolean offer(int to, DirectBuffer head, int headLength, DirectBuffer body, int bodyOffset, int bodyLength);
 }

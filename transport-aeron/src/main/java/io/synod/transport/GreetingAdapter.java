@@ -14,7 +14,7 @@ import io.synod.codecs.peer.HelloDecoder;
  */
 public final class GreetingAdapter extends CountedFrames
 {
-    /** Template id of the frames that this adapter takes. */
+    /** The template id of the frames that this adapter handles. */
     public static final int TEMPLATE_ID = HelloDecoder.TEMPLATE_ID;
 
     private static final int KNOWN_FLAGS = 0b1;
@@ -25,7 +25,6 @@ public final class GreetingAdapter extends CountedFrames
     private final long members;
     private final Greetings inbox;
 
-    /** Creates an adapter for one member of one group. */
     public GreetingAdapter(final MemberIdentity own, final long members, final Greetings inbox)
     {
         PeerIdentity.requireMember(members, own.memberId());
@@ -34,7 +33,7 @@ public final class GreetingAdapter extends CountedFrames
         this.inbox = inbox;
     }
 
-    /** Takes a frame, and returns whether it was accepted. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check(buffer, offset, length);

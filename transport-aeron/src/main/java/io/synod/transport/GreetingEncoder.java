@@ -5,7 +5,7 @@ import io.synod.codecs.peer.HelloEncoder;
 import io.synod.protocol.Verify;
 
 /**
- * Sends hello messages, which members exchange before they can make a {@link PeerIdentity}. Does not allocate after
+ * Sends hello messages, which members exchange before they can build a {@link PeerIdentity}. Does not allocate after
  * construction. Not thread-safe.
  */
 public final class GreetingEncoder
@@ -13,14 +13,14 @@ public final class GreetingEncoder
     private final HelloEncoder hello = new HelloEncoder();
     private final FrameHead head;
 
-    /** Creates an encoder for one member of one group. The digest of its incarnation must not be 0. */
+    /** The digest of the member's incarnation must not be 0. */
     public GreetingEncoder(final MemberIdentity own, final long ownDigest, final FrameSink sink)
     {
         MemberIdentity.require(ownDigest != 0, "ownDigest", ownDigest, "must not be 0");
         head = new FrameHead(own, ownDigest, sink);
     }
 
-    /** Sends the incarnations that this member knows, and its own, as {@link Greetings#onHello} describes. */
+    /** Sends this member's incarnation and the others that it knows; see {@link Greetings#onHello}. */
     public boolean sendHello(final int to, final boolean wantsAnswer, final long origin, final long[] digests)
     {
         Verify.that(digests.length == PeerIdentity.DIGESTS_LENGTH, "digests by member id");

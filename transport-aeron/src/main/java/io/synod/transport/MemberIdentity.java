@@ -5,10 +5,10 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 
 /**
- * The cluster, group and id of a member, as in each frame between members.
+ * The cluster, group and id of a member, which every frame between members carries.
  *
- * @param clusterId any but 0, so that zeroed memory belongs to no cluster.
- * @param groupId   which log of the cluster, from 0.
+ * @param clusterId any value but 0, so that zeroed memory belongs to no cluster.
+ * @param groupId   the log within the cluster, from 0.
  * @param memberId  from 0 to {@link Ballot#MAX_MEMBER_ID}.
  */
 public record MemberIdentity(long clusterId, int groupId, int memberId)

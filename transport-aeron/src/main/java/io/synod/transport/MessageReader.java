@@ -51,14 +51,12 @@ final class MessageReader
     private final int memberId;
     private final Inbox inbox;
 
-    /** Creates a reader for one member. */
     MessageReader(final int memberId, final Inbox inbox)
     {
         this.memberId = memberId;
         this.inbox = inbox;
     }
 
-    /** Reads a message. */
     FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int from)
     {
         final int block = offset + FrameHeaderDecoder.ENCODED_LENGTH;

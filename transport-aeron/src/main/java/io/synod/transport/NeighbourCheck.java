@@ -5,20 +5,19 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.MemberSet;
 
-/** Tells a member that does not know its cluster yet which running members speak to it. Not thread-safe. */
+/** Detects traffic from a running cluster for a member that has not joined one yet. Not thread-safe. */
 public final class NeighbourCheck
 {
     private final AddressCheck addresses;
 
-    /** Creates a check for one member of one group. */
     public NeighbourCheck(final MemberIdentity own)
     {
         addresses = new AddressCheck(own, PeerFormats.CORE);
     }
 
     /**
-     * The id of the member that has sent this one a frame of a running cluster; {@link MemberSet#NOBODY} for any other
-     * frame.
+     * Returns the sender's id if this is a protocol frame addressed to this member, and otherwise
+     * {@link MemberSet#NOBODY}.
      */
     public int speakerOf(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -9,8 +9,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 
 /**
- * Decodes frames of peers and calls the core. A frame is checked completely before it is used. A valid one causes
- * exactly one call; any other one is counted and dropped. The contents of a frame never cause an exception or an
+ * Decodes peers' frames and passes them to the protocol core. Each frame is validated completely first. A valid one
+ * causes exactly one call, and any other is counted and dropped. No frame contents can cause an exception or an
  * allocation. Not thread-safe.
  */
 public final class PeerAdapter extends CountedFrames
@@ -18,12 +18,11 @@ public final class PeerAdapter extends CountedFrames
     private final FrameCheck check;
     private final PeerIdentity identity;
     private final MessageReader reader;
-    /** Members whose last frame was of version 0 of the schema. */
+    /** The members whose last frame had schema version 0. */
     private long first;
-    /** By member id, the schema version of its last frame; 0 until there was one. */
+    /** The schema version of each member's last frame, by member id; 0 before its first frame. */
     private final int[] versions = new int[Ballot.MAX_MEMBER_ID + 1];
 
-    /** Creates an adapter for one member of one group. */
     public PeerAdapter(final PeerIdentity identity, final Inbox inbox)
     {
         this.identity = identity;
@@ -33,8 +32,8 @@ public final class PeerAdapter extends CountedFrames
     }
 
     /**
-     * Reads the template id of a frame, without any other check, to choose the adapter that takes it. Returns -1 if the
-     * frame is too short or has another schema.
+     * Reads a frame's template id without validating the frame, in order to choose its adapter. Returns -1 if the frame
+     * is too short or has another schema.
      */
     public static int templateId(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -51,7 +50,7 @@ public final class PeerAdapter extends CountedFrames
         return buffer.getShort(offset, FrameHeaderDecoder.BYTE_ORDER) & 0xFFFF;
     }
 
-    /** Takes a frame, and returns whether it was accepted. The inbox gets the body of an entry in this buffer. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. An entry's body is not copied. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         FrameError refusal = check.check(buffer, offset, length);
@@ -74,15 +73,15 @@ public final class PeerAdapter extends CountedFrames
     }
 
     /**
-     * The {@link MemberSet} that was heard to speak version 0 of the schema: those members know no entry that saves the
-     * position of a subscription.
+     * Returns the {@link MemberSet} whose last frame had schema version 0. Those members do not support the entry that
+     * saves a subscription's position.
      */
     public long speakersOfFirstVersion()
     {
         return first;
     }
 
-    /** The lowest schema version in a {@link MemberSet}; 0 if one of those members has not been heard yet. */
+    /** The lowest schema version in a {@link MemberSet}; 0 if one of those members has sent no frame yet. */
     public int lowestVersion(final long members)
     {
         int lowest = FrameHeaderDecoder.SCHEMA_VERSION;

@@ -20,9 +20,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 
-/**
- * Encodes the messages of the core. Does not allocate after construction, and does not copy bodies. Not thread-safe.
- */
+/** Encodes the protocol core's messages. It neither allocates after construction nor copies bodies. Not thread-safe. */
 public final class PeerEncoder implements Outbox
 {
     private final PrepareEncoder prepare = new PrepareEncoder();
@@ -41,7 +39,6 @@ public final class PeerEncoder implements Outbox
     private final FrameHead head;
     private final MutableDirectBuffer buffer;
 
-    /** Creates an encoder for one member of one group. */
     public PeerEncoder(final PeerIdentity identity, final FrameSink sink)
     {
         head = new FrameHead(identity, sink);

@@ -11,8 +11,8 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 
 /**
- * The identity of this member and the incarnations of its peers. They are sent in each frame, and checked in each
- * received one. Follows each change of the membership.
+ * Holds this member's identity and the incarnations of the current members. Each outgoing frame is stamped with the
+ * identity, and each incoming frame is checked against it. It follows membership changes.
  */
 public final class PeerIdentity
 {
@@ -23,7 +23,7 @@ public final class PeerIdentity
     final MemberIdentity own;
     private final Group group;
 
-    /** The identity of a member whose membership can change: it follows the group that its replica works with. */
+    /** Creates an identity that follows the membership of a replica's group. */
     public PeerIdentity(final MemberIdentity own, final Group group)
     {
         requireMember(group.membership().members(), own.memberId());
@@ -32,12 +32,11 @@ public final class PeerIdentity
     }
 
     /**
-     * Checks and copies the arguments.
+     * Creates an identity with a fixed membership.
      *
-     * @param epoch   number of the membership, from 1.
-     * @param members a {@link MemberSet} of all members whose frames are accepted, and this one.
-     * @param digests 64-bit digest of each member's incarnation, by member id; {@link #DIGESTS_LENGTH} of them, not 0
-     *                for a member.
+     * @param epoch   the number of the membership, from 1.
+     * @param members a {@link MemberSet} of this member and all others whose frames are accepted.
+     * @param digests {@link #DIGESTS_LENGTH} incarnation digests by member id; not 0 for a member.
      */
     public PeerIdentity(final MemberIdentity own, final int epoch, final long members, final long[] digests)
     {

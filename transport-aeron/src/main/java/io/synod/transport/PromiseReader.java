@@ -13,18 +13,18 @@ final class PromiseReader
     private static final int KNOWN_FLAGS = 0b1;
 
     private final PromiseDecoder promise = new PromiseDecoder();
-    /** The part read last. Valid only if it was not refused. */
+    /** The part read last. Valid only if it was not rejected. */
     final PromisePart part = new PromisePart();
 
-    /** The candidate's ballot of the part read last. */
+    /** The candidate's ballot in the part read last. */
     long ballot()
     {
         return promise.ballot();
     }
 
     /**
-     * Reads and checks a part whose layout, with the count of the group, was checked already. This member must own the
-     * ballot. Returns {@link FrameError#NONE} if {@link #part} is valid.
+     * Reads and validates a part whose layout, including the group count, has already been checked. This member must
+     * own the ballot. Returns {@link FrameError#NONE} if {@link #part} is valid.
      */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
     {

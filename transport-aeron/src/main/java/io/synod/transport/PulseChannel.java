@@ -16,7 +16,7 @@ import io.synod.protocol.Pulse;
  */
 public final class PulseChannel extends CountedFrames
 {
-    /** Template id of the frames that this channel takes. */
+    /** The template id of the frames that this channel handles. */
     public static final int TEMPLATE_ID = PulseDecoder.TEMPLATE_ID;
 
     /** The {@code groupId} of pulses: the catalog's, which every node with named logs knows. */
@@ -53,7 +53,7 @@ public final class PulseChannel extends CountedFrames
         return head.send(to, TEMPLATE_ID, PulseEncoder.BLOCK_LENGTH, encoder.limit());
     }
 
-    /** Takes a frame, and returns whether it was accepted. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         FrameError refusal = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length);

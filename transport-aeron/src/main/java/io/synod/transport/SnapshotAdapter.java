@@ -8,7 +8,7 @@ import io.synod.codecs.peer.ReleasedDecoder;
 import io.synod.codecs.peer.SnapshotPieceDecoder;
 import io.synod.codecs.peer.SnapshotRequestDecoder;
 
-/** Decodes the frames with which members pass snapshots on. Those of the core are decoded by {@link PeerAdapter}. */
+/** Decodes the frames by which members transfer snapshots and release commands for truncation. */
 public final class SnapshotAdapter extends CountedFrames
 {
     private static final int KNOWN_FLAGS = 0b1;
@@ -19,21 +19,20 @@ public final class SnapshotAdapter extends CountedFrames
     private final FrameCheck check;
     private final SnapshotInbox inbox;
 
-    /** Creates an adapter for one member of one group. */
     public SnapshotAdapter(final PeerIdentity identity, final SnapshotInbox inbox)
     {
         check = new FrameCheck(identity, PeerFormats.SNAPSHOTS);
         this.inbox = inbox;
     }
 
-    /** Whether this adapter takes a message. */
+    /** Returns whether this adapter handles a message type. */
     public static boolean takes(final int templateId)
     {
         return templateId == SnapshotRequestDecoder.TEMPLATE_ID || templateId == SnapshotPieceDecoder.TEMPLATE_ID ||
             templateId == ReleasedDecoder.TEMPLATE_ID;
     }
 
-    /** Takes a frame, and returns whether it was accepted. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         FrameError refusal = check.check(buffer, offset, length);

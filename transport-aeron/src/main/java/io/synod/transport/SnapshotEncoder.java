@@ -7,7 +7,7 @@ import io.synod.codecs.peer.ReleasedEncoder;
 import io.synod.codecs.peer.SnapshotPieceEncoder;
 import io.synod.codecs.peer.SnapshotRequestEncoder;
 
-/** Sends the messages with which members pass snapshots on, and agree what may be truncated. Not thread-safe. */
+/** Sends the messages by which members transfer snapshots and release commands for truncation. Not thread-safe. */
 public final class SnapshotEncoder
 {
     private final SnapshotRequestEncoder request = new SnapshotRequestEncoder();
@@ -15,13 +15,12 @@ public final class SnapshotEncoder
     private final ReleasedEncoder released = new ReleasedEncoder();
     private final FrameHead head;
 
-    /** Creates an encoder for one member of one group. */
     public SnapshotEncoder(final PeerIdentity identity, final FrameSink sink)
     {
         head = new FrameHead(identity, sink);
     }
 
-    /** Asks for a snapshot; the arguments are those of {@link SnapshotInbox#onSnapshotRequest}. */
+    /** Requests a snapshot; see {@link SnapshotInbox#onSnapshotRequest}. */
     public boolean sendSnapshotRequest(
         final int to, final long neededSlot, final long digest, final long offset, final boolean isAlways)
     {
@@ -34,7 +33,7 @@ public final class SnapshotEncoder
             to, SnapshotRequestEncoder.TEMPLATE_ID, SnapshotRequestEncoder.BLOCK_LENGTH, request.limit());
     }
 
-    /** Sends bytes of a snapshot; the arguments are those of {@link SnapshotInbox#onSnapshotPiece}. */
+    /** Sends bytes of a snapshot; see {@link SnapshotInbox#onSnapshotPiece}. */
     public boolean sendSnapshotPiece(
         final int to, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
     {
@@ -52,7 +51,7 @@ public final class SnapshotEncoder
             to, SnapshotPieceEncoder.TEMPLATE_ID, SnapshotPieceEncoder.BLOCK_LENGTH, buffer, index, length);
     }
 
-    /** Says what is needed no longer; the arguments are those of {@link SnapshotInbox#onReleased}. */
+    /** Reports which commands this member no longer needs; see {@link SnapshotInbox#onReleased}. */
     public boolean sendReleased(final int to, final long throughSequence)
     {
         released.wrap(head.buffer, FrameHead.BLOCK)

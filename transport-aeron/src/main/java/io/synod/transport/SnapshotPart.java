@@ -2,14 +2,14 @@
 package io.synod.transport;
 
 /**
- * Some bytes of a snapshot file, and what a peer must know to receive the file.
+ * The metadata of one piece of a snapshot transfer, which is enough for a peer to start receiving the file.
  *
- * @param slot         the last one that the snapshot stands for.
- * @param ballot       greatest of the entries that it stands for.
- * @param nextSequence of the first command behind it.
- * @param epoch        number of the membership at the slot.
- * @param writtenMs    when the file was written, in milliseconds since 1970.
- * @param offset       of the bytes in the file.
+ * @param slot         the last slot that the snapshot covers.
+ * @param ballot       the greatest ballot of the entries that it covers.
+ * @param nextSequence the sequence of the first command after the snapshot.
+ * @param epoch        the number of the membership at that slot.
+ * @param writtenMs    when the file was written, in epoch milliseconds.
+ * @param offset       the piece's offset in the file.
  */
 public record SnapshotPart(
     long slot,

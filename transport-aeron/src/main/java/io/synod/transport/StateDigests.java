@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-/** Takes digests of the state machines of other members. */
+/** Receives the digests of other members' state machines. */
 public interface StateDigests
 {
     /** Greatest number of digests in one message. */
     int MAX_DIGESTS = 64;
 
     /**
-     * Digests of a peer's state machine have come, one for each of its last commands, through {@code lastSequence},
-     * which is 0 if there is none. The count is at most {@link #MAX_DIGESTS}, and not above that sequence. The peer has
-     * the expected incarnation.
+     * Called with a peer's digests, one for each consecutive command up to {@code lastSequence}, which is 0 if there is
+     * no command. The count exceeds neither {@link #MAX_DIGESTS} nor that sequence. The peer's incarnation has been
+     * checked.
      */
     void onStateDigest(int from, long lastSequence, int count, Digests digests);
 

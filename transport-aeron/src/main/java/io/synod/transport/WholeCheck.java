@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 
 /**
- * Checks that a frame was not damaged on the way, without looking at its addresses. For each schema whose header begins
- * with these fields:
+ * Checks a frame's integrity, but not its addresses. It works for any schema whose header begins with these fields:
+ *
  * <pre>
  *    0       2       4       6       8               12              16
  *   +-------+-------+-------+-------+---------------+---------------+- - - -
@@ -23,7 +23,6 @@ public final class WholeCheck
     private final FrameLayout layout;
     private final FrameChecksum checksum = new FrameChecksum();
 
-    /** Creates a check for the frames that one reader takes. */
     public WholeCheck(final FrameFormat format)
     {
         this.format = format;
@@ -39,7 +38,7 @@ public final class WholeCheck
         return layout;
     }
 
-    /** Does the first checks in the order of {@link FrameError}, after which the addresses can be read. */
+    /** Runs the integrity checks in the order of {@link FrameError}. If they pass, the addresses can be read. */
     public FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < format.headerLength || offset < 0 || length > buffer.capacity() - offset)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The messages between members, as frames: encodes the messages of the core, and decodes frames into calls of the core.
+ * The frames between members: encodes the protocol core's messages, and decodes frames into calls of the core.
  *
  * <pre>
  *   Replica --- sendX ---&gt; PeerEncoder --- head, body ---&gt; FrameSink ~ ~ ~ network ~ ~ ~ +
@@ -9,10 +9,10 @@
  *                                            | FrameCheck: length, version, checksum, addresses, layout
  *                                            + FrameError: one counter each
  * </pre>
- *
- * Messages between nodes that do not concern the core have their own encoders and adapters, whose names begin with
- * {@code Greeting} and {@code Digest}. {@link io.synod.transport.PeerAdapter#templateId} tells which adapter takes a
- * frame. {@link io.synod.transport.WholeCheck} and the classes that it uses also check the frames of clients.
+ * Messages that the node handles itself have separate encoders and adapters, whose names begin with {@code Greeting},
+ * {@code Digest}, {@code Snapshot}, {@code Admission} and {@code Pulse}. {@link
+ * io.synod.transport.PeerAdapter#templateId} selects the adapter for a frame. {@link io.synod.transport.WholeCheck} and
+ * its helpers also check client frames.
  *
  * May import: codecs, port, protocol.
  */

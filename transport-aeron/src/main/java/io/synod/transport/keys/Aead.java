@@ -9,7 +9,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Encrypts and authenticates bytes with one key: AES-256 in Galois/Counter Mode. Each number is used once. */
+/** Encrypts and authenticates bytes with one AES-256-GCM key. The caller must never repeat a nonce. */
 final class Aead
 {
     static final int TAG_LENGTH = 16;
@@ -57,7 +57,7 @@ final class Aead
         }
     }
 
-    /** Seals {@code in} behind the head that {@code out} begins with. Returns the length of both with the tag. */
+    /** Encrypts {@code in} into {@code out} after the header, which is authenticated too. Returns the total length. */
     int seal(final byte[] nonce, final int headLength, final byte[] in, final int length, final byte[] out)
     {
         try
@@ -72,7 +72,7 @@ final class Aead
         }
     }
 
-    /** Opens what lies behind the head of {@code in}. Returns the length, or {@link #NOT_AUTHENTIC}. */
+    /** Authenticates {@code in} and decrypts what follows its header. Returns the length, or {@link #NOT_AUTHENTIC}. */
     int open(final byte[] nonce, final int headLength, final byte[] in, final int length, final byte[] out)
     {
         if (length < headLength + TAG_LENGTH)

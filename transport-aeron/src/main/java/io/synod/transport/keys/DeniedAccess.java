@@ -37,7 +37,7 @@ final class DeniedAccess
                 ". Give this user execute permission on the directory, or move the file";
     }
 
-    /** As in {@code root:root (rw-------)}; null if even that is not visible. */
+    /** Returns text such as {@code root:root (rw-------)}, or null if the attributes cannot be read either. */
     private static String ownerOf(final Path path)
     {
         try

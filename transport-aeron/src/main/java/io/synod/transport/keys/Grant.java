@@ -45,7 +45,6 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
         ALL, DEFAULT, PREFIX, TOPIC
     }
 
-    /** Copies the rights. */
     public Grant
     {
         rights = Set.copyOf(rights);
@@ -108,7 +107,7 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
         return new ConfigException("the grant '" + text + "' " + problem);
     }
 
-    /** Tells a client how to get a right on a named log. Null stands for any right. */
+    /** Returns advice on how to get a right on a named log. A null right stands for any right. */
     public static String advice(final String client, final Right right, final String log)
     {
         final Matcher ofTopic = TOPIC_LOG.matcher(log);
@@ -149,7 +148,7 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
         };
     }
 
-    /** The logs of the topic {@code orders/eu} are not partitions of {@code orders}. */
+    /** Matches {@code TOPIC/NUMBER} only, so the logs of {@code orders/eu} are not partitions of {@code orders}. */
     private boolean isPartition(final String log)
     {
         boolean isNumber = log.length() > name.length() + 1 && log.startsWith(name) && log.charAt(name.length()) == '/';
@@ -177,7 +176,7 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
         return name + GROUPS;
     }
 
-    /** Whether this applies to everything that another grant's {@link #rights} apply to. */
+    /** Whether this grant's scope includes all of another grant's scope. */
     boolean contains(final Grant other)
     {
         return switch (scope)

@@ -21,7 +21,7 @@ public record Grants(List<Grant> list)
     /** The most grants in one key file. */
     public static final int MAX_COUNT = 32;
 
-    /** The most characters of all grants with the blanks between them. A probe with them fits an Ethernet frame. */
+    /** The maximum length of all grants, including the blanks between them, so that a probe fits an Ethernet frame. */
     public static final int MAX_LENGTH = 750;
 
     /** Sorts the grants and removes repeats, so that equal credentials have the same text and the same key. */
@@ -59,7 +59,7 @@ public record Grants(List<Grant> list)
         return parse(List.of(text.split(" ", -1)));
     }
 
-    /** The meaning of the options {@code --may}, {@code --prefix} and {@code --logs}. */
+    /** Converts the options {@code --may}, {@code --prefix} and {@code --logs} into grants. */
     public static Grants of(final Set<Right> rights, final String keyPrefix, final String logs)
     {
         final Scope scope = logs.isEmpty() ? Scope.DEFAULT : Party.ALL_LOGS.equals(logs) ? Scope.ALL : Scope.PREFIX;
@@ -139,8 +139,8 @@ public record Grants(List<Grant> list)
     }
 
     /**
-     * The prefix that confines the client in the store of a topic's groups, such as {@code "billing/ shipping/"}. The
-     * slashes keep a group apart from one whose name it begins.
+     * Returns the key prefixes that confine the client in a topic's group store, such as {@code "billing/ shipping/"}.
+     * The slashes keep a group from matching another whose name starts with its name.
      */
     public String groupPrefixesIn(final String log)
     {
@@ -167,13 +167,16 @@ public record Grants(List<Grant> list)
         return false;
     }
 
-    /** Whether the catalog shows a log. A producer sees the log of the groups, because it marks a complete topic. */
+    /**
+     * Whether the catalog lists a log for this client. A producer also sees the group log, which marks a complete
+     * topic.
+     */
     public boolean show(final String log)
     {
         return list.stream().anyMatch(grant -> grant.appliesTo(log) || grant.hasGroupsIn(log));
     }
 
-    /** Whether these grants allow everything that others do, whatever logs exist. */
+    /** Whether these grants allow everything that the others do, whichever logs exist. */
     boolean cover(final Grants others)
     {
         return others.list.stream().allMatch(other -> coverGroupOf(other) && other.rights().stream().allMatch(right ->

@@ -18,14 +18,14 @@ final class Hkdf
     {
     }
 
-    /** A key of 32 bytes for each purpose, from which nobody learns the secret or another key. */
+    /** Derives a 32-byte key for a purpose and context. It reveals neither the secret nor any other derived key. */
     static byte[] derive(final byte[] secret, final String purpose, final byte[]... context)
     {
         final byte[] info = join(purpose.getBytes(StandardCharsets.UTF_8), context);
         return expand(extract(new byte[HASH_LENGTH], secret), info, HASH_LENGTH);
     }
 
-    /** Each part with its length before it, so that no two lists give the same bytes. */
+    /** Concatenates the parts, each prefixed with its length, so that different lists give different bytes. */
     private static byte[] join(final byte[] purpose, final byte[]... context)
     {
         byte[] all = withLength(purpose);

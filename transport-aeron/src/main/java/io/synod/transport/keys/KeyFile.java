@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 import io.synod.protocol.ConfigException;
 
 /**
- * A file with {@link Keys}: text, so that it can be copied from one terminal into another.
+ * Reads, writes and edits key files, which hold {@link Keys} as text so that they can be copied between terminals.
+ *
  * <pre>
  *   synod-keys 1                      synod-client-keys 1
  *   secret BASE64                     client billing append,read billing/
@@ -39,10 +40,11 @@ import io.synod.protocol.ConfigException;
  *   restricted reports read
  *   open
  * </pre>
- * All secrets count, and the first is preferred. {@code withdrawn} ends the service for a client,
- * {@code restricted} for those of its keys that allow more, and {@code open} serves those without keys too.
+ * All secrets are valid, and the first is preferred. {@code withdrawn} revokes a client's credentials,
+ * {@code restricted} revokes only those that allow more than the line does, and {@code open} also admits processes
+ * without credentials.
  * <p>
- * In the lines {@code client} and {@code restricted}, the word {@value #SEE_GRANTS} stands for the lines
+ * In the lines {@code client} and {@code restricted}, the word {@value #SEE_GRANTS} refers to the lines
  * {@code grant NAME GRANT}. Older releases reject the file and quote that word in their error.
  */
 public final class KeyFile
@@ -61,9 +63,9 @@ public final class KeyFile
     }
 
     /**
-     * Reads the keys of a member or client.
+     * Reads a member's or a client's key file.
      *
-     * @throws ConfigException if the file is not there, can be read by others, or does not hold keys.
+     * @throws ConfigException if the file is missing, is accessible to other users, or is not a key file.
      */
     public static Keys read(final Path file)
     {
@@ -74,7 +76,7 @@ public final class KeyFile
             {
                 throw wrong(file, "has " + Files.size(file) + " bytes, and is not a key file");
             }
-            // Some editors put a byte order mark before it.
+            // Some editors prepend a byte order mark.
             return parse(file, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", ""));
         }
         catch (final NoSuchFileException ex)
@@ -91,13 +93,13 @@ public final class KeyFile
         }
     }
 
-    /** Reads the keys that an option names; null if it is empty. */
+    /** Reads the key file that an option names, or returns null if the option is empty. */
     public static Keys readIfNamed(final String file)
     {
         return file.isEmpty() ? null : read(Path.of(file));
     }
 
-    /** Who a process is with the keys that an option names: without any it may do everything. */
+    /** Returns the party of the key file that an option names. Without a key file, a process has all rights. */
     public static Party partyOf(final String file)
     {
         return file.isEmpty() ? Party.MEMBER : read(Path.of(file)).party();
@@ -161,7 +163,7 @@ public final class KeyFile
             }
             else if (!isAnnouncedGrant(words, isClient ? "client" : "restricted", lines))
             {
-                // Without its text, which may be a secret.
+                // Do not quote the line, which may contain a secret.
                 throw wrong(file, "has an invalid line: line " +
                     (1 + text.lines().takeWhile(each -> !content(each).equals(line)).count()));
             }
@@ -182,7 +184,7 @@ public final class KeyFile
         return CLIENT.equals(firstLine);
     }
 
-    /** A grant that no line refers to would be ignored, and a restriction with it. */
+    /** Whether a line is a grant that another line refers to. Any other grant would be ignored, so it is an error. */
     private static boolean isAnnouncedGrant(final String[] words, final String head, final List<String> lines)
     {
         return words.length == 3 && GRANT.equals(words[0]) &&
@@ -245,7 +247,7 @@ public final class KeyFile
         }
         catch (final IllegalArgumentException ex)
         {
-            // Told below, without the text: it may be most of a secret.
+            // Reported below without the text, which may be most of a secret.
         }
         throw wrong(file, "has an incomplete key: copy the file again");
     }
@@ -293,7 +295,7 @@ public final class KeyFile
         }
     }
 
-    /** Puts a new secret before the others, which still count. */
+    /** Adds a new preferred secret. The older secrets remain valid. */
     public static Keys renew(final Path file)
     {
         return change(file, lines ->
@@ -314,21 +316,21 @@ public final class KeyFile
         });
     }
 
-    /** Ends the service for a client. */
+    /** Revokes all credentials with a client's name. */
     public static Keys withdraw(final Path file, final String client)
     {
         Party.client(client, EnumSet.allOf(Party.Right.class));
         return change(file, lines -> lines.add("withdrawn " + client));
     }
 
-    /** Ends the service for those keys of a client that allow more than it may do now. */
+    /** Revokes the credentials with this client's name that have rights beyond the given party's. */
     public static Keys restrict(final Path file, final Party client)
     {
         return restrict(file, client.name(), List.of("restricted " + client.name() + " " +
             Party.Right.list(client.grants().anywhere())));
     }
 
-    /** Ends the service for those keys of a client that allow anything beyond these grants. */
+    /** Revokes the credentials with this client's name that allow anything beyond these grants. */
     public static Keys restrict(final Path file, final String client, final Grants grants)
     {
         Party.checkName(client);
@@ -355,7 +357,7 @@ public final class KeyFile
         return index;
     }
 
-    /** Replaces the file of a cluster as a whole; what else people wrote into it stays. */
+    /** Edits the cluster's key file and replaces it atomically. Other lines, such as comments, are preserved. */
     private static Keys change(final Path file, final Consumer<List<String>> edit)
     {
         if (!read(file).party().isMember())
@@ -364,7 +366,7 @@ public final class KeyFile
         }
         try
         {
-            // A link stays one.
+            // Replace the target of a symbolic link, not the link.
             final Path real = file.toRealPath();
             final Path next = real.resolveSibling(real.getFileName() + ".new");
             final List<String> lines = new ArrayList<>(Files.readAllLines(file));
@@ -383,7 +385,7 @@ public final class KeyFile
         }
     }
 
-    /** A member reads its keys as their owner or as one of a group, also when root has changed them. */
+    /** Copies owner, group and permissions, so that a member can still read its key file after root has edited it. */
     private static void keepReaders(final Path from, final Path to) throws IOException
     {
         final PosixFileAttributeView readers = Files.getFileAttributeView(to, PosixFileAttributeView.class);

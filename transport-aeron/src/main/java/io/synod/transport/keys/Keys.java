@@ -12,18 +12,18 @@ import java.util.TreeMap;
 import io.synod.protocol.ConfigException;
 
 /**
- * What a process can seal and open with: the secrets of a cluster, from which each party's keys are derived; or only
- * what one client was given. Never printed.
+ * The key material of a process: either the cluster's secrets, from which each party's keys are derived, or one
+ * client's derived keys. The secrets are never printed.
  */
 public final class Keys
 {
     static final int LENGTH = 32;
 
     private final Party party;
-    /** By the id of the secret, the preferred one first. A client has its keys here, no secrets. */
+    /** The secrets by id, the preferred one first. For a client, the values are its derived keys. */
     final Map<Integer, byte[]> secrets;
     private final List<Integer> secretIds;
-    /** By the name of a client. */
+    /** The withdrawals and restrictions, by client name. */
     private final Map<String, Limit> limits;
     private final boolean isOpen;
 
@@ -45,7 +45,7 @@ public final class Keys
         secretIds = List.copyOf(secrets.keySet());
     }
 
-    /** A new secret, from the system's source of random numbers. */
+    /** Generates a new random cluster secret. */
     public static Keys create()
     {
         final byte[] secret = new byte[LENGTH];
@@ -59,9 +59,10 @@ public final class Keys
     }
 
     /**
-     * What a client gets: keys of its own, from which nobody learns the secrets.
+     * Derives a client's credentials, which do not reveal the cluster's secrets.
      *
-     * @throws ConfigException if these are a client's themselves, or would not be served.
+     * @throws ConfigException if these are a client's keys themselves, or if the new credentials would be rejected
+     *     because their name was withdrawn or restricted.
      */
     public Keys forClient(final Party client)
     {
@@ -82,13 +83,13 @@ public final class Keys
         return new Keys(client, keys);
     }
 
-    /** Who this process is. */
+    /** The identity and rights of this process. */
     public Party party()
     {
         return party;
     }
 
-    /** Whether those without keys are served too: while a cluster that had none gets some. */
+    /** Whether processes without credentials are admitted too, as when a running cluster adopts a key file. */
     public boolean isOpen()
     {
         return isOpen;
@@ -116,13 +117,13 @@ public final class Keys
         return String.format("%012x", fingerprint);
     }
 
-    /** The secret to greet with: all in turn, because the other side may have only one of them. */
+    /** Returns the secret for a handshake attempt. Attempts cycle through all, as the other side may have only one. */
     int secretId(final int attempt)
     {
         return secretIds.get(attempt % secretIds.size());
     }
 
-    /** The key that a party has from a secret; null if this process cannot know it, or does not serve the party. */
+    /** Returns a party's key for a secret, or null if this process cannot derive it or the party is revoked. */
     byte[] keyOf(final int secretId, final Party other)
     {
         final byte[] secret = secrets.get(secretId);
@@ -144,7 +145,7 @@ public final class Keys
         return Hkdf.derive(secret, "party", party.encode());
     }
 
-    /** The ids of the secrets, by which people can compare two files without showing them; and limits of clients. */
+    /** Lists the client limits and the secrets' ids, by which operators can compare files without revealing them. */
     @Override
     public String toString()
     {

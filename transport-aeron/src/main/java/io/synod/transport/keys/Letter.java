@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
- * A datagram that needs nothing before it: sealed with a key that is derived from its party's and from random bytes in
- * it. A recorded one can be replayed, so its content must have no lasting effect.
+ * Seals and opens letters: encrypted datagrams that need no session. A letter's key is derived from its party's key and
+ * from random bytes in the letter. A recorded letter can be replayed, so its content must have no lasting effect.
+ *
  * <pre>
  *   0        4      5        8          12            13      13+n     29+n
  *   +--------+------+--------+----------+-------------+-------+--------+--------+-----+
@@ -31,8 +32,8 @@ final class Letter
     {
     }
 
-    /** What was in an authentic one, and from whom. */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    /** The sender and content of an authentic letter. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Opened(int secretId, Party party, byte[] key, ByteBuffer content)
     {
     }
@@ -75,7 +76,7 @@ final class Letter
         return isFromMember ? OptionalInt.of(datagram.getInt(FIXED_LENGTH - 1 - Integer.BYTES)) : OptionalInt.empty();
     }
 
-    /** Null if it is not authentic, has no content, or is of a secret that these keys do not have. */
+    /** Decrypts a letter. Returns null if it is not authentic, is empty, or uses a secret that these keys lack. */
     static Opened open(final Keys keys, final ByteBuffer datagram)
     {
         final byte[] in = new byte[datagram.remaining()];

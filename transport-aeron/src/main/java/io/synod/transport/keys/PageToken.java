@@ -11,8 +11,9 @@ import io.synod.protocol.ConfigException;
 
 /**
  * A bearer token that lets a browser see names on the status page. Any credentials that may read the whole log can
- * make one, without asking a member. It grants nothing else and reveals no key. It is valid until it expires, its
+ * create one, without asking a member. It grants nothing else and reveals no key. It is valid until it expires, its
  * secret is retired, or its client is withdrawn.
+ *
  * <pre>
  *   base64url( mac: 16 bytes | secretId: 4 | expiry in seconds since 1970: 8 | party )
  * </pre>
@@ -27,7 +28,7 @@ public final class PageToken
     }
 
     /**
-     * Makes a token.
+     * Creates a token.
      *
      * @throws ConfigException if the credentials lack the right to read, or are limited to a prefix.
      */
@@ -38,7 +39,7 @@ public final class PageToken
             encode(keys, keys.secretId(0), expiry.getEpochSecond(), keys.party()));
     }
 
-    /** Checks any text against the cluster's keys. */
+    /** Validates an untrusted token against the cluster's keys. */
     public static boolean isValid(final String token, final Keys cluster, final Instant now)
     {
         final byte[] bytes;

@@ -12,11 +12,12 @@ import java.util.stream.Collectors;
 import io.synod.protocol.ConfigException;
 
 /**
- * A client's name and {@link Grants}, or a member. Both are part of the party's key, so that a client cannot claim more
- * than it was given. The methods without a log's name describe the default log; {@link #on} gives those of a named log.
+ * Identifies the sender of a datagram: a member, or a client with a name and {@link Grants}. Both enter the derivation
+ * of the party's key, so a client cannot claim more than it was given. The methods without a log name describe the
+ * default log; {@link #on} returns the party's view of a named log.
  * <p>
- * A party has one text. One that release 0.1.0 can express has that release's form, such as
- * {@code billing read,logs=billing/}. Any other has a word for each grant, which older releases reject.
+ * Each party has one canonical text. If release 0.1.0 can express the party, the text has that release's form, such as
+ * {@code billing read,logs=billing/}. Otherwise it has one word for each grant, which older releases reject.
  */
 public final class Party
 {
@@ -31,7 +32,7 @@ public final class Party
     private static final int MAX_PREFIX_LENGTH = 60;
     private static final int MAX_LOGS_LENGTH = 56;
 
-    /** The most bytes of {@link #encode}. */
+    /** The maximum length of {@link #encode}'s result. */
     static final int MAX_LENGTH = MAX_NAME_LENGTH + 1 + Grants.MAX_LENGTH;
 
     /** Follows the rights in the same word, where it cannot be mistaken for a prefix of keys. */
@@ -77,16 +78,16 @@ public final class Party
         this(name, rights, prefix, "");
     }
 
-    /** A client whose rights count for all keys. */
+    /** Creates a client whose rights apply to all store keys. */
     public static Party client(final String name, final Set<Right> rights)
     {
         return client(name, rights, "");
     }
 
     /**
-     * A client.
+     * Creates a client.
      *
-     * @throws ConfigException if name or prefix cannot be one, or if there are no rights.
+     * @throws ConfigException if the name or the prefix is invalid, or if there are no rights.
      */
     public static Party client(final String name, final Set<Right> rights, final String prefix)
     {
@@ -101,9 +102,9 @@ public final class Party
     }
 
     /**
-     * A client with grants. It has the form of release 0.1.0 if that can express them.
+     * Creates a client with grants, in the form of release 0.1.0 if that can express them.
      *
-     * @throws ConfigException if no client can have the name.
+     * @throws ConfigException if the name is invalid.
      */
     public static Party client(final String name, final Grants grants)
     {
@@ -132,10 +133,10 @@ public final class Party
     }
 
     /**
-     * Returns this client with its rights for other logs.
+     * Returns a copy of this client whose rights apply to other logs.
      *
      * @param newLogs a prefix of log names, or {@link #ALL_LOGS}.
-     * @throws ConfigException if no log name can start with the prefix, or if this client has a prefix of keys.
+     * @throws ConfigException if no log name can start with the prefix, or if this client has a key prefix.
      */
     public Party withLogs(final String newLogs)
     {
@@ -197,7 +198,8 @@ public final class Party
     }
 
     /**
-     * Returns a party that has on log 0 the rights that this one has on a named log, for the side that asks.
+     * Returns this party's view of a named log, for client-side checks. The result's default-log methods report the
+     * rights on that log.
      *
      * @throws ConfigException if the rights do not apply to that log.
      */
@@ -233,7 +235,7 @@ public final class Party
     }
 
     /**
-     * For the side that asks.
+     * Checks on the client side that this party may use named logs.
      *
      * @throws ConfigException if the rights apply to no named log.
      */
@@ -247,9 +249,9 @@ public final class Party
     }
 
     /**
-     * Checks the name of a client.
+     * Validates a client name.
      *
-     * @throws ConfigException if no client can have it.
+     * @throws ConfigException if it is invalid.
      */
     public static void checkName(final String name)
     {
@@ -277,9 +279,9 @@ public final class Party
     }
 
     /**
-     * For the side that asks, because a member does not answer what is not allowed.
+     * Checks a right on the client side, because a member ignores a forbidden request without an answer.
      *
-     * @throws ConfigException if it may not.
+     * @throws ConfigException if this party lacks the right.
      */
     public void require(final Right right)
     {
@@ -303,9 +305,9 @@ public final class Party
     }
 
     /**
-     * As {@link #require}, for the log itself, where the keys of the store have no prefixes.
+     * Like {@link #require}, for direct access to the log, which a key prefix rules out.
      *
-     * @throws ConfigException if it may not.
+     * @throws ConfigException if this party lacks the right, or is confined to a key prefix.
      */
     public void requireLog(final Right right)
     {
@@ -323,20 +325,20 @@ public final class Party
         }
     }
 
-    /** A sentence for a client that members ignore, because older members cannot say why they do. May be empty. */
+    /** Returns a hint to append to a timeout message, because older members silently ignore grants. May be empty. */
     public String noteOnOlderMembers()
     {
         return hasGrantForm() ? ". Members before release 0.2.0 ignore credentials with these grants: upgrade all " +
             "members, or issue credentials with --may" : "";
     }
 
-    /** The bytes that stand in datagrams, and in the derivation of its key. */
+    /** Returns the bytes that identify this party in datagrams and in key derivation. */
     byte[] encode()
     {
         return (isMember() ? "" : toString()).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Null if they are none. */
+    /** Parses the result of {@link #encode}, or returns null if the bytes are not a party's canonical text. */
     static Party decode(final byte[] bytes)
     {
         final String text = new String(bytes, StandardCharsets.US_ASCII);
@@ -426,7 +428,7 @@ public final class Party
             return rights;
         }
 
-        /** Rights by name, with commas between. */
+        /** Formats rights as a comma-separated list. */
         public static String list(final Set<Right> rights)
         {
             return rights.stream().sorted().map(Right::word).collect(Collectors.joining(","));

@@ -4,12 +4,12 @@ package io.synod.transport.keys;
 import java.util.Arrays;
 
 /**
- * Which numbers have come, so that none counts twice (RFC 6479). Networks change the order of datagrams: a number up to
- * {@link #LENGTH} behind the greatest is still taken, an older one never.
+ * Tracks which datagram numbers have arrived, so that none is accepted twice (RFC 6479). Networks reorder datagrams, so
+ * a number less than {@link #LENGTH} below the greatest is still accepted, but an older one never is.
  */
 final class ReplayWindow
 {
-    /** More than a full receive buffer of short datagrams can be late. */
+    /** Tolerates reordering by more than a full receive buffer of short datagrams. */
     static final int LENGTH = 4096;
     private static final int WORDS = LENGTH / Long.SIZE + 1;
 
@@ -23,7 +23,7 @@ final class ReplayWindow
             number > 0 && number > greatest - LENGTH && (words[word(number)] & bit(number)) == 0;
     }
 
-    /** Only for what {@link #isNew} and authentic. */
+    /** Records a number. Call this only for an authentic datagram for which {@link #isNew} was true. */
     void add(final long number)
     {
         if (number > greatest)

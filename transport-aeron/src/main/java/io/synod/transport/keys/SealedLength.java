@@ -16,7 +16,7 @@ public final class SealedLength
     private static final long LETTER = (long)Letter.MAGIC << Integer.SIZE | (long)Letter.TYPE << TYPE_SHIFT;
     private static final long IN_SESSION = (long)Letter.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
 
-    /** Aeron's control frames are shorter than this, and multiples of 4 bytes. Its data comes in multiples of 32. */
+    /** Aeron's control frames are multiples of 4 bytes and shorter than this. Its data frames are multiples of 32. */
     private static final int CONTROL_LENGTH = 64;
 
     private SealedLength()

@@ -7,16 +7,17 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * All datagrams between two processes since they greeted each other. Both gave random bytes to the keys, so that
- * nothing recorded earlier is taken. Each datagram has the next number, which is its nonce, and every 16 million have
- * a key of their own.
+ * Encrypts and decrypts the datagrams between two processes after a handshake. Both contributed random bytes to the
+ * keys, so nothing recorded earlier can be replayed. Datagrams are numbered consecutively, the number is the nonce, and
+ * the key changes every 2^24 datagrams.
+ *
  * <pre>
  *   0        4      5        8         16       24
  *   +--------+------+--------+---------+--------+--------+-----+
  *   | "SYNK" | 2    | zeros  | session | number | sealed | tag |
  *   +--------+------+--------+---------+--------+--------+-----+
  * </pre>
- * The session's id is the one that the receiver chose.
+ * The session id in a datagram is the one that the receiver chose.
  */
 public final class Session
 {
@@ -31,11 +32,11 @@ public final class Session
     private static final long PREFIX = (long)Letter.MAGIC << Integer.SIZE | TYPE << 3 * Byte.SIZE;
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    /** The secret of the cluster that it goes back to. */
+    /** The id of the cluster secret from which this session's keys are derived. */
     final int secretId;
     private final Party party;
     private final long id;
-    /** Chosen by the other side. */
+    /** The session id that the other side chose. */
     final long remoteId;
     private final Line sent;
     private final Line received;
@@ -43,12 +44,12 @@ public final class Session
     private final byte[] nonce = new byte[Aead.NONCE_LENGTH];
     private long lastNumber;
     private long heardNs;
-    /** The one whose place it is to take; null if there is none, or it has done so. */
+    /** The session that this one will replace; null if there is none, or once it has been replaced. */
     private Session previous;
-    /** The one that has taken its place, or a later one; null if there is none. */
+    /** The session that has replaced this one, or a later successor; null if there is none. */
     private Session next;
 
-    /** One direction: its secret, and the key of the age that it is in. */
+    /** One direction of the session: its secret, and the key for its current range of 2^24 numbers. */
     private static final class Line
     {
         private final byte[] secret;
@@ -71,7 +72,7 @@ public final class Session
         }
     }
 
-    /** Takes part in a session as the one that greeted, or as the one that was greeted. */
+    /** Creates one end of a session. {@code hasGreeted} is true on the side that initiated the handshake. */
     Session(
         final int secretId,
         final Party party,
@@ -92,25 +93,25 @@ public final class Session
         heardNs = nowNs;
     }
 
-    /** Whose rights count for what comes. */
+    /** The party whose rights apply to the datagrams received in this session. */
     public Party party()
     {
         return party;
     }
 
-    /** Chosen by this side. */
+    /** The session id that this side chose. */
     public long id()
     {
         return id;
     }
 
-    /** Is to take the place of another one. */
+    /** Sets the session that this one will replace in {@link #takeOver}. */
     void follow(final Session session)
     {
         previous = session;
     }
 
-    /** From now on this one is used in the place of that before. What is on its way there still comes. */
+    /** Replaces the previous session for sending. Datagrams still in flight on the previous session are accepted. */
     void takeOver()
     {
         if (previous != null)
@@ -120,10 +121,10 @@ public final class Session
         }
     }
 
-    /** The one that has taken the place of this one and those after it; this one if there is none. */
+    /** Returns the latest successor of this session, or this session if it has none. */
     Session newest()
     {
-        // Forgets those between.
+        // Unlink the sessions in between.
         while (next != null && next.next != null)
         {
             next = next.next;
@@ -131,7 +132,7 @@ public final class Session
         return next == null ? this : next;
     }
 
-    /** When the last authentic datagram came. */
+    /** When the last authentic datagram arrived. */
     long heardNs()
     {
         return heardNs;
@@ -169,7 +170,10 @@ public final class Session
         return (long)LONGS.get(datagram, SESSION_OFFSET);
     }
 
-    /** Opens {@code in}; returns the length of {@code out}, or {@link Aead#NOT_AUTHENTIC}, also if it came before. */
+    /**
+     * Decrypts {@code in} and returns the length of {@code out}, or {@link Aead#NOT_AUTHENTIC} if it is forged or
+     * replayed.
+     */
     int open(final byte[] in, final int length, final byte[] out, final long nowNs)
     {
         final long number = (long)LONGS.get(in, NUMBER_OFFSET);

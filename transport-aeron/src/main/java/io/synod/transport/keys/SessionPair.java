@@ -8,12 +8,12 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Both ends of a session in one process, with a new secret and no socket. Its datagrams take the same code as those of
- * a media driver, so it serves to warm up that code and to measure it.
+ * Both ends of a session in one process, with a new secret and no socket. Its datagrams run through the same code as a
+ * media driver's, so it serves to warm up and to benchmark that code.
  */
 public final class SessionPair
 {
-    /** Only a name for the other end: nothing is sent there. */
+    /** A placeholder for the other end. Nothing is sent there. */
     private static final InetSocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
     private final Keys keys = Keys.create();

@@ -16,34 +16,38 @@ import java.util.function.UnaryOperator;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Seals what a process sends and opens what it receives. Greets an address before the first datagram goes there, and
- * again when nothing comes from it, because it may have been started anew, or when there is a newer secret than that of
- * their session. Each session takes the place of the one before. For all threads of a media driver.
+ * Manages a process's encrypted sessions: it seals outgoing datagrams and opens incoming ones. It starts a handshake (a
+ * <em>greeting</em>) before the first datagram to an address. It starts another if the address falls silent, since that
+ * process may have restarted, or if a newer secret is available. Each new session replaces the previous one.
+ * Thread-safe.
  */
 public final class Sessions
 {
-    /** Twice as long as a connected stream of Aeron is ever silent. */
+    /** Twice the longest silence of a connected Aeron stream. */
     private static final long SILENT_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long GREET_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** The other side may not have the newest secret for a while: people copy it. The session before goes on. */
+    /** The other side may lack the newest secret until an operator copies it. The old session continues meanwhile. */
     private static final long RENEW_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(60);
-    /** Sessions that were begun by a greeting, perhaps a recorded one, and not used yet. */
+    /** Limits the sessions that a greeting, possibly a replayed one, has opened but that no datagram has used yet. */
     private static final int MAX_UNCONFIRMED = 1024;
     private static final int MAX_LENGTH = 1 << 16;
-    /** Frames that begin a stream have less. They are sent as soon as there is a session, others again by Aeron. */
+    /**
+     * The longest datagram that is held until the handshake completes, which suffices for the frames that begin a
+     * stream. Aeron retransmits the others.
+     */
     private static final int MAX_WAITING = 128;
 
     private static final byte GREETING = 1;
     private static final byte GREETED = 2;
     private static final byte PLAIN = 3;
     private static final int RANDOM_LENGTH = 16;
-    /** A greeting is as long as its reply, so that nobody can use a member to flood another machine. */
+    /** A greeting is as long as its reply, which rules out amplification attacks. */
     private static final int CONTENT_LENGTH = 1 + 2 * RANDOM_LENGTH + Long.BYTES;
 
-    /** Stands for all that comes without keys, if that is served. */
+    /** The pseudo-session of unencrypted datagrams, which an open cluster accepts. */
     private static final Session NO_KEYS = new Session(0, Party.MEMBER, new byte[Keys.LENGTH], false, 0, 0, 0);
-    /** Stands for those whose session was forgotten, and may do nothing. */
+    /** The pseudo-session of senders whose session has been forgotten. It has no rights. */
     public static final Session NOBODY =
         new Session(0, new Party("nobody", Set.of(), ""), new byte[Keys.LENGTH], false, 0, 0, 0);
 
@@ -59,34 +63,34 @@ public final class Sessions
         }
     };
     private final Map<InetSocketAddress, Contact> contacts = new HashMap<>();
-    /** The latest session in which something came from an address, for replies to it. */
+    /** The session in which each address last sent a datagram, and in which replies to it are sealed. */
     private final Map<InetSocketAddress, Session> heard = new HashMap<>();
     /** The JDK encrypts arrays only. With direct buffers it makes its own copies, which are slower and allocate. */
     private final byte[] in = new byte[MAX_LENGTH];
     private final byte[] out = new byte[MAX_LENGTH];
     private final UnknownSecrets unknownSecrets = new UnknownSecrets();
     private long refused;
-    /** Who has sent the last one of them; null if there is none. */
+    /** The source of the last rejected datagram; null if there is none. */
     private InetSocketAddress refusedFrom;
     private long checkedNs;
 
-    /** Sends a datagram of this class's own. */
+    /** Sends the datagrams that this class generates, such as greetings. */
     public interface Socket
     {
-        /** May lose it. */
+        /** Sends a datagram, or drops it. */
         void send(ByteBuffer datagram, InetSocketAddress to);
     }
 
-    /** An address to which this process speaks first. */
+    /** The handshake state for an address to which this process initiates sessions. */
     private static final class Contact
     {
         private final byte[] greeting = new byte[RANDOM_LENGTH];
         private long id;
         private int attempts;
         private long greetedNs;
-        /** Null if there is none yet, or its secret is gone. */
+        /** The current session; null if there is none yet, or its secret was removed. */
         private Session session;
-        /** Also if its secret is gone: the next one takes its place. */
+        /** The latest session even if its secret was removed, so that the next one can replace it. */
         private Session last;
         private byte[] waiting;
     }
@@ -97,8 +101,8 @@ public final class Sessions
     }
 
     /**
-     * Replaces the keys. Sessions go on, unless their secret is gone or their client was withdrawn. If there is a newer
-     * secret, the next datagram to each address begins another session.
+     * Replaces the keys. Sessions continue unless their secret was removed or their client was revoked. If there is a
+     * newer secret, the next datagram to each address starts a new handshake.
      */
     public synchronized void replace(final Keys newKeys)
     {
@@ -112,13 +116,13 @@ public final class Sessions
             .forEach(contact -> contact.session = null);
     }
 
-    /** The keys that count now. */
+    /** Returns the current keys. */
     public synchronized Keys keys()
     {
         return keys;
     }
 
-    /** Seals a datagram for an address. Returns false if that has to be greeted first: send it again then. */
+    /** Seals a datagram for an address. Returns false if the handshake is not complete; the caller must retry. */
     public synchronized boolean seal(
         final ByteBuffer datagram,
         final InetSocketAddress to,
@@ -135,8 +139,8 @@ public final class Sessions
     }
 
     /**
-     * The session in which to seal datagrams for an address, which is greeted if that is due. Null if there is none
-     * yet; a short {@code datagram} is then kept, and sent as soon as there is one.
+     * Returns the session for sending to an address, and sends a greeting if one is due. Returns null if there is no
+     * session yet; a short {@code datagram} is then kept, and sent when the handshake completes.
      */
     public synchronized Session sessionWith(
         final ByteBuffer datagram, final InetSocketAddress to, final Socket socket, final long nowNs)
@@ -157,7 +161,7 @@ public final class Sessions
         return session;
     }
 
-    /** Seals a reply to what came from an address. Returns false if nothing authentic has come from there. */
+    /** Seals a reply to an address. Returns false if no authentic datagram has arrived from there. */
     public synchronized boolean sealReply(
         final ByteBuffer datagram, final InetSocketAddress to, final ByteBuffer sealed)
     {
@@ -169,7 +173,7 @@ public final class Sessions
         return session != null;
     }
 
-    /** Seals a datagram for the other side of a session, or of the one that has taken its place. */
+    /** Seals a datagram for the other side of a session, using the session's latest successor. */
     public synchronized void seal(final Session session, final ByteBuffer datagram, final ByteBuffer sealed)
     {
         append(session, datagram, datagram.position(), datagram.remaining(), sealed.clear());
@@ -190,7 +194,7 @@ public final class Sessions
     private void greet(
         final Contact contact, final int secretId, final InetSocketAddress to, final Socket socket, final long nowNs)
     {
-        // The same until there is a reply, which may take longer than the time between two.
+        // Repeat the same greeting until a reply arrives, since the round trip may exceed the retry interval.
         if (contact.id == 0)
         {
             random.nextBytes(contact.greeting);
@@ -214,8 +218,8 @@ public final class Sessions
     }
 
     /**
-     * Opens a datagram in place, which ends at the buffer's position. Returns its session, or null if there is nothing
-     * for Aeron in it. {@code plain} gets the content of a plain datagram, and returns the reply to it or null.
+     * Opens a datagram in place; it ends at the buffer's position. Returns its session, or null if it has nothing for
+     * Aeron. {@code plain} receives the content of a sessionless message, such as a probe, and returns a reply or null.
      */
     public synchronized Session open(
         final ByteBuffer datagram,
@@ -322,7 +326,7 @@ public final class Sessions
         letter.content().get(theirs);
         if (contacts.values().stream().anyMatch(contact -> Arrays.equals(contact.greeting, theirs)))
         {
-            // Somebody has sent back what this process said.
+            // This process's own greeting was reflected back.
             refuse(from);
             return;
         }
@@ -377,7 +381,7 @@ public final class Sessions
         }
         contact.session = session;
         contact.last = session;
-        // Nobody greets a client, so this is where it forgets.
+        // Clients receive no greetings, so they expire their replaced sessions here.
         sessions.values().removeIf(old -> old.newest() != old && nowNs - old.heardNs() > FORGET_NS);
         sessions.put(session.id(), session);
         if (contact.waiting != null)
@@ -398,13 +402,13 @@ public final class Sessions
         }
     }
 
-    /** Seals content for a process that may know nothing of this one, with another secret at each attempt. */
+    /** Seals a sessionless message, such as a probe. Successive attempts cycle through the secrets. */
     public static ByteBuffer sealPlain(final Keys keys, final int attempt, final ByteBuffer content)
     {
         return Letter.seal(keys, keys.secretId(attempt), keys.party(), new SecureRandom(), withKind(content));
     }
 
-    /** What was sealed by {@link #sealPlain} or is a reply to it; null if it is not authentic. */
+    /** Opens a message from {@link #sealPlain}, or a reply to one. Returns null if it is not authentic. */
     public static ByteBuffer openPlain(final Keys keys, final ByteBuffer datagram)
     {
         final Letter.Opened letter = Letter.open(keys, datagram);
@@ -430,7 +434,7 @@ public final class Sessions
             checkedNs = nowNs;
             sessions.values().removeIf(session -> nowNs - session.heardNs() > FORGET_NS);
             heard.values().removeIf(session -> nowNs - session.heardNs() > FORGET_NS);
-            // Also those that never replied, unless they are still greeted.
+            // Also drop addresses that never replied, unless greetings are still being sent to them.
             contacts.values().removeIf(contact -> nowNs -
                 (contact.session == null ? contact.greetedNs : contact.session.heardNs()) > FORGET_NS);
         }
@@ -442,7 +446,7 @@ public final class Sessions
         return session == null ? unconfirmed.get(id) : session;
     }
 
-    /** Whether nothing more can come in a session. */
+    /** Returns whether a session has ended, so that it can receive no more datagrams. */
     public synchronized boolean isOver(final Session session)
     {
         return session == NO_KEYS ? !keys.isOpen() : session(session.id()) == null;
@@ -454,13 +458,13 @@ public final class Sessions
         return unknownSecrets;
     }
 
-    /** How many datagrams were not authentic, had come before, or belong to no session. */
+    /** Returns how many datagrams were rejected as forged, replayed or of an unknown session. */
     public synchronized long refused()
     {
         return refused;
     }
 
-    /** Who has sent the last one of those; null if there is none. */
+    /** Returns the source of the last rejected datagram, or null if there is none. */
     public synchronized InetSocketAddress refusedFrom()
     {
         return refusedFrom;

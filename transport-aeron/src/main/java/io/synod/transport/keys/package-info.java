@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Keys: who may speak to a cluster. Seals each datagram before it leaves the machine, and opens those that come, so
- * that nothing of a stranger reaches the media driver. Knows no socket and no clock.
+ * Authentication and encryption of datagrams. This package seals each datagram before it leaves the machine and opens
+ * each one that arrives, so that unauthenticated data never reaches the media driver. It uses no socket and no clock.
  *
  * <pre>
- *   KeyFile ---&gt; Keys: the cluster's secret, or what a client was given of it
+ *   KeyFile ---&gt; Keys: the cluster's secrets, or a client's derived keys
  *                 | keyOf(Party)
  *                 v
- *   Letter: one datagram that needs nothing before it      greetings, probes
+ *   Letter: one datagram that needs no session             greetings, probes
  *   Session: all datagrams between two processes           Aeron's frames
  *                 ^
- *   Sessions: greets, keeps them by number and by address
+ *   Sessions: runs handshakes, and finds sessions by id and by address
  * </pre>
- *
  * May import: protocol.
  */
 @Internal
