@@ -17,18 +17,20 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.synod.annotation.Internal;
 
 /**
- * The threads that read and write the connections of a server. They only hand on, so there are fewer than Netty would
- * start: each answer wakes one of them, and the member beside them needs processors, too.
+ * The I/O threads of a gateway. They only forward requests and responses, so there are fewer than Netty's default: each
+ * response wakes one of them, and a member in the same process needs CPU too.
  */
 @Internal
 public final class ConnectionThreads implements AutoCloseable
 {
-    /** Netty's own option, for servers that encrypt much. */
+    /** One thread per two cores. Netty's system property overrides it, for servers under heavy TLS load. */
     public static final int DEFAULT_COUNT =
         Math.max(1, Integer.getInteger("io.netty.eventLoopThreads", Runtime.getRuntime().availableProcessors() / 2));
     private static final long CLOSE_SECONDS = 3;
 
-    /** Only on Linux, on common processors. Then it takes one system call to wake a thread, not three. */
+    /**
+     * Available only on Linux, on common architectures. With epoll, waking a thread takes one system call, not three.
+     */
     private static final boolean HAS_EPOLL = Epoll.isAvailable();
 
     private final EventLoopGroup loops;
@@ -41,31 +43,31 @@ public final class ConnectionThreads implements AutoCloseable
         loop = loops.next();
     }
 
-    /** All of them, for a server that is being built. */
+    /** Returns all event loops, to pass to a server builder. */
     public EventLoopGroup loops()
     {
         return loops;
     }
 
-    /** What such a server listens with. */
+    /** Returns the server channel type that matches these event loops. */
     public static Class<? extends ServerChannel> channelType()
     {
         return HAS_EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /** One of them, always the same, for other work that is to be done there. */
+    /** Returns one event loop, always the same, for other work that should run on an I/O thread. */
     public EventLoop loop()
     {
         return loop;
     }
 
-    /** Ends them when they have nothing to do; does not wait for that. Call this after the server has ended. */
+    /** Stops the threads once they are idle, without waiting for them. Call this after the server has stopped. */
     @Override
     public void close()
     {
         loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).addListener(ended ->
         {
-            // Nobody waits for them: they are daemons.
+            // No need to wait: they are daemon threads.
         });
     }
 }

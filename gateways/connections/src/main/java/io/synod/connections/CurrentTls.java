@@ -17,11 +17,11 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
-/** Encrypts each new connection with the files as they are then: a renewed certificate needs no restart. */
+/** Supplies the TLS context for new connections, and reloads it when its files change, as on certificate renewal. */
 @Internal
 public final class CurrentTls implements Supplier<SslContext>
 {
-    /** A renewed certificate and its key are written one after the other. */
+    /** Files are reloaded only after this delay, because a certificate and its key are not replaced atomically. */
     private static final long WRITING_SECONDS = 1;
 
     private static final FileTime NEVER = FileTime.fromMillis(0);
@@ -31,7 +31,7 @@ public final class CurrentTls implements Supplier<SslContext>
     private List<FileTime> times = List.of();
     private SslContext context;
 
-    /** Reads the files. Parameters and exceptions as of {@link PemFiles#read}. */
+    /** Loads the files. See {@link PemFiles#read} for parameters and exceptions. */
     public CurrentTls(final PemFiles pem, final UnaryOperator<SslContextBuilder> more)
     {
         this.pem = pem;

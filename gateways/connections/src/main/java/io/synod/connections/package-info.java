@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What servers for clients of other protocols share: the threads of their connections, and encryption.
+ * I/O threads and TLS, shared by the etcd and ZooKeeper gateways.
  *
- * <p>May import: Netty, and {@code io.synod.protocol} for wrong options.
+ * <p>May import: Netty, and {@code io.synod.protocol} for configuration errors.
  */
 package io.synod.connections;

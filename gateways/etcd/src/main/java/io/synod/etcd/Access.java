@@ -34,19 +34,20 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 
 /**
- * Says what the client of a call may do. While users count, the store is asked about them after each call has come, so
- * that none is done with a right that was taken before it was sent; calls that wait at the same time share the answer.
+ * Authenticates callers and looks up their permissions. While authentication is enabled, the users are read from the
+ * store after each call arrives, so a call never uses a permission that was revoked before it was sent. Calls that wait
+ * at the same time share one read.
  */
 final class Access implements ServerInterceptor
 {
-    /** Who a client says it is, and the address that it calls from, which is the same for all that speak JSON. */
+    /** A client's claimed identity and its address. All JSON clients have the same address. */
     record Caller(String token, SSLSession session, String address)
     {
     }
 
     /**
-     * How long a gateway that knows that users do not count goes without asking again. A call that enables them waits
-     * as long before it is answered.
+     * How long a gateway may cache the fact that authentication is disabled. A call that enables authentication delays
+     * its response by the same time.
      */
     private static final long TRUST_MS = 1_000;
     private static final long TRUST_NS = TimeUnit.MILLISECONDS.toNanos(TRUST_MS);
@@ -61,7 +62,7 @@ final class Access implements ServerInterceptor
     private static final Caller NOBODY = new Caller(null, null, "");
     private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", NOBODY);
 
-    /** What the leader has said of the users, in reply to a query that was asked at a time. */
+    /** The result of a query for the users, and the time at which the query was sent. */
     private record Known(Users users, long askedNs)
     {
         boolean isTrusted(final long forNs)
@@ -77,10 +78,10 @@ final class Access implements ServerInterceptor
     private final Tokens tokens = new Tokens();
     private volatile Known known = new Known(Users.NONE, System.nanoTime() - TRUST_NS);
     private CompletableFuture<Known> asking = CompletableFuture.completedFuture(known);
-    /** For calls that have come since that was asked; null if there are none. */
+    /** The next query, for calls that arrived after {@code asking} was sent; null if there are none. */
     private CompletableFuture<Known> waiting;
 
-    /** If {@code usesCertificates} is set, the common name in a client's certificate is that of a user. */
+    /** If {@code usesCertificates} is set, the common name in a client's certificate is its user name. */
     Access(
         final Store store, final ClusterView cluster, final LeaderWatch leader, final boolean usesCertificates)
     {
@@ -108,13 +109,13 @@ final class Access implements ServerInterceptor
             address.getAddress().getHostAddress() : "";
     }
 
-    /** Of the call that begins on this thread. */
+    /** Returns the caller of the gRPC call that is starting on this thread. */
     static Caller caller()
     {
         return CALLER.get();
     }
 
-    /** What the client of the call that begins on this thread may do. */
+    /** Looks up the permissions of the caller of the gRPC call that is starting on this thread. */
     CompletableFuture<Rights> rights()
     {
         return rights(caller());
@@ -125,14 +126,14 @@ final class Access implements ServerInterceptor
         return current().thenApply(now -> rightsOf(caller, now.users()));
     }
 
-    /** The same for calls that are answered without a leader, too: then as far as the nearest member knows. */
+    /** Like {@link #rights}, for calls that work without a leader: falls back to the nearest member's state. */
     CompletableFuture<Rights> rightsNearby(final Caller caller)
     {
         return leader.newestOr(() -> current().thenApply(Known::users), this::nearest)
             .thenApply(users -> rightsOf(caller, users));
     }
 
-    /** The same for calls that only ask the nearest member. */
+    /** Like {@link #rights}, for calls that read only from the nearest member. */
     CompletableFuture<Rights> nearestRights()
     {
         final Caller caller = caller();
@@ -143,8 +144,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Runs a query that any authenticated client may make, even without a leader. It runs beside the check, so that a
-     * gateway that is cut off waits for the leader only once.
+     * Runs a query that any authenticated client may make, even without a leader. It runs concurrently with the check,
+     * so that an isolated gateway waits for the leader only once.
      */
     <T> CompletableFuture<T> ifKnown(final Supplier<CompletableFuture<T>> query)
     {
@@ -153,7 +154,7 @@ final class Access implements ServerInterceptor
         return checked.thenCompose(may -> answer);
     }
 
-    /** Answers a call for administrators that the gateway does not support. Others get the same refusal as in etcd. */
+    /** Rejects an administrative call as unsupported. Callers without the root role get etcd's usual error. */
     <T> void refuseAsUnsupported(final StreamObserver<T> observer, final String why)
     {
         Answers.send(observer, () -> rightsNearby(caller()).thenApply(rights ->
@@ -167,11 +168,11 @@ final class Access implements ServerInterceptor
     {
         final Known now = known;
         return now.isTrusted(TRUST_NS) ? CompletableFuture.completedFuture(now.users()) :
-            // That member may be behind.
+            // That member may lag behind the cached users.
             read(now, Consistency.LOCAL).thenApply(found -> found.users().orNewer(known.users()));
     }
 
-    /** The users as they are now. */
+    /** Reads the users with a linearizable query, bypassing the cache. */
     CompletableFuture<Users> users()
     {
         return ask().thenApply(Known::users);
@@ -196,7 +197,7 @@ final class Access implements ServerInterceptor
         }
     }
 
-    /** The users as they are now, or a little later. */
+    /** Reads the users, or returns the cached state if authentication was recently found to be disabled. */
     private CompletableFuture<Known> current()
     {
         final Known now = known;
@@ -206,7 +207,7 @@ final class Access implements ServerInterceptor
         }
         if (!now.isTrusted(TRUST_NS / 2))
         {
-            // So that nobody has to wait for it, if there are calls all the time.
+            // Refresh early, so that calls under steady load never wait.
             ask().exceptionally(ex -> null);
         }
         return CompletableFuture.completedFuture(now);
@@ -223,7 +224,7 @@ final class Access implements ServerInterceptor
             asking = read(known, Consistency.LINEARIZABLE).thenApply(this::learn);
             return asking;
         }
-        // What is under way may be older than this call.
+        // The query in flight began before this call, so its result may be stale.
         final CompletableFuture<Known> next = new CompletableFuture<>();
         waiting = next;
         asking.whenComplete((before, ex) -> askAgain(next)).exceptionally(ex -> null);
@@ -274,8 +275,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Whether a member does not know of users, so that there are none. Whatever else hinders the reading, there may be
-     * some. Only a member's own refusal has a revision.
+     * Whether the query failed because the member's release does not support users, in which case none exist. After any
+     * other failure, users may exist. Only a refusal from a member carries a revision.
      */
     private static boolean isOfEarlierRelease(final Throwable ex)
     {
@@ -284,8 +285,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Changes the users, if the caller may. The change gets the present users, and is applied again to newer ones if
-     * another change came first.
+     * Applies a change to the users if the caller is an administrator. Retries with the newer users if a concurrent
+     * change came first.
      */
     CompletableFuture<Users> change(final Caller caller, final UnaryOperator<Users> change)
     {
@@ -324,7 +325,7 @@ final class Access implements ServerInterceptor
                 CompletableFuture.completedFuture(null));
     }
 
-    /** The first user must not come before all members can keep it. */
+    /** Refuses the first user or role unless all members run a release that can store it. */
     private CompletableFuture<Void> checkMembers(final Known now)
     {
         return now.users().toBytes().length > 0 ? CompletableFuture.completedFuture(null) :
@@ -338,7 +339,10 @@ final class Access implements ServerInterceptor
             });
     }
 
-    /** Keys end with their lease, so a client that ends, renews or adds to it must be allowed to write all of them. */
+    /**
+     * Requires write permission on all keys of these leases. Keys expire with their lease, so a client needs that to
+     * revoke it, renew it or attach a key to it.
+     */
     CompletableFuture<Void> checkLeases(final Rights rights, final Collection<Long> leases)
     {
         rights.checkKnown();

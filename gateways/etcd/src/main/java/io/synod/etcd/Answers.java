@@ -9,10 +9,10 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** Answers calls that have one answer. */
+/** Sends the responses of unary gRPC calls. */
 final class Answers
 {
-    /** As etcd's: a client without a deadline must not wait for ever at a member that is cut off. */
+    /** The same as in etcd. A client without a deadline must not wait forever at an isolated member. */
     static final long TIMEOUT_SECONDS = 7;
     private static final CallTimeouts TIMEOUTS = new CallTimeouts(TIMEOUT_SECONDS, TimeUnit.SECONDS);
 
@@ -20,18 +20,18 @@ final class Answers
     {
     }
 
-    /** Answers a call when the work is done. The work may throw what the client is to be told. */
+    /** Responds when the work completes. If the work throws, the client gets the corresponding error. */
     static <T> void send(final StreamObserver<T> observer, final Supplier<CompletableFuture<T>> work)
     {
         send(observer, work, TIMEOUTS, () ->
         {
-            // What was asked for is done all the same, as with etcd.
+            // As in etcd, cancelling a call does not abort its request.
         });
     }
 
     /**
-     * As above, for calls that may wait for others, for as long as the client likes. {@code onEnd} runs when the call
-     * was answered, or the gateway has ended it.
+     * Like {@link #send}, without a timeout, for calls that wait for other clients. {@code onEnd} runs when the call
+     * has been answered, or the gateway has terminated it.
      */
     static <T> void sendWithoutTimeout(
         final StreamObserver<T> observer,
@@ -44,8 +44,8 @@ final class Answers
     }
 
     /**
-     * Strips errors of their codes, as etcd does for locks and elections: it serves them through a client of its own,
-     * whose errors it passes on that way.
+     * Replaces the status code of any error with {@code UNKNOWN}. etcd does that for locks and elections, because it
+     * serves them through an internal client.
      */
     static <T> CompletableFuture<T> withoutCodes(final CompletableFuture<T> work)
     {
@@ -60,7 +60,7 @@ final class Answers
         });
     }
 
-    /** Ends work that takes too long, as a call that has one answer. */
+    /** Applies the timeout of unary calls to a future. */
     static <T> CompletableFuture<T> inTime(final CompletableFuture<T> work)
     {
         final CallTimeouts.Call call = TIMEOUTS.begin(work);
@@ -73,7 +73,7 @@ final class Answers
         final CallTimeouts timeouts,
         final Runnable onCancel)
     {
-        // Without a handler, the answer to a call that was cancelled would be an exception here.
+        // Without a handler, responding to a cancelled call would throw.
         ((ServerCallStreamObserver<T>)observer).setOnCancelHandler(onCancel);
         final CompletableFuture<T> answer = start(work);
         final CallTimeouts.Call call = timeouts == null ? null : timeouts.begin(answer);

@@ -53,10 +53,10 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
-/** Users, their roles, and what these may do with keys. */
+/** etcd's Auth service: manages users, roles and key permissions. */
 final class AuthService extends AuthGrpc.AuthImplBase
 {
-    /** Of who is added, where the generated messages lack them. */
+    /** Numbers of fields in user requests that the generated messages lack. */
     private static final int OPTIONS_FIELD = 3;
     private static final int NO_PASSWORD_FIELD = 1;
     private static final int ADDED_HASH_FIELD = 4;
@@ -73,7 +73,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
         this.headers = headers;
     }
 
-    /** With AuthStatus, which the generated classes lack. */
+    /** Returns the service definition, including AuthStatus, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
         final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(AuthGrpc.SERVICE_NAME);
@@ -95,9 +95,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
             () -> access.change(caller, change).thenApply(users -> answer.apply(headers.now())));
     }
 
-    /**
-     * The password is hashed here and goes no further. The caller's rights are checked first, because hashing is slow.
-     */
+    /** Hashes the password here, so it is never replicated. Checks permissions first, because hashing is slow. */
     private <T> void changeWithPassword(
         final StreamObserver<T> observer,
         final Supplier<CompletableFuture<ByteString>> hash,
@@ -146,7 +144,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
             }
             if (user.getPassword().isEmpty())
             {
-                // An etcd has no code for it.
+                // etcd has no status code for this error.
                 throw Status.UNKNOWN.withDescription("auth: authentication failed, password was given for no " +
                     "password user").asRuntimeException();
             }

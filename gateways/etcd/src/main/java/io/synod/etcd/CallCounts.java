@@ -21,17 +21,17 @@ import io.grpc.Status;
 import io.synod.http.MetricVisitor.Kind;
 import io.synod.http.MetricsPage;
 
-/** Counts calls by their methods, and by how they have ended. */
+/** Counts gRPC calls by method and status code, for {@code /metrics}. */
 final class CallCounts extends ServerStreamTracer.Factory
 {
     private static final ServerStreamTracer NOTHING = new ServerStreamTracer()
     {
     };
 
-    /** How calls end, with the names that programs in Go have for it. */
+    /** The status codes, spelled as in Go. */
     private static final List<String> CODES = Arrays.stream(Status.Code.values()).map(CallCounts::nameOf).toList();
 
-    /** What is known of the calls of one method. */
+    /** The counters of one method. */
     private static final class Counts
     {
         private final Map<String, String> labels;
@@ -55,7 +55,7 @@ final class CallCounts extends ServerStreamTracer.Factory
     {
         methods = services.stream().flatMap(service -> service.getMethods().stream())
             .map(method -> method.getMethodDescriptor())
-            // No etcd has the first one, and none of this version the other.
+            // etcd has no Progress method, and the version that the gateway reports has no AuthStatus.
             .filter(method -> !"Progress".equals(method.getBareMethodName()) &&
                 !"AuthStatus".equals(method.getBareMethodName()))
             .collect(Collectors.toUnmodifiableMap(MethodDescriptor::getFullMethodName, Counts::new));
@@ -83,11 +83,11 @@ final class CallCounts extends ServerStreamTracer.Factory
     public ServerStreamTracer newServerStreamTracer(final String method, final Metadata headers)
     {
         final Counts counts = methods.get(method);
-        // Names that only clients know must not fill the memory.
+        // Unknown methods are not counted, or clients could exhaust the heap with made-up names.
         return counts == null ? NOTHING : new Tracer(counts);
     }
 
-    /** Follows one call. */
+    /** Updates the counters for one call. */
     private final class Tracer extends ServerStreamTracer
     {
         private final Counts counts;

@@ -8,17 +8,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Ends calls that wait too long, all after the same time. {@link CompletableFuture#orTimeout} would wake a thread for
- * each call; here one wakes up only when the time of the oldest call may be over.
+ * Fails calls that exceed a common timeout. {@link CompletableFuture#orTimeout} would wake a thread for each call; this
+ * class sets a single timer, for the oldest call.
  */
 final class CallTimeouts
 {
     private final long timeoutNs;
-    /** Before the oldest call, and after the newest. */
+    /** Links the two ends of the circular list: it precedes the oldest call and follows the newest. */
     private final Call sentinel = new Call(null, 0);
     private boolean isTimerSet;
 
-    /** A call that waits for its answer. */
+    /** A pending call. */
     static final class Call
     {
         private final CompletableFuture<?> answer;
@@ -40,8 +40,8 @@ final class CallTimeouts
     }
 
     /**
-     * A call begins. If it takes too long, its answer fails with a {@link TimeoutException}. Pass the result to
-     * {@link #end}.
+     * Starts timing a call. If it takes too long, {@code answer} fails with a {@link TimeoutException}. Pass the result
+     * to {@link #end}.
      */
     synchronized Call begin(final CompletableFuture<?> answer)
     {
@@ -57,14 +57,14 @@ final class CallTimeouts
         return call;
     }
 
-    /** The call was answered. */
+    /** Stops timing a call. */
     synchronized void end(final Call call)
     {
         if (call.older != null)
         {
             call.older.newer = call.newer;
             call.newer.older = call.older;
-            // An old call that kept the newer ones would keep them from the garbage collector.
+            // Otherwise a finished call that is still referenced would keep newer calls reachable.
             call.older = null;
             call.newer = null;
         }

@@ -22,7 +22,7 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberStatus;
 
-/** The members. They are changed with {@code synod member}, which knows what Synod's members need. */
+/** etcd's Cluster service: lists the members. Membership changes are refused; they need {@code synod member}. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase
 {
     private final ClusterView cluster;
@@ -43,7 +43,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         return cluster.ownHost();
     }
 
-    /** Known only when the gateway listens, because its port may be chosen by the system. */
+    /** Called once the gateway is listening, because the operating system may choose the port. */
     void ownUrl(final String url)
     {
         ownUrl = url;
@@ -69,7 +69,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
             .addPeerURLs(peerUrl(address))));
         if (ownUrl != null && answer.getMembersList().stream().allMatch(member -> member.getClientURLsCount() == 0))
         {
-            // Clients that go on at the members that they are told would have no server left.
+            // Otherwise a client that replaces its endpoints with this list would have none left.
             answer.getMembersBuilder(0).addClientURLs(ownUrl);
         }
         return answer.build();
@@ -84,7 +84,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         return url == null ? member : member.addClientURLs(url);
     }
 
-    /** As a URL, because clients take it apart. Nothing of HTTP is there. */
+    /** Formats the address as a URL, because clients parse it as one. It does not serve HTTP. */
     private static String peerUrl(final MemberAddress address)
     {
         return "http://" + address.endpoint();

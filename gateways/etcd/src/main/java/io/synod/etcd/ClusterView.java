@@ -24,16 +24,16 @@ import io.synod.transport.client.MemberStatus;
  */
 public final class ClusterView
 {
-    /** How long answers of members are reused: some clients ask with every call. */
+    /** How long the leader's status is cached. Some clients request it with every call. */
     private static final long FRESH_NS = 2_000_000_000L;
     private static final Duration MAX_TRANSFER = Duration.ofSeconds(5);
     private static final Duration MAX_ANSWER = Duration.ofSeconds(2);
-    /** A leader answers sooner. Clients wait meanwhile if there is none. */
+    /** A live leader responds well within this time. Without a leader, clients wait this long. */
     private static final Duration MAX_LEADER_ANSWER = Duration.ofMillis(700);
 
-    /** Null if the gateway is not in the process of a member. */
+    /** Null if the gateway does not run in a member's process. */
     final SynodNode node;
-    /** Null if nothing is known of the members. */
+    /** Null if the members are unknown. */
     private final ClientConfig config;
     private final Map<Integer, String> clientUrls;
     private CompletableFuture<Optional<MemberStatus>> asked;
@@ -90,7 +90,7 @@ public final class ClusterView
         return NodeConfig.clusterIdOf(config == null ? NodeConfig.DEFAULT_CLUSTER_NAME : config.clusterName());
     }
 
-    /** Who answers: the member of this process, or else the one that leads, because it does the work. */
+    /** The responding member's id for response headers: the local member, or the leader if there is no local one. */
     long memberId()
     {
         return node != null ? numberOf(node.config().memberId()) : Math.max(1, leaderId());
@@ -101,20 +101,20 @@ public final class ClusterView
         return memberId + 1L;
     }
 
-    /** 0 if none is known. */
+    /** Returns the leader's etcd member id, or 0 if no leader is known. */
     long leaderId()
     {
         final long ballot = ballot();
         return ballot == Ballot.NONE ? config == null ? 1 : 0 : numberOf(Ballot.memberId(ballot));
     }
 
-    /** Whether the member of this process knows a leader. A client looks for one by itself, and says true. */
+    /** Whether the local member knows a leader. Always true on a client, which finds the leader automatically. */
     boolean hasLeader()
     {
         return node == null || node.leaderBallot() != Ballot.NONE;
     }
 
-    /** At least 1, greater for each new leader. */
+    /** Returns the ballot's round as a Raft term: at least 1, and greater for each new leader. */
     long term()
     {
         final long ballot = ballot();
@@ -126,32 +126,32 @@ public final class ClusterView
         return node == null ? leaderBallot : node.leaderBallot();
     }
 
-    /** Whether a member is that of this process. */
+    /** Whether the member runs in this process. */
     boolean isOwn(final int memberId)
     {
         return node == null ? config == null : node.config().memberId() == memberId;
     }
 
-    /** Where the members reach this process; null if that is not known. */
+    /** Returns the host at which members reach this process, or null if it is unknown. */
     String ownHost()
     {
         return node != null ? node.config().members().address(node.config().memberId()).host() :
             config == null ? null : config.responseHost();
     }
 
-    /** Null if it is not known. */
+    /** Returns the URL of a member's gateway, or null if it is unknown. */
     String clientUrl(final int memberId)
     {
         return clientUrls.get(memberId);
     }
 
-    /** The members that this view was made with; null if none are known. */
+    /** Returns the initially configured members, or null if they are unknown. */
     MemberAddresses members()
     {
         return config == null ? null : config.members();
     }
 
-    /** Asks the members; empty if none of them leads. */
+    /** Fetches the leader's status, or returns it from the cache. The result is empty if there is no leader. */
     synchronized CompletableFuture<Optional<MemberStatus>> status()
     {
         final long nowNs = System.nanoTime();
@@ -167,7 +167,7 @@ public final class ClusterView
         return asked;
     }
 
-    /** Whether all members run a release that takes long values. Earlier ones do not tell their name. */
+    /** Whether all members run a release that supports long values and users. Older ones report no release name. */
     CompletableFuture<Boolean> isUpToDate()
     {
         return config == null ? CompletableFuture.completedFuture(false) : CompletableFuture.supplyAsync(() ->
@@ -194,10 +194,10 @@ public final class ClusterView
         Daemon.start("synod-etcd-members", task);
     }
 
-    /** Has another member lead, if the one that answers here leads; done when it does. */
+    /** Transfers leadership, if the responding member is the leader. Completes when the target leads. */
     CompletableFuture<Void> moveLeader(final long id)
     {
-        // Others only know who led when they asked last: they leave it to the members.
+        // A gateway without a member may have a stale view of the leader, so it leaves these checks to the members.
         final boolean isKnown = node != null || config == null;
         if (isKnown && memberId() != leaderId())
         {

@@ -9,8 +9,8 @@ import java.util.Map;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Finds the common name of a certificate's subject as etcd does: if there are several, the last one counts. It reads
- * the DER encoding, because the JDK's text form reverses the names and reorders attributes that share one.
+ * Extracts the common name from a certificate's subject. As in etcd, the last of several is used. This class parses the
+ * DER encoding, because the JDK's text form reverses the RDNs and reorders the attributes within one.
  */
 final class CommonName
 {

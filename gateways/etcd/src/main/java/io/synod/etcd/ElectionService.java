@@ -22,7 +22,7 @@ import io.synod.etcd.LockQueue.Waiter;
 import io.synod.store.KeyValue;
 import io.synod.store.Watch;
 
-/** Elections: whoever has its turn leads. */
+/** etcd's Election service. The first candidate in the {@link LockQueue} is the leader. */
 final class ElectionService extends ElectionGrpc.ElectionImplBase
 {
     private final LockQueue queue;
@@ -114,7 +114,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
         new Observation(request.getName(), observer).begin();
     }
 
-    /** Tells each new leader, and each new value of the one that leads. Some may be left out if they change quickly. */
+    /** Streams each new leader, and each new value of the current one. Rapid changes may be skipped. */
     private final class Observation
     {
         private final ByteString name;

@@ -12,7 +12,7 @@ import io.synod.UnknownOutcomeException;
 import io.synod.store.Refusal;
 import io.synod.store.StoreException;
 
-/** Errors as etcd says them. Its clients know them by code and text, to the letter. */
+/** etcd's errors. Clients identify them by status code and exact text. */
 enum EtcdError
 {
     EMPTY_KEY(Status.Code.INVALID_ARGUMENT, "key is not provided"),
@@ -46,7 +46,7 @@ enum EtcdError
     TOO_MANY_REQUESTS(Status.Code.RESOURCE_EXHAUSTED, "too many requests"),
     NOT_LEADER(Status.Code.FAILED_PRECONDITION, "not leader"),
     BAD_TRANSFEREE(Status.Code.FAILED_PRECONDITION, "bad leader transferee"),
-    /** An etcd has no code for it. */
+    /** etcd has no status code for this error. */
     TRANSFER_TIMEOUT(Status.Code.UNKNOWN, "request timed out, leader transfer took too long"),
     NO_SPACE(Status.Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
     NO_LEADER(Status.Code.UNAVAILABLE, "no leader"),
@@ -67,7 +67,7 @@ enum EtcdError
         return code.toStatus().withDescription(text).asRuntimeException();
     }
 
-    /** Why the store has refused a request; null if something else has happened. */
+    /** Returns why the store refused a request, or null if the exception is not a refusal. */
     static Refusal refusalOf(final Throwable ex)
     {
         return causeOf(ex) instanceof StoreException refused ? refused.refusal() : null;
@@ -78,7 +78,7 @@ enum EtcdError
         return ex instanceof CompletionException && ex.getCause() != null ? causeOf(ex.getCause()) : ex;
     }
 
-    /** What a client is told of an exception. */
+    /** Translates an exception into the gRPC error for the client. */
     static Throwable of(final Throwable ex)
     {
         final Throwable cause = causeOf(ex);
@@ -92,10 +92,10 @@ enum EtcdError
         }
         if (cause instanceof IllegalArgumentException)
         {
-            // The rules of etcd were checked before: what is left are lengths.
+            // The request has passed etcd's validation, so only a size limit can have failed.
             return REQUEST_TOO_LARGE.exception();
         }
-        // Whether it was done is not known: a client must look before it tries again.
+        // The outcome is unknown, so a client must check before it retries.
         return cause instanceof UnknownOutcomeException || cause instanceof TimeoutException ? TIMEOUT.exception() :
             cause instanceof IllegalStateException || cause instanceof InterruptedException ? STOPPED.exception() :
             Status.INTERNAL.withDescription(cause.toString()).withCause(cause).asRuntimeException();

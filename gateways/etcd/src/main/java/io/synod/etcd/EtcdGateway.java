@@ -43,15 +43,15 @@ import io.synod.store.StoreStatus;
  */
 public final class EtcdGateway implements AutoCloseable
 {
-    /** As etcd's: 1.5 MiB, and room for what gRPC and the request add. The store's own limits are lower. */
+    /** As in etcd: 1.5 MiB plus gRPC and request overhead. The store's limits are lower. */
     private static final int MAX_REQUEST_BYTES = 2 << 20;
     private static final int MAX_COMMAND_BYTES = 1600 << 10;
     private static final int HEAD_BYTES = 4 << 10;
     private static final long KEEP_ALIVE_SECONDS = 5;
-    /** For calls that are being answered. */
+    /** How long {@link #close} waits for calls in progress. */
     private static final long CLOSE_SECONDS = 3;
 
-    /** A node's log on the thread of the connections; null if the log is another one. */
+    /** A view of the node's log that runs on an I/O thread; null if the log is not a {@link SynodNode}. */
     private final OrderedLog loopLog;
     private final Store store;
     private final LockQueue queue;
@@ -89,7 +89,7 @@ public final class EtcdGateway implements AutoCloseable
             new LockService(queue, headers).bindService(), new ElectionService(queue, headers).bindService(),
             new MaintenanceService(log, store, leader, cluster, access, headers).definition(),
             new AuthService(access, new Passwords(config.passwordCost, Passwords.newThread()), headers).definition(),
-            // As etcd's, it says that the process serves, and nothing of the cluster.
+            // As in etcd, it reports only that this process is serving, not the cluster's health.
             new HealthStatusManager().getHealthService().bindService())
             .map(service -> ServerInterceptors.intercept(service, watchOrder, waitingCalls, rule, access)).toList();
         calls = new CallCounts(services);
@@ -149,7 +149,7 @@ public final class EtcdGateway implements AutoCloseable
         }
     }
 
-    /** The log has threads of its own, and nothing here waits: no other thread is needed for a call. */
+    /** Calls run directly on the I/O threads, because no handler blocks and the log has separate threads. */
     private void listen(final GatewayConfig config) throws IOException
     {
         final String name = InProcessServerBuilder.generateName();
@@ -211,7 +211,7 @@ public final class EtcdGateway implements AutoCloseable
         if (server != null)
         {
             waitingCalls.close();
-            // Calls in JSON are answered first: gRPC closes their connections at once.
+            // Finish JSON calls first, because stopping the gRPC server closes their connections immediately.
             awaitEnd(local.shutdown(), startNs);
             server.shutdown();
             sharedPort.close();

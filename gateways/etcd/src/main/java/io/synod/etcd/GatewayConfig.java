@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 /** The settings of an {@link EtcdGateway}. Instances are immutable: each {@code with} method returns a copy. */
 public final class GatewayConfig
 {
-    /** As etcd's. */
+    /** The same default as in etcd. */
     private static final long PROGRESS_NS = TimeUnit.MINUTES.toNanos(10);
 
     final InetSocketAddress address;
     /** Null if it was not set. */
     final ClusterView cluster;
-    /** Null for none. */
+    /** Null if TLS is disabled. */
     final Tls tls;
     final Set<String> origins;
     final long progressNs;

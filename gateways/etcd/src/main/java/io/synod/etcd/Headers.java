@@ -5,7 +5,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 
 import io.synod.store.Store;
 
-/** Makes the header that each answer has. */
+/** Builds the header that every response carries. */
 record Headers(ClusterView cluster, Store store)
 {
     ResponseHeader at(final long revision)
@@ -14,7 +14,7 @@ record Headers(ClusterView cluster, Store store)
             .setRevision(revision).setRaftTerm(cluster.term()).build();
     }
 
-    /** For answers that do not depend on a revision. */
+    /** Returns a header for responses that do not depend on a revision. */
     ResponseHeader now()
     {
         return at(newest());

@@ -28,7 +28,7 @@ import io.synod.store.StoreException;
 import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 
-/** Keys and values. */
+/** etcd's KV service: ranges, puts, deletions, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase
 {
     private final Store store;
@@ -74,7 +74,7 @@ final class KvService extends KVGrpc.KVImplBase
 
     private CompletableFuture<ReadResult> count(final Read all, final Consistency consistency)
     {
-        // Another member may answer, and be behind the first one.
+        // This read may go to another member, which may not have reached the revision yet.
         return store.read(all, consistency).exceptionallyCompose(ex ->
             EtcdError.refusalOf(ex) == Refusal.FUTURE_REVISION ? store.read(all, Consistency.LINEARIZABLE) :
                 CompletableFuture.failedFuture(ex));
@@ -82,7 +82,7 @@ final class KvService extends KVGrpc.KVImplBase
 
     private RangeResponse answer(final RangeRequest request, final ReadResult found, final long count)
     {
-        // Clients watch from behind the revision of this header: it must be the one that was read.
+        // Clients start watches right after the header's revision, so it must be the revision that was read.
         final long revision = request.getRevision() <= 0 ? found.revision() : headers.newest();
         return Ranges.answer(request, found.keys(), found.hasMore(), count).setHeader(headers.at(revision)).build();
     }
@@ -124,7 +124,7 @@ final class KvService extends KVGrpc.KVImplBase
         return TxnAnswer.delete(request, result.results().get(0)).setHeader(headers.at(result.revision())).build();
     }
 
-    /** What was deleted can be more than the store says at once: it is still there, one revision before. */
+    /** If the deleted keys were too large for the store's response, reads them at the preceding revision. */
     private CompletableFuture<DeleteRangeResponse> readDeleted(final DeleteRangeRequest request, final Throwable ex)
     {
         final StoreException refused = tooLong(ex);
@@ -174,7 +174,7 @@ final class KvService extends KVGrpc.KVImplBase
             TxnAnswer.of(first, result, headers.at(result.revision())), TxnAnswer.before(first, result), this::range));
     }
 
-    /** The refusal of an answer that would be too long; null if something else has happened. */
+    /** Returns the exception if the store refused because the response would be too long, otherwise null. */
     private static StoreException tooLong(final Throwable ex)
     {
         final Throwable cause = ex instanceof CompletionException ? ex.getCause() : ex;
@@ -190,7 +190,7 @@ final class KvService extends KVGrpc.KVImplBase
             return store.status();
         }).thenCompose(status ->
         {
-            // The store takes the same revision twice.
+            // Unlike etcd, the store accepts a second compaction at the same revision.
             if (request.getRevision() <= status.oldestRevision() && status.oldestRevision() > 1)
             {
                 throw EtcdError.COMPACTED.exception();

@@ -16,20 +16,20 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 
 /**
- * Reads of a transaction that are done after it, because the store takes fewer of them, or has no room for what they
- * find. Those before its first change see the revision before it, and those behind its last change its own. Both can
- * be read later, so nobody sees the difference.
+ * Runs a transaction's reads after it commits, when the store allows fewer ranges or a smaller response than they need.
+ * Reads before the first write use the preceding revision, and reads after the last write use the transaction's
+ * revision. Both revisions stay readable, so the client sees no difference.
  */
 final class LateReads
 {
-    /** Steps and conditions about ranges of keys that the store takes in one transaction. */
+    /** The store's limit on range operations and range conditions in one transaction. */
     private static final int MAX_RANGES = 128;
 
     private LateReads()
     {
     }
 
-    /** Whether a transaction is too much for the store. */
+    /** Whether a transaction has more ranges than the store allows. */
     static boolean areNeeded(final TxnRequest request)
     {
         return rangesIn(request) > MAX_RANGES;
@@ -54,14 +54,14 @@ final class LateReads
         };
     }
 
-    /** Whether a transaction only reads, and all of that can be done later. */
+    /** Whether a transaction consists only of reads that can be deferred. */
     static boolean areAll(final TxnRequest request)
     {
         final TxnRequest rest = without(request);
         return rest.getSuccessCount() == 0 && rest.getFailureCount() == 0;
     }
 
-    /** What is left for the store. */
+    /** Returns the transaction without its deferred reads. */
     static TxnRequest without(final TxnRequest request)
     {
         return request.toBuilder().clearSuccess().addAllSuccess(without(request.getSuccessList()))
@@ -83,7 +83,7 @@ final class LateReads
 
     private static boolean isLate(final List<RequestOp> ops, final int at)
     {
-        // A revision that cannot be read must stop the transaction before it changes anything.
+        // A read at an explicit revision is not deferred: if it fails, the transaction must change nothing.
         return ops.get(at).hasRequestRange() && ops.get(at).getRequestRange().getRevision() <= 0 &&
             (isReadOnly(ops.subList(0, at)) || isReadOnly(ops.subList(at, ops.size())));
     }
@@ -94,8 +94,10 @@ final class LateReads
     }
 
     /**
-     * Does the reads of a request, each by calling {@code read}, and puts what they find in its place. The answer is
-     * that to the request {@link #without} them; {@code before} is the store's revision before the transaction.
+     * Runs the deferred reads with {@code read}, and inserts their results into the response.
+     *
+     * @param answer the response to the request {@link #without} those reads.
+     * @param before the store's revision before the transaction.
      */
     static CompletableFuture<TxnResponse> add(
         final TxnRequest request,
@@ -118,7 +120,7 @@ final class LateReads
         {
             if (ex != null)
             {
-                // The changes are done: the client must look before it tries again.
+                // The writes have committed. Report an unknown outcome, so that the client checks before it retries.
                 throw EtcdError.TIMEOUT.exception();
             }
             return whole.build();

@@ -10,8 +10,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
 /**
- * Refuses calls of clients that ask for a member with a leader, if this one has none. Watches that have begun end then:
- * a client that waits at a member that is cut off would wait for ever.
+ * Implements etcd's require-leader header: rejects such calls while the local member has no leader. Open watches with
+ * this header are then terminated too, or their clients would wait forever at an isolated member.
  */
 record LeaderRule(ClusterView cluster) implements ServerInterceptor
 {
@@ -19,7 +19,7 @@ record LeaderRule(ClusterView cluster) implements ServerInterceptor
         Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Boolean> IS_NEEDED = Context.keyWithDefault("hasleader", false);
 
-    /** Whether the client of the call that begins now has asked for it. */
+    /** Whether the call that is starting on this thread requires a leader. */
     static boolean isNeeded()
     {
         return IS_NEEDED.get();

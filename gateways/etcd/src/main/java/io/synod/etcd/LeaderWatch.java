@@ -13,19 +13,19 @@ import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
 
 /**
- * What a gateway does while it has no leader: its member may be cut off from the others. Calls that wait end, so that
- * clients go on at another gateway; and whoever asks for the store is told what the nearest member knows.
+ * Handles the loss of the leader, as when the gateway's member is isolated. Terminates waiting calls, so that clients
+ * fail over to another gateway, and serves status queries from the nearest member.
  */
 final class LeaderWatch
 {
     static final long LOOK_NS = 200_000_000L;
-    /** How long to wait for the leader, if there seems to be one. */
+    /** How long to wait for a presumed leader before falling back to the nearest member. */
     private static final long PATIENCE_MS = 2_000;
 
     private final Store store;
     private final ClusterView cluster;
     private final WaitingCalls calls;
-    /** Of a gateway without a member, which only knows whether it gets answers. */
+    /** The latest probe. A gateway without a member can detect a leader only by getting responses. */
     private CompletableFuture<StoreCapacity> asked = CompletableFuture.completedFuture(null);
     private long seenNs = System.nanoTime();
 
@@ -36,7 +36,7 @@ final class LeaderWatch
         this.calls = calls;
     }
 
-    /** Called again and again, by one thread. */
+    /** Checks for a leader. Called periodically, by one thread. */
     void look()
     {
         final long nowNs = System.nanoTime();
@@ -60,13 +60,13 @@ final class LeaderWatch
         return isAnswered;
     }
 
-    /** As {@link #capacity}, without the memory. */
+    /** Like {@link #capacity}, without the heap figures. */
     CompletableFuture<StoreStatus> status()
     {
         return capacity().thenApply(StoreCapacity::status);
     }
 
-    /** How the store is. It is the newest if there is a leader. */
+    /** Returns the store's status and heap use. They may be stale if there is no leader. */
     CompletableFuture<StoreCapacity> capacity()
     {
         return newestOr(store::capacity, this::nearestCapacity);

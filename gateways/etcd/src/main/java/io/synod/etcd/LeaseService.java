@@ -27,10 +27,10 @@ import io.synod.store.LeaseStatus;
 import io.synod.store.LeaseTable;
 import io.synod.store.Refusal;
 
-/** Leases, which clients renew themselves. */
+/** etcd's Lease service. Clients renew their leases; the gateway does not. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase
 {
-    /** Shorter ones are made this long, as by an etcd with its usual timeouts. */
+    /** Shorter TTLs are raised to this many seconds, as in etcd with its default timeouts. */
     private static final long MIN_TTL = 2;
     private static final long MAX_TTL = 9_000_000_000L;
 
@@ -45,7 +45,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
         this.headers = headers;
     }
 
-    /** With LeaseLeases, which the generated classes lack. */
+    /** Returns the service definition, including LeaseLeases, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
         final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME);
@@ -136,11 +136,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     {
         return new KeepAlives(new SharedObserver<>(observer, () ->
         {
-            // What was asked for is done all the same.
+            // Renewals in flight complete even if the call is cancelled.
         }));
     }
 
-    /** One stream, with renewals of any leases. The answers come in the order of the requests. */
+    /** One keep-alive stream, which may renew any leases. Responses are sent in request order. */
     private final class KeepAlives implements StreamObserver<LeaseKeepAliveRequest>
     {
         private final SharedObserver<LeaseKeepAliveResponse> answers;
@@ -155,7 +155,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
         @Override
         public void onNext(final LeaseKeepAliveRequest request)
         {
-            // Taken before: a lease that ended at a revision is never told to live at a later one.
+            // Take the header first, so that a lease is never reported alive at a revision after its expiry.
             final ResponseHeader header = headers.now();
             final CompletableFuture<Duration> renewed = access.rights(caller)
                 .thenCompose(rights -> access.checkLeases(rights, List.of(request.getID())))

@@ -29,32 +29,31 @@ import io.synod.store.TxnResult;
 import io.synod.store.Watch;
 
 /**
- * The queues of those who wait for a lock or a leadership, with the keys that etcd's clients use: each waiter has a key
- * below the name, which ends with its lease. The key that was created first has its turn.
+ * The queues for locks and elections, in the key layout that etcd clients use. Each waiter has a key
+ * {@code name/lease}, which is attached to its lease. The key with the lowest create revision holds the lock.
  */
 final class LockQueue
 {
-    /** Of leases for callers that bring none. Nobody renews them. */
+    /** The TTL of leases granted for callers that supply none. These leases are never renewed. */
     private static final Duration TTL = Duration.ofSeconds(60);
 
     /**
      * A caller in a queue.
      *
-     * @param created  revision at which it came.
-     * @param revision of the store when this call found or added it.
-     * @param changed  revision at which this call changed its key; 0 if an earlier call has added it, and its key stays
-     *                 as it is.
+     * @param created  the create revision of its key, which is its position in the queue.
+     * @param revision the store's revision when this call found or added the key.
+     * @param changed  the revision at which this call wrote the key; 0 if it reused an earlier call's key unchanged.
      */
     record Waiter(ByteString name, ByteString key, long lease, long created, long revision, long changed)
     {
     }
 
-    /** How many answers are remembered. If one is forgotten, its key is changed once more than needed. */
+    /** How many answered calls are remembered. Forgetting one only costs an extra write of its key. */
     private static final int MAX_ANSWERED = 1_000;
 
     private final Store store;
     private final Access access;
-    /** Keys of waiters, with the revisions at which they were changed last. */
+    /** The keys of calls answered here, each with the revision of its last write. */
     private final Map<ByteString, Long> answered = new LinkedHashMap<>()
     {
         @Override
@@ -64,7 +63,7 @@ final class LockQueue
         }
     };
 
-    /** Of calls that brought none, and are not answered yet. */
+    /** The leases granted for calls that supplied none and have not been answered yet. */
     private final Set<Long> ownLeases = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
@@ -74,7 +73,7 @@ final class LockQueue
         this.store = store;
     }
 
-    /** The keys of a queue are all that begin with its name and a slash. */
+    /** Returns a queue's keys: all that start with its name and a slash. */
     private static KeyRange keysOf(final ByteString name)
     {
         return KeyRange.between(firstKey(name).toByteArray(), keyLimit(name).toByteArray());
@@ -96,7 +95,7 @@ final class LockQueue
         return Condition.of(KeyRange.of(key.toByteArray()), Property.CREATED, Relation.EQUAL, revision);
     }
 
-    /** Lets a client go on that may take part in a queue: it reads the keys of all, and writes its own. */
+    /** Checks that the caller may join a queue, which involves reading all its keys and writing one. */
     CompletableFuture<Void> checkEntrant(final ByteString name, final long lease)
     {
         return access.rights().thenCompose(rights ->
@@ -107,7 +106,7 @@ final class LockQueue
         });
     }
 
-    /** A change of a place has a condition, which reveals something about its key. */
+    /** Changing a waiter's key also needs read permission, because the outcome of the condition reveals its state. */
     private CompletableFuture<Void> checkHolder(final ByteString key, final long lease)
     {
         return access.rights().thenCompose(rights ->
@@ -119,9 +118,8 @@ final class LockQueue
     }
 
     /**
-     * Adds a waiter to the end of a queue, or finds the one that this lease already has. Its client may have asked for
-     * that at another gateway, which did not answer. So the key is changed: whatever is given up there later is not
-     * this waiter.
+     * Appends a waiter to a queue, or finds the lease's existing one. That waiter may come from a call to another
+     * gateway that never responded. Its key is therefore rewritten, so that a late cancellation there cannot delete it.
      */
     CompletableFuture<Waiter> enter(
         final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> givenUp)
@@ -170,7 +168,7 @@ final class LockQueue
         }
     }
 
-    /** Whether the call that changed a key last was answered here. */
+    /** Whether this gateway answered the call that last wrote a key. */
     private boolean isKnown(final ByteString key, final long changed)
     {
         synchronized (answered)
@@ -179,7 +177,7 @@ final class LockQueue
         }
     }
 
-    /** A call for a place is answered: nobody will give it up any more. */
+    /** Records that a lock or campaign call was answered, after which it can no longer be cancelled. */
     void onAnswer(final Waiter waiter)
     {
         ownLeases.remove(waiter.lease());
@@ -193,8 +191,8 @@ final class LockQueue
     }
 
     /**
-     * Waits until all earlier waiters are gone, and gives the revision at which that was seen. {@code givenUp}
-     * completes when the caller no longer wants to know.
+     * Waits until all earlier waiters have left, and returns the revision at which that was observed. {@code givenUp}
+     * completes when the caller cancels.
      */
     CompletableFuture<Long> await(final Waiter waiter, final CompletableFuture<Void> givenUp)
     {
@@ -219,7 +217,7 @@ final class LockQueue
                 gone.complete(null);
             }
         });
-        // If it ends by itself, the queue is looked at again.
+        // If the watch fails, the queue is read again.
         watch.end().whenComplete((ended, ex) -> gone.complete(null)).exceptionally(ex -> null);
         givenUp.thenRun(() -> gone.complete(null)).exceptionally(ex -> null);
         return gone.whenComplete((done, ex) -> watch.close());
@@ -230,7 +228,7 @@ final class LockQueue
         return store.read(Op.list(keysOf(name)), Consistency.LINEARIZABLE);
     }
 
-    /** As below, if the client of this call may know. */
+    /** Like {@link #first}, after checking the caller's read permission. */
     CompletableFuture<First> checkedFirst(final ByteString name)
     {
         return access.rights().thenCompose(rights ->
@@ -240,19 +238,19 @@ final class LockQueue
         });
     }
 
-    /** Who has the turn now, and the revision at which that holds. */
+    /** Reads the current head of a queue. */
     CompletableFuture<First> first(final ByteString name)
     {
         return read(name).thenApply(queue ->
             new First(queue.revision(), queue.keys().stream().min(Comparator.comparingLong(KeyValue::created))));
     }
 
-    /** Who has its turn. */
+    /** The head of a queue at a revision. The key is empty if the queue is. */
     record First(long revision, Optional<KeyValue> key)
     {
     }
 
-    /** Tells when a queue has changed, behind a revision, and when the watch has ended by itself. */
+    /** Calls {@code onChange} whenever the queue changes after a revision, and when the watch fails. */
     Watch watch(final ByteString name, final long revision, final Runnable onChange)
     {
         final Watch watch = store.watch(keysOf(name), revision + 1, changes -> onChange.run());
@@ -264,14 +262,14 @@ final class LockQueue
         return watch;
     }
 
-    /** Gives up a place that is being taken, or waited for, unless another call has taken it over. */
+    /** Removes the waiter of a cancelled call, unless another call has since taken over its key. */
     void giveUp(final CompletableFuture<Waiter> entered, final CompletableFuture<Void> givenUp)
     {
         givenUp.complete(null);
         entered.thenCompose(waiter ->
         {
             ownLeases.remove(waiter.lease());
-            // What an earlier call has got was not changed by this one, and no key has revision 0.
+            // If an earlier call wrote the key, changed() is 0. No key has that revision, so the key stays.
             final KeyRange key = KeyRange.of(waiter.key().toByteArray());
             return store.commit(Txn.when(Condition.of(key, Property.REVISION, Relation.EQUAL, waiter.changed()))
                 .then(Op.delete(key)));
@@ -279,8 +277,8 @@ final class LockQueue
     }
 
     /**
-     * A call has ended. If it had no answer, nobody knows the lease that was made for it, and its place would only keep
-     * others waiting.
+     * Revokes the lease that was granted for a call, if the call ended without a response. No client knows that lease,
+     * so its key would only block other waiters.
      */
     void onEnd(final CompletableFuture<Waiter> entered)
     {
@@ -289,7 +287,7 @@ final class LockQueue
             CompletableFuture.completedFuture(null)).exceptionally(ex -> null);
     }
 
-    /** Finds out whether a waiter still has its key. If not, a lease that was made for it is forgotten. */
+    /** Checks whether a waiter's key still exists. If not, stops tracking any lease that was granted for it. */
     CompletableFuture<Boolean> confirmHeld(final Waiter waiter)
     {
         return store.commit(Txn.when(isCreatedAt(waiter.key(), waiter.created()))).thenApply(result ->
@@ -302,7 +300,7 @@ final class LockQueue
         });
     }
 
-    /** Sets the value of a place, if it is still held. */
+    /** Sets the value of a waiter's key, if it still has this create revision. */
     CompletableFuture<TxnResult> set(
         final ByteString key, final long created, final long lease, final ByteString value)
     {
@@ -310,7 +308,7 @@ final class LockQueue
             .then(Op.put(key.toByteArray(), value.toByteArray()).withLease(lease))));
     }
 
-    /** Gives up a place, if it is still held. */
+    /** Deletes a waiter's key, if it still has this create revision. */
     CompletableFuture<TxnResult> leave(final ByteString key, final long created)
     {
         return checkHolder(key, 0).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
@@ -318,8 +316,8 @@ final class LockQueue
     }
 
     /**
-     * Ends the leases that were made here for calls without an answer: nobody else knows them, so their places would
-     * only keep others waiting.
+     * Revokes the leases that were granted for unanswered calls. No client knows them, so their keys would only block
+     * other waiters.
      */
     CompletableFuture<Void> close()
     {
@@ -328,7 +326,7 @@ final class LockQueue
             ownLeases.stream().map(store.leaseTable()::end).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Unlocks whatever key it is. */
+    /** Deletes a key unconditionally, as etcd's Unlock does. */
     CompletableFuture<TxnResult> delete(final ByteString key)
     {
         return access.rights().thenAccept(rights -> rights.checkWrite(key, ByteString.EMPTY)).thenCompose(

@@ -14,7 +14,7 @@ import io.grpc.stub.StreamObserver;
 
 import io.synod.etcd.LockQueue.Waiter;
 
-/** Locks that end with a lease. */
+/** etcd's Lock service. A lock is released when its lease expires. */
 final class LockService extends LockGrpc.LockImplBase
 {
     private final LockQueue queue;
@@ -43,7 +43,7 @@ final class LockService extends LockGrpc.LockImplBase
     {
         if (!isHeld)
         {
-            // The lease may have ended while others had the lock.
+            // The lease may have expired while the caller was waiting.
             throw Status.UNKNOWN.withDescription("mutex: session is expired").asRuntimeException();
         }
         queue.onAnswer(waiter);

@@ -7,10 +7,10 @@ import com.google.protobuf.Message;
 
 import io.synod.store.Store;
 
-/** Lets the store take requests as long as an etcd's, when a client first has one and all members know of them. */
+/** Raises the store's value limit to etcd's on the first request that needs it, if all members support that. */
 final class LongValues
 {
-    /** As etcd's. */
+    /** The same as in etcd. */
     private static final int MAX_REQUEST_BYTES = 3 << 19;
 
     private final Store store;
@@ -23,7 +23,7 @@ final class LongValues
         this.cluster = cluster;
     }
 
-    /** Done when a request may be tried. */
+    /** Completes when the request can be submitted. The store may still refuse it. */
     CompletableFuture<Void> allowFor(final Message request)
     {
         final int length = request.getSerializedSize();

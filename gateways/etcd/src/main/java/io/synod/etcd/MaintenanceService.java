@@ -34,12 +34,12 @@ import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
 import io.synod.transport.client.MemberStatus;
 
-/** How the store is. */
+/** etcd's Maintenance service: status, hashes, alarms, snapshots and leadership transfer. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
 {
-    /** The etcd that this gateway is like. Clients choose by it what they ask for. */
+    /** The etcd version that the gateway reports. Clients use it to decide which features to request. */
     static final String VERSION = "3.4.31";
-    /** An etcd has a file, which is never empty. Clients take a size of 0 for none. */
+    /** etcd's database file is never empty, and clients treat a size of 0 as missing. */
     private static final long MIN_SIZE = 4 << 10;
 
     private final OrderedLog log;
@@ -49,7 +49,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     private final Access access;
     private final Headers headers;
 
-    /** The log is the one that the store is on. Snapshots read it by themselves, so that no watch waits for them. */
+    /** {@code log} is the store's log. Each snapshot opens a separate store on it, so that it delays no watch. */
     MaintenanceService(
         final OrderedLog log,
         final Store store,
@@ -66,7 +66,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
         this.headers = headers;
     }
 
-    /** With Downgrade, which the generated classes lack. */
+    /** Returns the service definition, including Downgrade, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
         final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(MaintenanceGrpc.SERVICE_NAME);
@@ -99,7 +99,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
             .build();
     }
 
-    /** With the history: what counts when puts are refused. */
+    /** Returns the size including history, which is what the quota applies to. */
     static long sizeOf(final StoreCapacity capacity)
     {
         return Math.max(MIN_SIZE, Math.max(capacity.status().bytes(), capacity.heapBytes()));
@@ -154,9 +154,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
             .thenApply(done -> MoveLeaderResponse.newBuilder().setHeader(headers.now()).build()));
     }
 
-    /**
-     * The only alarm is for a store without heap. It ends by itself, so a call that disarms it just reports it again.
-     */
+    /** The only alarm is NOSPACE, for a full heap. It clears automatically, so disarming it just reports it again. */
     @Override
     public void alarm(final AlarmRequest request, final StreamObserver<AlarmResponse> observer)
     {
@@ -183,7 +181,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
             AlarmMember.newBuilder().setMemberID(cluster.leaderId()).setAlarm(AlarmType.NOSPACE).build()) : List.of();
     }
 
-    /** Nothing has to be done: keys are in memory, and files are used again. */
+    /** Does nothing, because keys are in memory and files are reused. */
     @Override
     public void defragment(final DefragmentRequest request, final StreamObserver<DefragmentResponse> observer)
     {

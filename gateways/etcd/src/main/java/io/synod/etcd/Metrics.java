@@ -12,12 +12,12 @@ import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
 
 /**
- * What {@code /metrics} tells, with the names and meanings that etcd's dashboards know. What Synod does not know is
- * missing: a graph without data is better than one that lies.
+ * Renders {@code /metrics}, with the names and meanings that etcd dashboards expect. Metrics without an equivalent in
+ * Synod are omitted: an empty graph is better than a misleading one.
  */
 final class Metrics
 {
-    /** Shorter than Prometheus waits. */
+    /** Shorter than Prometheus's scrape timeout. */
     private static final long PATIENCE_SECONDS = 3;
 
     private final LeaderWatch leader;
@@ -35,13 +35,13 @@ final class Metrics
         this.calls = calls;
         if (node != null)
         {
-            // The member keeps its listeners: this one must not keep the gateway in memory when that is closed.
+            // The node never drops a listener, so this one must not keep a closed gateway reachable.
             final LongAdder changes = leaderChanges;
             node.onLeaderChange((memberId, ballot) -> changes.add(memberId < 0 ? 0 : 1));
         }
     }
 
-    /** Without a leader nobody knows how the store is: then it is left out. */
+    /** Renders the page. The store's metrics are omitted if it does not respond in time, as without a leader. */
     CompletableFuture<String> text()
     {
         return leader.capacity().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)

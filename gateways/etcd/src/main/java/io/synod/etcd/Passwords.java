@@ -31,11 +31,11 @@ import io.synod.transport.aeron.Daemon;
  * attempts cannot delay other calls.
  * <p>
  * Hashes are bcrypt, as in etcd, so that users can be imported and exported. Passwords that are too long for bcrypt,
- * and all that 0.0.3 stored, have a salt followed by a PBKDF2 hash instead.
+ * and those set under 0.0.3, are stored as a salt followed by a PBKDF2 hash.
  */
 final class Passwords
 {
-    /** The default of etcd. */
+    /** etcd's default. */
     static final int DEFAULT_COST = 10;
 
     private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
@@ -45,21 +45,21 @@ final class Passwords
     private static final int SALT_LENGTH = 16;
     private static final int HASH_LENGTH = 32;
     private static final int MAX_WAITING = 64;
-    /** So that an address that tries many passwords leaves room for others. */
+    /** The limit on pending attempts per address, so that one address cannot fill the queue. */
     private static final int MAX_OF_ONE = 16;
 
     private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
     private final int cost;
     private final Executor thread;
 
-    /** The cost is bcrypt's: each step doubles the time. */
+    /** {@code cost} is bcrypt's cost factor: each increment doubles the time. */
     Passwords(final int cost, final Executor thread)
     {
         this.cost = cost;
         this.thread = thread;
     }
 
-    /** The thread ends when it is idle, so it need not be closed. */
+    /** The thread exits when idle, so the executor need not be closed. */
     static Executor newThread()
     {
         final ThreadPoolExecutor executor = new ThreadPoolExecutor(
@@ -120,7 +120,7 @@ final class Passwords
         throw invalid.asRuntimeException();
     }
 
-    /** Checks a password that came from an address. */
+    /** Verifies a password. {@code from} is the client's address, whose pending attempts are limited. */
     CompletableFuture<Boolean> verify(final String from, final String password, final ByteString hashed)
     {
         final boolean isTooMany = waiting.merge(from, 1, Integer::sum) > MAX_OF_ONE;
@@ -148,7 +148,7 @@ final class Passwords
     {
         try
         {
-            // Some JDKs refuse an empty one.
+            // Some JDKs reject an empty password.
             final char[] characters = (password + '\n').toCharArray();
             return SecretKeyFactory.getInstance(ALGORITHM)
                 .generateSecret(new PBEKeySpec(characters, salt, ITERATIONS, HASH_LENGTH * Byte.SIZE)).getEncoded();

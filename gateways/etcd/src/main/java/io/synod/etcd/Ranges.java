@@ -18,10 +18,10 @@ import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Read;
 
-/** Reads as etcd's clients ask for them. */
+/** Translates etcd range requests into store reads, and builds their responses. */
 final class Ranges
 {
-    /** As the end of a range: there is none. */
+    /** As a range end, a single zero byte means that the range is unbounded. */
     static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     /** The order of keys. */
     static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
@@ -36,7 +36,7 @@ final class Ranges
             KeyRange.between(key.toByteArray(), end.equals(ZERO) ? null : end.toByteArray());
     }
 
-    /** Whether the store can leave out what is behind the limit. Else all keys are needed, to choose from. */
+    /** Whether the store can apply the request's limit. Sorting and filtering need all keys first. */
     static boolean isCut(final RangeRequest request)
     {
         return request.getLimit() > 0 && request.getLimit() <= Integer.MAX_VALUE && !request.getCountOnly() &&
@@ -67,7 +67,7 @@ final class Ranges
         return isCut(request) ? read.first((int)request.getLimit()) : read;
     }
 
-    /** Counts all keys of a range that was read in part. */
+    /** Returns a read that counts all keys of a range, for when only some were fetched. */
     static Read count(final RangeRequest request)
     {
         return Op.list(of(request.getKey(), request.getRangeEnd())).atRevision(Math.max(0, request.getRevision()))
@@ -75,8 +75,11 @@ final class Ranges
     }
 
     /**
-     * Makes the answer of what was read, without a header. {@code found} has all keys of the range, or the first ones
-     * if the request {@link #isCut}; {@code hasMore} says that they are not all, and {@code count} counts all.
+     * Builds a response without a header.
+     *
+     * @param found   all keys of the range, or the first ones if the request {@link #isCut}.
+     * @param hasMore whether {@code found} is incomplete.
+     * @param count   the number of keys in the whole range.
      */
     static RangeResponse.Builder answer(
         final RangeRequest request, final List<KeyValue> found, final boolean hasMore, final long count)

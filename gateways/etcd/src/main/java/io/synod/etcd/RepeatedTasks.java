@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.transport.aeron.Daemon;
 
-/** What a gateway does again and again, on one thread. */
+/** Runs a gateway's periodic tasks on one thread. */
 final class RepeatedTasks implements AutoCloseable
 {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
@@ -17,7 +17,7 @@ final class RepeatedTasks implements AutoCloseable
 
     private final List<Future<?>> tasks = new ArrayList<>();
 
-    /** Does it until this is closed. */
+    /** Repeats a task until {@link #close}. */
     void repeat(final Runnable task, final long intervalNs)
     {
         tasks.add(timer.scheduleWithFixedDelay(() ->
@@ -28,7 +28,7 @@ final class RepeatedTasks implements AutoCloseable
             }
             catch (final OutOfMemoryError ex)
             {
-                // Thrown on, it would end the timer. The next time there may be some.
+                // Rethrowing would cancel the task. There may be free heap on its next run.
                 return;
             }
         }, intervalNs, intervalNs, TimeUnit.NANOSECONDS));

@@ -13,10 +13,10 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 
-/** What etcd refuses before it looks at its keys. */
+/** The validation that etcd applies to a request before it accesses any key. */
 final class RequestRules
 {
-    /** Of a transaction, counted as the longest of its three lists; those inside get what is left. */
+    /** Applies to the longest of a transaction's three lists. Nested transactions get the remainder. */
     private static final int MAX_OPS = 128;
 
     /** Keys that a request deletes. */
@@ -28,7 +28,7 @@ final class RequestRules
         }
     }
 
-    /** What a list of requests changes. */
+    /** The keys that a list of operations puts, and the ranges that it deletes. */
     private record Changes(Set<ByteString> put, List<Span> deleted)
     {
         void put(final ByteString key)
@@ -100,7 +100,9 @@ final class RequestRules
         }
     }
 
-    /** Refuses a key that is put twice, or both put and deleted. Only one part of a transaction inside is done. */
+    /**
+     * Rejects a key that is put twice, or put and deleted. The two branches of a nested transaction do not conflict.
+     */
     private static Changes changesOf(final List<RequestOp> ops)
     {
         final Changes changes = new Changes(new HashSet<>(), new ArrayList<>());

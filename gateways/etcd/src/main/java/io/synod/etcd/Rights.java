@@ -14,10 +14,10 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.User;
 
-/** What the client of a call may do. Each check throws what an etcd says. */
+/** The permissions of one caller. A failed check throws the same error as etcd. */
 final class Rights
 {
-    /** While users do not count. */
+    /** Allows everything. Used while authentication is disabled. */
     static final Rights ALL = new Rights(Users.NONE, "");
 
     private final Users users;
@@ -25,7 +25,7 @@ final class Rights
     final boolean isRoot;
     private final List<Permission> permissions;
 
-    /** Looks up a user. The name is empty if the client has not said who it is. */
+    /** Looks up a user's permissions. The name is empty for an anonymous caller. */
     Rights(final Users users, final String name)
     {
         this.users = users;
@@ -35,7 +35,7 @@ final class Rights
         permissions = user == null ? List.of() : users.permissionsOf(user);
     }
 
-    /** Requires only that the client has said who it is. */
+    /** Requires only that the caller is authenticated. */
     void checkKnown()
     {
         if (!isRoot && name.isEmpty())
@@ -53,7 +53,7 @@ final class Rights
         }
     }
 
-    /** Users may look at themselves. */
+    /** Users may read their own record. Reading another needs the root role. */
     void checkUser(final String other)
     {
         if (!name.equals(other) || name.isEmpty())
@@ -62,7 +62,7 @@ final class Rights
         }
     }
 
-    /** Users may look at their roles. */
+    /** Users may read their own roles. Reading another needs the root role. */
     void checkRole(final String role)
     {
         final User user = users.find(name);
@@ -105,7 +105,7 @@ final class Rights
         }
     }
 
-    /** Whatever part of it is done. */
+    /** Checks both branches, whichever will run. */
     void check(final TxnRequest request)
     {
         checkKnown();
@@ -125,7 +125,7 @@ final class Rights
         }
     }
 
-    /** The leases to which a transaction may give keys, and 0. */
+    /** Returns the leases to which a transaction may attach keys. The set may include 0, for no lease. */
     static Set<Long> leasesOf(final TxnRequest request)
     {
         final Set<Long> leases = new HashSet<>();
@@ -166,7 +166,7 @@ final class Rights
         throw EtcdError.PERMISSION_DENIED.exception();
     }
 
-    /** The first key behind a range; null if it has no end. */
+    /** Returns the exclusive upper bound of a range, or null if it is unbounded. */
     private static ByteString limitOf(final ByteString key, final ByteString end)
     {
         return end.isEmpty() ? key.concat(Ranges.ZERO) : end.equals(Ranges.ZERO) ? null : end;

@@ -4,7 +4,7 @@ package io.synod.etcd;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** The answers of a stream, which several threads send. After its end, or when the client is gone, they are dropped. */
+/** A thread-safe response stream. Drops responses once the stream has ended or the client has disconnected. */
 final class SharedObserver<T>
 {
     private final ServerCallStreamObserver<T> observer;

@@ -16,7 +16,7 @@ import io.synod.etcd.snapshot.SnapshotFile;
 import io.synod.store.Store;
 import io.synod.transport.aeron.Daemon;
 
-/** Sends a snapshot. It has a thread of its own, because it waits: for the store, its file and the client. */
+/** Streams a snapshot to a client. Runs on a dedicated thread, because it blocks on the store, disk and client. */
 record SnapshotCall(
     OrderedLog log,
     ClusterView cluster,
@@ -24,7 +24,7 @@ record SnapshotCall(
     CompletableFuture<Void> allowed,
     ServerCallStreamObserver<SnapshotResponse> observer)
 {
-    /** Answers when it is sure that the client may have it. */
+    /** Starts the thread, which sends the snapshot once the permission check {@code allowed} succeeds. */
     static void answer(
         final OrderedLog log,
         final ClusterView cluster,
@@ -35,7 +35,7 @@ record SnapshotCall(
         final SnapshotCall call = new SnapshotCall(log, cluster, access, allowed, observer);
         final Thread thread = new Daemon("synod-etcd-snapshot").newThread(call::run);
         observer.setOnReadyHandler(call::onReady);
-        // Whatever it waits for then, it ends: also if the gateway closes, and ends its calls.
+        // Interrupt the thread when the call ends, including when the gateway closes.
         observer.setOnCancelHandler(thread::interrupt);
         observer.setOnCloseHandler(thread::interrupt);
         thread.start();
@@ -88,7 +88,7 @@ record SnapshotCall(
         }
     }
 
-    /** Sends what is written, as fast as the client takes it. */
+    /** An output stream to the client that blocks for flow control. */
     private final class Answer extends OutputStream
     {
         private long left;
@@ -108,7 +108,7 @@ record SnapshotCall(
         public void write(final byte[] bytes, final int offset, final int length) throws IOException
         {
             awaitReady();
-            // The hash comes last, and does not count.
+            // The trailing hash is not included in the length.
             left = Math.max(0, left - length);
             observer.onNext(SnapshotResponse.newBuilder().setRemainingBytes(left)
                 .setBlob(ByteString.copyFrom(bytes, offset, length)).build());

@@ -22,13 +22,13 @@ import io.synod.store.Op;
 import io.synod.store.Put;
 import io.synod.store.Txn;
 
-/** Changes as etcd's clients ask for them, as steps of the store. */
+/** Translates etcd's writes and transactions into store operations. */
 final class Steps
 {
     private static final byte[] NOTHING = new byte[0];
     private static final Relation[] RELATIONS = {
         Relation.EQUAL, Relation.GREATER, Relation.LESS, Relation.NOT_EQUAL};
-    /** Not in the generated messages. */
+    /** The enum value and field number of a lease comparison, which the generated messages lack. */
     private static final int TARGET_LEASE = 4;
     private static final int LEASE_FIELD = 8;
 
@@ -57,7 +57,7 @@ final class Steps
             .then(of(request.getSuccessList())).otherwise(of(request.getFailureList()));
     }
 
-    /** One step for each request; one more behind each read that is cut. */
+    /** Returns one operation per request, plus a count after each read whose limit the store applies. */
     private static Op[] of(final List<RequestOp> requests)
     {
         final List<Op> steps = new ArrayList<>();

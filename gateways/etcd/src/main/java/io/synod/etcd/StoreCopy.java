@@ -34,22 +34,27 @@ import io.synod.store.StoreStatus;
 import io.synod.store.Watch;
 
 /**
- * Copies a store with its history while others change it. A watch tells all changes from the oldest revision on, and
- * what each key had before; keys that have no such change are read page by page, each page as it is just then. The
- * store is for this copy alone: watches of a store wait for each other.
+ * Copies a store and its history into a snapshot file while clients keep writing. A watch delivers all changes since
+ * the oldest revision, with each key's previous value. Keys without such a change are read page by page, each page at
+ * the then current revision.
+ * <p>
+ * The {@link Store} must be dedicated to this copy, because the watches of one store wait for each other.
  */
 record StoreCopy(Store store, Access access)
 {
-    /** The history is forgotten at its old end. If that overtakes the watch, the next copy has a quarter of it. */
+    /** If compaction overtakes the watch, the copy is retried with a quarter as much history. */
     private static final int MAX_TRIES = 8;
     private static final int LEASES_AT_ONCE = 32;
 
-    /** Makes the copy, with this index of the members' log, and waits until it is there. The caller closes it. */
+    /**
+     * Builds the snapshot, and blocks until it is complete. {@code index} is the log index to record in it. The caller
+     * closes the result.
+     */
     SnapshotFile make(final long index) throws IOException, InterruptedException
     {
         for (int tries = 1;; tries++)
         {
-            // Without a leader there is no answer.
+            // Without a leader, this would wait forever.
             final StoreStatus status = await(store.status().orTimeout(Answers.TIMEOUT_SECONDS, TimeUnit.SECONDS));
             final long history = status.revision() - status.oldestRevision();
             final long oldest = status.revision() - (history >> 2 * (tries - 1));
@@ -110,19 +115,19 @@ record StoreCopy(Store store, Access access)
         }
         catch (final IOException ex)
         {
-            // Ends the watch with it.
+            // Fails the watch with this exception.
             throw new UncheckedIOException(ex);
         }
     }
 
-    /** What a key had before; without a revision if it did not exist. */
+    /** Returns the key's state before a change; its revision is 0 if the key did not exist. */
     private KeyValue before(final Change change)
     {
         if (change.before().isPresent() || change.now().filter(now -> now.version() == 1).isPresent())
         {
             return change.before().map(Ranges::message).orElse(KeyValue.getDefaultInstance());
         }
-        // It was forgotten meanwhile: then this says so.
+        // The previous value is missing. If it has been compacted, this read fails with that error.
         return store.read(Op.list(KeyRange.of(change.keyBytes())).atRevision(change.revision() - 1),
             Consistency.LINEARIZABLE).join().keys().stream().findFirst().map(Ranges::message)
             .orElse(KeyValue.getDefaultInstance());
@@ -155,7 +160,7 @@ record StoreCopy(Store store, Access access)
         return KeyRange.between(Arrays.copyOf(key, key.length + 1), null);
     }
 
-    /** Numbers and times to live in seconds. */
+    /** Returns each lease's TTL in seconds, by lease id. */
     private Map<Long, Long> leases() throws IOException, InterruptedException
     {
         final Map<Long, Long> found = new HashMap<>();

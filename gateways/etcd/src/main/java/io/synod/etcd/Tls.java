@@ -27,14 +27,14 @@ import io.synod.protocol.ConfigException;
 public record Tls(Path certificate, Path key, Path authorities, boolean needsClients)
 {
     /**
-     * Clients of gRPC ask for HTTP/2 alone. Whoever takes both, as curl does, wants to say JSON, and that comes by HTTP
-     * 1.1 here.
+     * gRPC clients offer only HTTP/2. Clients that offer both protocols, such as curl, want the JSON API, which is
+     * served over HTTP/1.1.
      */
     private static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(Protocol.ALPN,
         SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT,
         ApplicationProtocolNames.HTTP_1_1, ApplicationProtocolNames.HTTP_2);
 
-    /** Encrypts each new connection with the files as they are then. */
+    /** Returns a supplier of TLS contexts that reloads the files when they change. */
     CurrentTls current()
     {
         if (needsClients && authorities == null)

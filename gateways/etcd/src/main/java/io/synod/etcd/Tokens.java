@@ -26,8 +26,8 @@ import io.etcd.jetcd.api.User;
  *   user name . stamp . end of the issuer's public key . signature of the first three parts
  * </pre>
  * The private key exists only in the memory of the gateway, and the store has the public keys, so the log, snapshots
- * and backups are not enough to make a token. The stamp ends a token when the password changes or authentication is
- * enabled again. It is checked first, which keeps strangers from causing signature checks.
+ * and backups are not enough to forge a token. The stamp invalidates a token when the password changes or
+ * authentication is re-enabled. It is checked first, so that unauthenticated clients cannot trigger signature checks.
  */
 final class Tokens
 {
@@ -38,12 +38,12 @@ final class Tokens
     private static final int KEY_ID_LENGTH = 9;
     private static final int MAX_VERIFIED = 10_000;
 
-    /** Tokens with a correct signature. Checking one takes too long to repeat it for each call. */
+    /** Tokens whose signature has been verified. Verification is too slow to repeat for each call. */
     private final Set<String> verified = ConcurrentHashMap.newKeySet();
     /** Null until the first user signs in. */
     private volatile KeyPair keys;
 
-    /** The key that other gateways need in {@link Users#withIssuer} to accept tokens of this one. */
+    /** The key that other gateways need, through {@link Users#withIssuer}, to accept this gateway's tokens. */
     ByteString publicKey()
     {
         return ByteString.copyFrom(keys().getPublic().getEncoded());
@@ -112,7 +112,7 @@ final class Tokens
         return publicKey.substring(Math.max(0, publicKey.size() - KEY_ID_LENGTH));
     }
 
-    /** The public key of this gateway or a stored one; null if none has this id. */
+    /** Returns the public key with this id, either this gateway's or a stored one; null if there is none. */
     private ByteString issuerOf(final Users users, final ByteString id)
     {
         return keys != null && idOf(publicKey()).equals(id) ? publicKey() :

@@ -20,8 +20,8 @@ import io.synod.store.OpResult;
 import io.synod.store.TxnResult;
 
 /**
- * The answer to a transaction. The headers inside have a revision only: that of the store before the first change, and
- * the new one from there on.
+ * Builds the response to a transaction. Nested headers carry only a revision: the previous one until the first write,
+ * and the transaction's revision from then on.
  */
 final class TxnAnswer
 {

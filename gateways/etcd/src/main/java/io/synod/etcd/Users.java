@@ -24,12 +24,12 @@ import io.etcd.jetcd.api.User;
 import io.synod.etcd.snapshot.EtcdUsers;
 
 /**
- * The users of a cluster and their roles, by the rules of an etcd. Immutable: each change gives the next version. The
- * store keeps them as {@link #toBytes}.
+ * A cluster's users and roles, with etcd's rules for changing them. Immutable: each change returns the next version.
+ * The store holds them in the form of {@link #toBytes}.
  */
 final class Users
 {
-    /** Who may do everything; and the role that lets others do so. */
+    /** The name of both the superuser and the role that grants all permissions. */
     static final String ROOT = "root";
     static final Users NONE = new Users(0, false, 1, ByteString.EMPTY, new TreeMap<>(), new TreeMap<>(), List.of());
 
@@ -39,7 +39,7 @@ final class Users
 
     private final long version;
     final boolean isEnabled;
-    /** What an etcd counts: changes, but not that they begin to count. */
+    /** etcd's auth revision, which counts all changes except enabling authentication. */
     final long revision;
     /** Random, and new each time authentication is enabled. It is not a secret, though 0.0.3 used it as one. */
     final ByteString epoch;
@@ -47,7 +47,7 @@ final class Users
     private final NavigableMap<String, Role> roles;
     /** Public keys of the gateways that have issued {@link Tokens}, newest first. */
     final List<ByteString> issuers;
-    /** As the store has it; null until somebody wants to know. */
+    /** The serialized form, computed lazily. */
     private byte[] bytes;
 
     private Users(
@@ -114,7 +114,7 @@ final class Users
         }
     }
 
-    /** The same array each time; without bytes if there never was a user. */
+    /** Returns the serialized form, always as the same array. It is empty if the users were never changed. */
     byte[] toBytes()
     {
         if (bytes == null)
@@ -207,7 +207,7 @@ final class Users
         }
     }
 
-    /** What a user may do with keys, by all its roles, in the order of the keys. */
+    /** Returns the permissions of all of a user's roles, sorted by key. */
     List<Permission> permissionsOf(final User user)
     {
         return user.getRolesList().stream().filter(roles::containsKey)
@@ -236,7 +236,7 @@ final class Users
         return next(users, next);
     }
 
-    /** Lets them count from now on. Tokens of before do not. */
+    /** Enables authentication, and invalidates all earlier tokens. */
     Users enable()
     {
         if (isEnabled)
@@ -255,7 +255,7 @@ final class Users
         return isEnabled ? new Users(version + 1, false, revision + 1, epoch, users, roles, issuers) : this;
     }
 
-    /** Adds a user; without a password if that is empty. */
+    /** Adds a user. An empty hash means that the user has no password. */
     Users add(final String name, final ByteString password)
     {
         check(!name.isEmpty(), EtcdError.USER_EMPTY);
@@ -274,7 +274,7 @@ final class Users
 
     Users withPassword(final String name, final ByteString password)
     {
-        // A user without a password gets none, as in etcd.
+        // As in etcd, a user created without a password cannot be given one.
         final User user = user(name);
         return with(user.getPassword().isEmpty() ? user : user.toBuilder().setPassword(password).build());
     }
@@ -331,7 +331,7 @@ final class Users
         return next(nextUsers, nextRoles);
     }
 
-    /** Adds a permission to a role, or changes the kind of the one that it has for the same keys. */
+    /** Adds a permission to a role, replacing any that it has for the same key range. */
     Users grant(final String name, final Permission permission)
     {
         final ByteString end = permission.getRangeEnd();
@@ -356,7 +356,7 @@ final class Users
         return permission.getKey().equals(key) && permission.getRangeEnd().equals(end);
     }
 
-    /** Adds the public key of a gateway. If the oldest one is dropped for it, that gateway's clients sign in again. */
+    /** Adds a gateway's public key. If that evicts the oldest key, the tokens signed with it become invalid. */
     Users withIssuer(final ByteString publicKey)
     {
         return issuers.contains(publicKey) ? this : new Users(version + 1, isEnabled, revision, epoch, users, roles,

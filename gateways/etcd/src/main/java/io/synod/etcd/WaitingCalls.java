@@ -18,17 +18,16 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
 /**
- * Calls that may wait for long: streams, and those for locks and elections. When the gateway closes, or has no leader
- * for some time, it ends them with an error after which clients go on at another one. gRPC would cancel them, and
- * clients would take that as the end. What they wait for is not given up: with the same lease they find their place in
- * the line there.
+ * Tracks long-running calls: streams, locks and campaigns. When the gateway closes, or has had no leader for some time,
+ * this class fails them with an error that makes clients retry at another gateway. gRPC would cancel them instead,
+ * which clients treat as final. A waiter stays in its queue, and finds its position again with the same lease.
  */
 final class WaitingCalls implements ServerInterceptor, AutoCloseable
 {
     private static final Set<String> LINES = Set.of(
         LockGrpc.getLockMethod().getFullMethodName(), ElectionGrpc.getCampaignMethod().getFullMethodName());
 
-    /** For clients that need a leader. A fail-over is quicker. */
+    /** For calls that require a leader. Longer than a failover takes. */
     private static final long SHORT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Answers.TIMEOUT_SECONDS);
 
@@ -45,7 +44,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
             return next.startCall(call, headers);
         }
         final WaitingCall<Q, A> waiting = new WaitingCall<>(call, LeaderRule.isNeeded() ? SHORT_PATIENCE_NS :
-            // As with etcd, it goes on when there is a leader again.
+            // As in etcd, a watch stays open and resumes when there is a leader again.
             method.equals(WatchGrpc.getWatchMethod()) ? Long.MAX_VALUE : PATIENCE_NS);
         open.add(waiting);
         final ServerCall.Listener<Q> listener = next.startCall(waiting, headers);
@@ -76,7 +75,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
         return open.isEmpty();
     }
 
-    /** Ends the calls that have waited long enough since the gateway had a leader. */
+    /** Fails the calls that have waited too long without a leader. {@code sinceNs} is when a leader was last seen. */
     void endWithoutLeader(final long sinceNs, final long nowNs)
     {
         open.stream().filter(call -> nowNs - sinceNs >= call.patienceNs && nowNs - call.startNs >= call.patienceNs)
@@ -90,7 +89,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
         open.forEach(call -> call.end(EtcdError.STOPPED));
     }
 
-    /** A call that another thread may end. Answers that come later are dropped. */
+    /** A call that another thread may terminate. Later responses are dropped. */
     private static final class WaitingCall<Q, A> extends SimpleForwardingServerCall<Q, A>
     {
         private final long startNs = System.nanoTime();

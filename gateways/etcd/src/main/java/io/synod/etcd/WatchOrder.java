@@ -28,7 +28,7 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
     private static final Set<String> WRITES = Set.of(
         "Put", "DeleteRange", "Txn", "Compact", "LeaseRevoke", "Lock", "Unlock", "Campaign", "Proclaim", "Resign");
 
-    /** The connection of the current watch call. A call in JSON shares its connection with no concurrent call. */
+    /** Returns the connection of the current watch call. A JSON call gets a new one, as it has no concurrent calls. */
     static Connection connection()
     {
         final Connection connection = OF_CALL.get();
@@ -55,7 +55,7 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
         return connection != null && WRITES.contains(method) ? new Write<>(listener, connection) : listener;
     }
 
-    /** Used only by the thread of its connection. */
+    /** The delayed writes of one connection. Used only by that connection's thread. */
     static final class Connection
     {
         /** Completes when all watches so far have a revision and all delayed writes have started. Never fails. */
@@ -68,7 +68,7 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
         }
     }
 
-    /** gRPC runs a unary method when the client has sent its whole request, in {@link #onHalfClose}. */
+    /** Delays a write by deferring {@link #onHalfClose}, in which gRPC runs a unary method. */
     private static final class Write<Q> extends SimpleForwardingServerCallListener<Q>
     {
         private final Connection connection;
@@ -93,7 +93,7 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
             }
         }
 
-        /** A lock request that started after its call had ended would never leave the queue. */
+        /** Skips a call that has ended meanwhile, because its lock request would never leave the queue. */
         private synchronized void startLate()
         {
             if (!isEnded)

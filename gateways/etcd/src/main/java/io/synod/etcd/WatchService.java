@@ -12,7 +12,7 @@ import io.grpc.stub.StreamObserver;
 
 import io.synod.store.Store;
 
-/** Streams with watches. */
+/** etcd's Watch service. Keeps track of the open {@link WatchStream}s. */
 final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseable
 {
     private final Store store;
@@ -29,7 +29,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
         this.headers = headers;
     }
 
-    /** Tells watches that have nothing else to tell how far they are, if their clients want that. */
+    /** Sends progress notifications to the idle watches that requested them. */
     void reportIdle()
     {
         streams.forEach(WatchStream::reportIdle);

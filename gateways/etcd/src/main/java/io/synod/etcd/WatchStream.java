@@ -21,16 +21,16 @@ import io.synod.store.Store;
 import io.synod.store.StoreStatus;
 
 /**
- * The watches of one stream. Requests are answered one after the other, because clients expect it. If the client takes
- * its messages slowly, watches stop and go on later from where they were: nothing piles up here.
+ * The watches of one gRPC stream. Requests are answered in order, as clients expect. If the client reads slowly,
+ * watches pause and later resume from the same revision, so events do not accumulate here.
  */
 final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
 {
-    /** The number in answers that are not about one watch. */
+    /** The watch id in responses that concern no particular watch. */
     private static final long NO_WATCH = -1;
-    /** In a request, where the generated messages lack it. */
+    /** The number of a request field that the generated messages lack. */
     private static final int WATCH_ID_FIELD = 7;
-    /** Bytes that are sent on while the client has not taken those before. */
+    /** How many bytes may be buffered for a slow client before watches pause. */
     private static final long MAX_UNSENT = 4 << 20;
 
     final Store store;
@@ -42,14 +42,14 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     private final ServerCallStreamObserver<WatchResponse> observer;
     private final Consumer<WatchStream> onEnd;
     private final Map<Long, Watcher> watchers = new HashMap<>();
-    /** Ends with the work on the last request. */
+    /** Completes when the latest request has been handled. */
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     /** The newest query for the start revision of new watches, and whether it still waits for the one before it. */
     private CompletableFuture<StoreStatus> revisionQuery = CompletableFuture.completedFuture(null);
     private volatile boolean isQueryWaiting;
     private long nextId;
     private long unsent;
-    /** Counts whatever makes a report of progress wrong that was prepared before. */
+    /** Incremented by each event that invalidates a pending progress notification. */
     private long changes;
     private boolean isEnded;
 
@@ -119,13 +119,13 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
             case PROGRESS_REQUEST -> reportAll();
             default ->
             {
-                // An etcd does nothing about it either.
+                // etcd ignores unknown requests too.
             }
         }
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Done with null if the client may watch the keys; else with what an etcd says then. */
+    /** Completes with null if the caller may watch the keys, otherwise with etcd's error text. */
     private CompletableFuture<String> refusalOf(final WatchCreateRequest request)
     {
         return access.rightsNearby(caller).thenAccept(
@@ -173,11 +173,11 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
             request.getStartRevision() <= 0 ? status.revision() + 1 : request.getStartRevision());
         watchers.put(id, watcher);
         changes++;
-        // First of all the client hears that the watch exists.
+        // The confirmation must precede any event.
         send(answer.setWatchId(id).build());
         if (watcher.next() < status.oldestRevision())
         {
-            // The store may have some of it yet, but clients rely on what was compacted.
+            // The store may still have some of these changes, but clients expect a compacted revision to fail.
             watcher.cancel(status.oldestRevision());
         }
         else
@@ -186,7 +186,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
     }
 
-    /** Returns null if the request can be done. */
+    /** Returns etcd's error text for an invalid request, or null if it is valid. */
     private String refusalOf(final ByteString key, final WatchCreateRequest request, final long wantedId)
     {
         final ByteString end = request.getRangeEnd();
@@ -208,7 +208,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
     }
 
-    /** Says how far all watches together are, when they are there. */
+    /** Sends one progress notification for the whole stream, once all watches have reached the current revision. */
     private void reportAll()
     {
         leader.status().thenAccept(status ->
@@ -242,7 +242,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
     }
 
-    /** Says how far those are that had nothing to tell for a while, if their clients want to know. */
+    /** Sends progress notifications to the idle watches that requested them. */
     void reportIdle()
     {
         final List<Watcher> idle;
@@ -277,13 +277,13 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         return !isEnded && watchers.get(watcher.id) == watcher;
     }
 
-    /** A report that is under way no longer holds. */
+    /** Invalidates any pending progress notification. */
     void onPause()
     {
         changes++;
     }
 
-    /** Whether a watch may tell more now. */
+    /** Whether flow control allows a watch to send more events. */
     boolean lookForRoom()
     {
         if (observer.isReady())
@@ -293,7 +293,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         return unsent < MAX_UNSENT;
     }
 
-    /** Called with the lock of this stream, as all that sends. */
+    /** The caller must hold this stream's lock. */
     void send(final WatchResponse answer)
     {
         if (!isEnded)
@@ -313,7 +313,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
     }
 
-    /** A watch has ended by itself. */
+    /** Removes a watch that the server has cancelled. */
     synchronized void remove(final Watcher watcher)
     {
         watchers.remove(watcher.id, watcher);
@@ -345,7 +345,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     @Override
     public void onCompleted()
     {
-        // The client has nothing more to ask, and goes on listening.
+        // The client has sent its last request, but still receives events.
     }
 
     @Override

@@ -20,13 +20,13 @@ import io.synod.store.StoreException;
 import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
-/** One watch of a {@link WatchStream}, whose lock guards it. */
+/** One watch of a {@link WatchStream}. Guarded by the stream's lock. */
 final class Watcher implements WatchListener
 {
-    /** In requests and answers, where the generated messages lack it. */
+    /** Numbers of the {@code fragment} fields, which the generated messages lack. */
     private static final int FRAGMENT_REQUEST_FIELD = 8;
     private static final int FRAGMENT_FIELD = 7;
-    /** Longer answers are parted between revisions; inside one only if the client can take that. */
+    /** Longer responses are split between revisions, or within one if the client accepts fragments. */
     private static final int MAX_BYTES = 2 << 20;
     private static final UnknownFieldSet IS_FRAGMENT = UnknownFieldSet.newBuilder()
         .addField(FRAGMENT_FIELD, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build();
@@ -36,11 +36,11 @@ final class Watcher implements WatchListener
     private final KeyRange range;
     private final WatchCreateRequest request;
     private final boolean takesFragments;
-    /** The first revision that is still to be told. */
+    /** The next revision to send. */
     private long next;
     private boolean isIdle = true;
     private Watch watch;
-    /** Null unless this watch waits for the client. */
+    /** Non-null while this watch is paused for a slow client. */
     private CompletableFuture<Void> resumed;
 
     Watcher(
@@ -90,14 +90,14 @@ final class Watcher implements WatchListener
         watch.close();
     }
 
-    /** Done when all changes through a revision were sent, or this watch has ended or was paused and resumed. */
+    /** Completes when all changes through a revision have been sent, or the watch ends, or it resumes from a pause. */
     CompletableFuture<?> toldThrough(final long revision)
     {
         return resumed != null ? resumed : CompletableFuture.anyOf(watch.toldThrough(revision),
             watch.end().exceptionally(ex -> null));
     }
 
-    /** Returns whether there was no news since the last call, and the client wants to be told so. */
+    /** Starts a new idle period. Returns whether the last one had no events and needs a progress notification. */
     boolean startIdling()
     {
         final boolean wasIdle = isIdle;
@@ -105,7 +105,7 @@ final class Watcher implements WatchListener
         return wasIdle && request.getProgressNotify() && !isPaused();
     }
 
-    /** So a watch that begins in the past needs few messages. */
+    /** Batching revisions lets a watch that starts in the past catch up in few messages. */
     @Override
     public boolean takesManyRevisions()
     {
@@ -154,7 +154,7 @@ final class Watcher implements WatchListener
                 .setKey(UnsafeByteOperations.unsafeWrap(change.keyBytes())).setModRevision(change.revision()));
         }
         change.now().ifPresent(now -> event.setKv(Ranges.message(now)));
-        // What the same transaction had put before was never to be seen.
+        // A value written earlier in the same transaction was never visible.
         change.before().filter(before -> before.revision() < change.revision())
             .ifPresent(before -> event.setPrevKv(Ranges.message(before)));
         return event.build();
@@ -182,7 +182,7 @@ final class Watcher implements WatchListener
         stream.send(answer.setHeader(stream.headers.at(revision)).build());
     }
 
-    /** Ends the watch because changes are missing before the oldest revision that is left. */
+    /** Cancels the watch because its next revision has been compacted. {@code oldest} is the oldest that remains. */
     void cancel(final long oldest)
     {
         stream.send(WatchResponse.newBuilder().setHeader(stream.headers.at(0)).setWatchId(id)

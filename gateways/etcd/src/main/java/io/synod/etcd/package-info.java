@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Lets etcd's clients use a {@link io.synod.store.Store}: etcd's protocol on gRPC, translated and nothing else.
+ * Translates etcd's gRPC protocol into operations on a {@link io.synod.store.Store}.
  *
  * <pre>
- *   EtcdGateway --&gt; KvService, LeaseService ...     a class for each service of etcd
- *                     --&gt; RequestRules              what etcd refuses before it looks at its keys
- *                     --&gt; Steps, Ranges             its requests in the words of the store
- *                     --&gt; TxnAnswer, Answers        and back; EtcdError has its errors
+ *   EtcdGateway --&gt; KvService, LeaseService ...     one class per etcd service
+ *                     --&gt; RequestRules              request validation
+ *                     --&gt; Steps, Ranges             requests to store operations
+ *                     --&gt; TxnAnswer, Answers        results to responses; EtcdError maps errors
  * </pre>
  *
  * May import: {@code io.synod}, {@code io.synod.node}, {@code io.synod.store}, gRPC and etcd's messages.

@@ -13,7 +13,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cluster.Exit;
 import io.synod.tools.cluster.ToolCommand;
 
-/** Gateways that commands use, as {@code --endpoint} names them. */
+/** Connects commands to the gateway given by {@code --endpoint}, and reports failed calls. */
 final class Endpoints
 {
     /** How long a gateway may take to answer a call that does not stream. */
@@ -26,7 +26,7 @@ final class Endpoints
     {
     }
 
-    /** As etcdctl, it takes an address with or without the protocol. */
+    /** Like etcdctl, accepts an address with or without {@code http://}. */
     static ManagedChannel connect(final String endpoint)
     {
         if (endpoint.startsWith("https://"))
@@ -38,14 +38,14 @@ final class Endpoints
             .usePlaintext().keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS).build();
     }
 
-    /** Says why a call has failed, and returns the exit code for it. */
+    /** Prints why a call failed, and returns the exit code. */
     static int complain(final ToolCommand command, final String endpoint, final StatusRuntimeException ex)
     {
         if (ErrorTexts.lacksUser(ex))
         {
             return command.complain("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
         }
-        // What a gateway answers comes without a cause.
+        // An error sent by a gateway has no cause, unlike a transport failure.
         final Throwable cause = ex.getStatus().getCause();
         final boolean hasAnswered = ex.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED &&
             (ex.getStatus().getCode() != Status.Code.UNAVAILABLE || cause == null);

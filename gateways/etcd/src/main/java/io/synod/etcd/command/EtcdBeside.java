@@ -29,7 +29,7 @@ import io.synod.tree.TreeMachine;
 /** The etcd gateway of {@code synod node} and {@code synod etcd}. */
 public final class EtcdBeside implements MemberGateway
 {
-    /** It would report each call that a client has given up. Kept in a field, else the JDK drops it with its level. */
+    /** Silenced, because it logs every cancelled call. Without this reference, the JDK may collect it and its level. */
     private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
 
     private Map<Integer, String> clientUrls;
@@ -56,8 +56,8 @@ public final class EtcdBeside implements MemberGateway
     }
 
     /**
-     * The store, and a tree: other members may serve ZooKeeper clients, and all must apply their commands. Until then
-     * the store can use the whole heap.
+     * Hosts a tree as well as the store: other members may serve ZooKeeper clients, and all members must apply those
+     * commands. Until the tree is used, the store can use the whole heap.
      */
     @Override
     public ReplicatedStateMachine newMachine()

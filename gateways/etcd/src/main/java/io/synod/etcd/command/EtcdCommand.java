@@ -58,8 +58,8 @@ public final class EtcdCommand extends GatewayCommand
     }
 
     /**
-     * Ends the process with the exit code of the command. The arguments are options, with or without the name of the
-     * command before them; or {@code node} and the options of that command, which may have {@code --etcd} here.
+     * Runs the command and exits with its exit code. The arguments are its options, optionally preceded by its name; or
+     * {@code node} and that command's options, which may include {@code --etcd}.
      */
     public static void main(final String[] args)
     {

@@ -30,7 +30,7 @@ import io.synod.tools.cluster.Exit;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.ToolCommand;
 
-/** Saves a snapshot for etcd. */
+/** Exports the store as an etcd snapshot, through a gateway. */
 @Command(
     name = "export",
     description = {
@@ -105,7 +105,7 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
 
     private static void save(final Channel channel, final Path part) throws IOException
     {
-        // The snapshot itself may take any time.
+        // Probe the gateway with a deadline first, because the snapshot call has none.
         MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(Endpoints.CALL_SECONDS, TimeUnit.SECONDS)
             .status(StatusRequest.getDefaultInstance());
         try (OutputStream out = Files.newOutputStream(part))

@@ -126,7 +126,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final StatusRuntimeException ex)
         {
-            // An import that was broken off may have made it.
+            // An interrupted import may already have granted this lease.
             if (ex.getStatus().getCode() != Status.Code.FAILED_PRECONDITION)
             {
                 throw ex;
@@ -158,7 +158,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
             {
                 await(underWay.remove());
             }
-            // Each by itself: whoever waits for a lock must have a revision of its own.
+            // One put per key, because each lock waiter needs a distinct create revision.
             underWay.add(puts.put(PutRequest.newBuilder().setKey(key.getKey()).setValue(key.getValue())
                 .setLease(key.getLease()).build()));
         }

@@ -31,7 +31,7 @@ import io.synod.protocol.ConfigException;
 /** Copies the users and roles of a snapshot to a gateway. */
 record UserImport(Channel channel, String endpoint)
 {
-    /** Of a request that adds a user, where the generated message lacks them. */
+    /** Numbers of fields in the UserAdd request that the generated message lacks. */
     private static final int OPTIONS_FIELD = 3;
     private static final int HASH_FIELD = 4;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -80,8 +80,8 @@ record UserImport(Channel channel, String endpoint)
     }
 
     /**
-     * A gateway of 0.0.3 ignores hashes, and would give every user the empty password. It refuses a user without a name
-     * and with an invalid hash because of the name, while later ones refuse the hash.
+     * Detects a 0.0.3 gateway, which ignores hashes and would give every user the empty password. The probe adds a user
+     * with no name and an invalid hash: 0.0.3 rejects the name, and later releases reject the hash.
      */
     private void checkTakesHashes()
     {

@@ -26,7 +26,7 @@ final class UserOption
             "out of the process list, set the environment variable SYNOD_ETCD_USER instead.")
     private String user;
 
-    /** Returns a channel whose calls are made as this user; the same channel if there is none. */
+    /** Returns a channel that authenticates as this user, or the given channel if the option is not set. */
     Channel signIn(final Channel channel)
     {
         if (user == null || user.isEmpty())

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The command {@code synod etcd}: a gateway beside a member, or with a member inside; and snapshots, in both
- * directions.
+ * The command {@code synod etcd}: runs a gateway with or without a member, and imports and exports snapshots.
  *
  * <p>May import: {@code io.synod.etcd}, {@code io.synod.tools} and everything below them.
  */

@@ -19,7 +19,7 @@ public final class ErrorTexts
         return String.valueOf(Status.fromThrowable(error).getDescription()).endsWith("user name is empty");
     }
 
-    /** Whether a gateway rejected a password hash. Those of 0.0.3 ignore hashes. */
+    /** Whether a gateway rejected a password hash. A 0.0.3 gateway ignores hashes. */
     public static boolean rejectsHash(final Throwable error)
     {
         return String.valueOf(Status.fromThrowable(error).getDescription()).contains("hashedPassword");

@@ -21,18 +21,18 @@ import io.grpc.stub.StreamObserver;
 import io.netty.handler.codec.http.QueryStringDecoder;
 
 /**
- * What load balancers and Kubernetes ask, with the paths of an etcd: {@code /health} and {@code /readyz} whether
- * clients can work here, {@code /livez} whether a restart might help.
+ * etcd's health endpoints, for load balancers and Kubernetes. {@code /health} and {@code /readyz} report whether this
+ * gateway can serve clients, and {@code /livez} whether a restart might help.
  */
 final class HealthChecks
 {
-    /** A caller that checks a member that is cut off should go on elsewhere rather than wait. */
+    /** Short, so that a caller that probes an isolated member soon tries another. */
     private static final long SECONDS = 2;
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
     private static final String LOCAL_READ = "serializable_read";
     private static final String READ = "linearizable_read";
-    /** Always good: a member whose keys differ from those of the others ends by itself. */
+    /** Always passes, because a member whose state diverges stops automatically. */
     private static final String CORRUPTION = "data_corruption";
     private static final Map<String, List<String>> CHECKS =
         Map.of("/livez", List.of(LOCAL_READ), "/readyz", List.of(CORRUPTION, READ, LOCAL_READ));
@@ -48,7 +48,7 @@ final class HealthChecks
         withLeader = ClientInterceptors.intercept(services, needsLeader());
     }
 
-    /** What is answered, as text. */
+    /** The outcome of a check, with its response body. */
     record Health(boolean isGood, boolean isJson, String text)
     {
     }
@@ -60,7 +60,7 @@ final class HealthChecks
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /** Returns null if a path is not about health. */
+    /** Runs the checks for a request. Returns null if its path is not a health endpoint. */
     CompletableFuture<Health> ask(final QueryStringDecoder request)
     {
         final List<String> excluded = request.parameters().getOrDefault("exclude", List.of());
@@ -95,13 +95,13 @@ final class HealthChecks
 
     private CompletableFuture<Boolean> checkAlarms(final List<String> excluded)
     {
-        // Without a leader nobody knows, and whoever does not want to know must not wait for one.
+        // The alarm query needs a leader, so skip it if the caller has excluded the alarm.
         return excluded.contains(AlarmType.NOSPACE.name()) ? CompletableFuture.completedFuture(true) :
             isFull.get().handle((hasAlarm, ex) -> ex == null && !hasAlarm)
                 .completeOnTimeout(false, SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Tries to read, from this member alone or with a leader. */
+    /** Tries a serializable read if {@code isLocal}, otherwise a linearizable one. */
     private CompletableFuture<Boolean> read(final boolean isLocal)
     {
         final CompletableFuture<Boolean> answered = new CompletableFuture<>();
@@ -118,14 +118,14 @@ final class HealthChecks
             @Override
             public void onError(final Throwable ex)
             {
-                // It has no name, and the cluster has answered that it needs one.
+                // The probe is anonymous, so a demand for authentication also shows that the cluster responds.
                 answered.complete(ErrorTexts.lacksUser(ex));
             }
 
             @Override
             public void onCompleted()
             {
-                // All is said.
+                // onNext has already completed the future.
             }
         });
         return answered;

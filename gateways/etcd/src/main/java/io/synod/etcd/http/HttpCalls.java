@@ -42,10 +42,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 
 import io.synod.http.MetricsPage;
 
-/**
- * Makes the calls that come over one HTTP connection, and answers {@code /version}, {@code /metrics} and who asks for
- * the health.
- */
+/** Serves one HTTP connection: JSON calls, {@code /version}, {@code /metrics} and the health endpoints. */
 final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
 {
     private static final String JSON = "application/json";
@@ -57,12 +54,12 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     private final Routes routes;
     private final String version;
     private final Supplier<CompletableFuture<String>> metrics;
-    /** Under way. */
+    /** The calls in flight. */
     private final Set<ClientCallStreamObserver<Message>> calls = ConcurrentHashMap.newKeySet();
     private final HealthChecks health;
     private final Set<String> origins;
     private boolean isKeptAlive;
-    /** Of the web page that asks, if it may; else null. */
+    /** The CORS origin to allow in the response; null if the request's origin is not allowed. */
     private String origin;
 
     HttpCalls(
@@ -179,7 +176,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         answer(context, httpStatusOf(status), JSON, JsonMessages.text(status));
     }
 
-    /** As etcd's gateway has them. */
+    /** The same mapping as in etcd's JSON gateway. */
     private static HttpResponseStatus httpStatusOf(final Status status)
     {
         return switch (status.getCode())
@@ -222,7 +219,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    /** A client that has gone must not get the lock that it was waiting for. */
+    /** Cancels all calls, so that a disconnected client does not acquire a lock that it was waiting for. */
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {
@@ -233,11 +230,11 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable ex)
     {
-        // Broken requests and connections: there is nobody to tell.
+        // After a malformed request or a broken connection, no error can be sent.
         context.close().addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Writes the answer to a call: whole, or a line for each message of a stream, as fast as the client takes them. */
+    /** Writes a call's response: a single body, or one line per message of a stream, with flow control. */
     private final class Answer implements ClientResponseObserver<Message, Message>
     {
         private final ChannelHandlerContext context;

@@ -25,20 +25,23 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 
-/** Messages as JSON: names as in the protocol, bytes in Base64, 64-bit numbers as text, and no field that is zero. */
+/**
+ * Converts messages to and from etcd's JSON: protobuf field names, bytes in Base64, 64-bit numbers as strings, and
+ * default values omitted.
+ */
 final class JsonMessages
 {
     private static final JsonFormat.Printer PRINTER =
         JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
     private static final JsonFormat.Parser PARSER = JsonFormat.parser();
-    /** What a programmer reads around it is about the reader. */
+    /** Extracts the position from a parser error. The rest of that message is advice on configuring the parser. */
     private static final Pattern PLACE = Pattern.compile("(?s).*( at line [0-9]+ column [0-9]+).*");
 
     private JsonMessages()
     {
     }
 
-    /** Reads one request after the other; nothing at all is an empty one. */
+    /** Parses a sequence of requests. A blank body is one empty request. */
     static List<Message> read(final MethodDescriptor<Message, Message> method, final String text)
     {
         final Message prototype =
@@ -64,7 +67,7 @@ final class JsonMessages
         return requests;
     }
 
-    /** Where the object ends that begins there: a strict reader takes only one. */
+    /** Returns the end of the JSON object at {@code start}. A strict reader accepts only one object at a time. */
     private static int endOf(final String text, final int start)
     {
         int depth = 0;
@@ -102,8 +105,8 @@ final class JsonMessages
     }
 
     /**
-     * Leaves out fields that nobody knows, as an etcd does. The parser could do so too, but then it would leave out
-     * words that it does not know as well, and take a condition for another one.
+     * Removes unknown fields, which etcd ignores. The parser's option for this would also ignore unknown enum values,
+     * and so silently turn one comparison into another.
      */
     private static JsonElement known(final JsonElement json, final Descriptor type)
     {
@@ -136,7 +139,7 @@ final class JsonMessages
         final boolean isText = value.isJsonPrimitive() && value.getAsJsonPrimitive().isString();
         if (field.getType() == FieldDescriptor.Type.BYTES && !isText && !value.isJsonNull())
         {
-            // The parser would take a number for Base64.
+            // The parser would decode a number as Base64.
             throw new JsonParseException(field.getName() + " must be a Base64 string, not " + value);
         }
         return value;
@@ -164,7 +167,7 @@ final class JsonMessages
         return error.toString();
     }
 
-    /** As it stands in a stream that has begun. */
+    /** Formats an error for a stream whose response has already begun. */
     static String textInStream(final Status status, final int httpCode)
     {
         final JsonObject error = new JsonObject();

@@ -18,7 +18,7 @@ import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchResponse;
 
-/** Messages with those fields and words of etcd's protocol that the generated classes lack, so that JSON has them. */
+/** Message descriptors that add the fields and enum values missing from the generated classes, for use in JSON. */
 final class MissingFields
 {
     private static final FieldDescriptorProto.Type NUMBER = FieldDescriptorProto.Type.TYPE_INT64;
@@ -31,7 +31,7 @@ final class MissingFields
     {
     }
 
-    /** The same message with all fields, under the same numbers. */
+    /** Returns the completed descriptor of a message. Its field numbers are unchanged. */
     static Descriptor withAll(final Descriptor message)
     {
         return message.getFile() == GENERATED ? FILE.findMessageTypeByName(message.getName()) : message;

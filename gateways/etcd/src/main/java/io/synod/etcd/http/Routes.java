@@ -18,10 +18,10 @@ import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 
-/** Which call a path stands for. */
+/** Maps HTTP paths to gRPC methods. */
 final class Routes
 {
-    /** Paths of a service: the end is the name of the method, in small letters and without a prefix. */
+    /** A service's base path. A method's path appends its name in lower case, without {@code prefix}. */
     private record Place(String path, String prefix)
     {
     }
@@ -36,7 +36,7 @@ final class Routes
         ElectionGrpc.SERVICE_NAME, List.of(new Place("/v3/election/", "")),
         LockGrpc.SERVICE_NAME, List.of(new Place("/v3/lock/", "")));
 
-    /** Paths of etcd that do not follow that rule, each with the path that the rule gives. */
+    /** etcd's irregular paths, each mapped to the regular path of the same method. */
     private static final Map<String, String> IRREGULAR = Map.of(
         "/v3/kv/compaction", "/v3/kv/compact",
         "/v3/maintenance/transfer-leadership", "/v3/maintenance/moveleader",
@@ -74,11 +74,11 @@ final class Routes
     @SuppressWarnings("unchecked")
     private static MethodDescriptor<Message, Message> typed(final MethodDescriptor<?, ?> method)
     {
-        // All of them have messages of protobuf.
+        // All methods use protobuf messages.
         return (MethodDescriptor<Message, Message>)method;
     }
 
-    /** Returns null if there is none. Older clients use other versions in the path, for the same. */
+    /** Returns null for an unknown path. Older clients use {@code /v3alpha} or {@code /v3beta} for the same methods. */
     MethodDescriptor<Message, Message> methodOf(final String path)
     {
         return methods.get(path.replaceFirst("^/v3(alpha|beta)/", "/v3/"));

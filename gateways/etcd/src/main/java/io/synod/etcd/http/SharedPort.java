@@ -29,7 +29,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
 
-/** Lets gRPC and plain HTTP share a port, as etcd does: the first bytes of a connection say which it is. */
+/** Serves gRPC and HTTP/1.1 on one port, as etcd does. The first bytes of a connection select the protocol. */
 public final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator
 {
     private static final int MAX_BODY_BYTES = 4 << 20;
@@ -42,18 +42,19 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     private final Supplier<CompletableFuture<String>> metrics;
     private final HealthChecks health;
     private final Set<String> origins;
-    /** gRPC does not close these with its server. */
+    /** The HTTP connections, which gRPC does not close when its server stops. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     /**
-     * Makes a port.
+     * Creates the protocol negotiator.
      *
-     * @param tls      asked for each connection; null for none.
-     * @param services which answer the calls that come over HTTP.
-     * @param version  of etcd, as {@code /version} tells it.
-     * @param metrics  what {@code /metrics} tells.
-     * @param isFull   whether the store has the alarm {@code NOSPACE}, which {@code /health} reports without a user.
-     * @param origins  of web pages that may use them; {@code *} stands for all.
+     * @param tls      supplies the TLS context for each connection; null for no TLS.
+     * @param services the services that handle JSON calls.
+     * @param version  the etcd version for {@code /version}.
+     * @param metrics  supplies the body of {@code /metrics}.
+     * @param isFull   whether the {@code NOSPACE} alarm is active, which {@code /health} reports without
+     *                 authentication.
+     * @param origins  the allowed CORS origins; {@code *} allows all.
      */
     public SharedPort(
         final Supplier<SslContext> tls,
@@ -73,7 +74,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         health = new HealthChecks(channel, isFull);
     }
 
-    /** The credentials that make a gRPC server listen this way. */
+    /** Returns the credentials that install this negotiator in a gRPC server. */
     public ServerCredentials credentials()
     {
         return InternalNettyServerCredentials.create(this);
@@ -96,11 +97,11 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     {
         connections.close().addListener(closed ->
         {
-            // The server waits for its connections by itself.
+            // The server already waits for its connections to close.
         });
     }
 
-    /** Decides, and gives the bytes to those who come after it. */
+    /** Detects the protocol, installs its handlers, and passes the bytes on to them. */
     private final class FirstBytes extends ByteToMessageDecoder
     {
         private final GrpcHttp2ConnectionHandler handler;
@@ -122,7 +123,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         @Override
         public void userEventTriggered(final ChannelHandlerContext context, final Object event) throws Exception
         {
-            // gRPC may begin only when it is known that it is meant.
+            // Hold back gRPC's start event until the connection is known to be gRPC.
             if (event != InternalProtocolNegotiationEvent.getDefault())
             {
                 super.userEventTriggered(context, event);
@@ -136,7 +137,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
             {
                 return;
             }
-            // HTTP/2 begins with PRI; methods of HTTP begin with other letters, or with PO, PU and PA.
+            // The HTTP/2 preface starts with PRI, and no HTTP/1.1 method starts with PR.
             if (in.getByte(in.readerIndex()) == 'P' && in.getByte(in.readerIndex() + 1) == 'R')
             {
                 context.pipeline().addAfter(context.name(), null, grpc.newHandler(handler));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * etcd's calls as JSON over HTTP, on the same port as gRPC.
+ * Serves the etcd API as JSON over HTTP, on the same port as gRPC.
  *
  * <pre>
  *   SharedPort --first bytes--&gt; gRPC

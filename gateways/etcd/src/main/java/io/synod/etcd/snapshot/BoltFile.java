@@ -12,11 +12,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * A file of bbolt, the database below etcd: B+ trees of pages.
+ * Reads a file of bbolt, etcd's storage engine, which consists of B+ trees of pages.
  * <pre>
  *   page        id (8 bytes), flags (2), count (2), overflow (4), elements, keys and values
- *   leaf        flags (4), place of the key from here (4), its length (4), length of the value, which follows (4)
- *   branch      place of the key (4), its length (4), page of the child (8)
+ *   leaf        flags (4), key offset from this element (4), key length (4), length of the value after the key (4)
+ *   branch      key offset (4), key length (4), child page (8)
  *   bucket      a value: root page (8), sequence (8); if the root is 0, its only page follows
  *   meta        on pages 0 and 1: magic (4), version (4), page size (4), flags (4), root page (8) ... transaction (8)
  * </pre>
@@ -34,7 +34,7 @@ final class BoltFile implements AutoCloseable
     private static final int MIN_PAGE = 512;
     private static final int MAX_PAGE = 1 << 16;
 
-    /** Gets what a bucket has, in the order of the keys. */
+    /** Receives a bucket's entries in key order. */
     @FunctionalInterface
     interface Visitor
     {
@@ -72,7 +72,7 @@ final class BoltFile implements AutoCloseable
         }
     }
 
-    /** Two pages are written by turns: the one with the newer transaction counts. */
+    /** bbolt alternates between two meta pages. The one with the higher transaction id is current. */
     private void readMetas() throws IOException
     {
         long newest = -1;
@@ -120,7 +120,7 @@ final class BoltFile implements AutoCloseable
         return read(number * pageLength, (int)length);
     }
 
-    /** Reads a bucket; one that does not exist is empty. */
+    /** Visits a bucket's entries. A missing bucket is treated as empty. */
     void forEach(final String bucket, final Visitor visitor) throws IOException
     {
         final byte[] name = bucket.getBytes(StandardCharsets.UTF_8);

@@ -18,8 +18,8 @@ import static io.synod.etcd.snapshot.BoltFile.LEAF;
 import static io.synod.etcd.snapshot.BoltFile.MAGIC;
 
 /**
- * Writes the pages of a file of bbolt, whose format {@link BoltFile} explains, one after the other. The head of the
- * file says where its last pages are: so the same content is written twice, first to nowhere, to find that out.
+ * Writes a bbolt file sequentially; {@link BoltFile} describes the format. The meta pages at the start refer to the
+ * last pages, so the content is written twice: first to a null stream, to compute the layout.
  */
 final class BoltWriter
 {
@@ -27,12 +27,12 @@ final class BoltWriter
     private static final int META = 4;
     private static final int FREE_LIST = 16;
     private static final int VERSION = 2;
-    /** The list of free pages, which is empty, lies behind the two pages with the head. */
+    /** The empty free list follows the two meta pages. */
     private static final int FREE_LIST_PAGE = 2;
     private static final long HASH_START = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
-    /** Where things are in a file: the root page, which has the buckets, and the number of pages. */
+    /** A file's root page, which lists the buckets, and its number of pages. */
     record Layout(long root, long pages)
     {
         long length()
@@ -41,7 +41,7 @@ final class BoltWriter
         }
     }
 
-    /** A key with its value; on a branch a key with the page that begins with it. */
+    /** A key and its value or, in a branch page, a key and the child page that starts with it. */
     private record Element(int flags, ByteString key, ByteString value, long child)
     {
         int length()
@@ -50,7 +50,7 @@ final class BoltWriter
         }
     }
 
-    /** The page of one level of a tree that is being filled. */
+    /** The page that is being filled at one level of a tree. */
     private static final class Level
     {
         private final List<Element> elements = new ArrayList<>();
@@ -59,18 +59,18 @@ final class BoltWriter
 
     private final OutputStream out;
     private final List<Element> buckets = new ArrayList<>();
-    /** From the leaves up. */
+    /** The leaf level comes first. */
     private final List<Level> levels = new ArrayList<>();
     private String bucket;
     private long nextPage = FREE_LIST_PAGE + 1;
 
-    /** Begins with the first page behind the head. */
+    /** Starts at the first page after the meta pages and the free list. */
     BoltWriter(final OutputStream out)
     {
         this.out = out;
     }
 
-    /** Begins a bucket. They come in the order of their names. */
+    /** Starts a bucket. Buckets must be written in name order. */
     void begin(final String name) throws IOException
     {
         endBucket();
@@ -78,7 +78,7 @@ final class BoltWriter
         levels.add(new Level());
     }
 
-    /** Adds to the bucket. Keys come in the order of their bytes. */
+    /** Adds an entry to the current bucket. Keys must be written in byte order. */
     void put(final ByteString key, final ByteString value) throws IOException
     {
         add(0, new Element(0, key, value, 0));
@@ -94,7 +94,7 @@ final class BoltWriter
         }
     }
 
-    /** Writes what is still missing, and says where all of it is. */
+    /** Writes the remaining pages, and returns the file's layout. */
     Layout end() throws IOException
     {
         endBucket();
@@ -110,7 +110,7 @@ final class BoltWriter
     private void add(final int at, final Element element) throws IOException
     {
         final Level level = levels.get(at);
-        // No branch may have one child alone: bbolt relies on it when it deletes.
+        // Every branch needs at least two children: bbolt relies on that when it deletes.
         final int staying = at == 0 ? 0 : 1;
         if (level.elements.size() > 2 * staying && level.length + element.length() > PAGE_LENGTH)
         {
@@ -120,7 +120,7 @@ final class BoltWriter
         level.length += element.length();
     }
 
-    /** Writes the first elements of a level as a page, and tells the level above. */
+    /** Writes the first {@code count} elements of a level as a page, and adds that page to the parent level. */
     private void writePage(final int at, final int count) throws IOException
     {
         final Level level = levels.get(at);
@@ -136,7 +136,7 @@ final class BoltWriter
         add(at + 1, new Element(0, first, ByteString.EMPTY, page));
     }
 
-    /** Returns the page from which all others are reached. */
+    /** Writes the tree's remaining pages, and returns its root page. */
     private long endTree() throws IOException
     {
         int top = 0;
@@ -193,7 +193,7 @@ final class BoltWriter
         return bytes;
     }
 
-    /** Writes the pages before those of this class. */
+    /** Writes the meta pages and the free list, which precede all other pages. */
     static void writeHead(final Layout layout, final OutputStream out) throws IOException
     {
         for (int i = 0; i < FREE_LIST_PAGE; i++)

@@ -20,18 +20,18 @@ import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.KeyValue;
 
 /**
- * What an etcd had when {@code etcdctl snapshot save} was run, without its history.
+ * The keys and leases in a file from {@code etcdctl snapshot save}, without history.
  *
- * @param revision of the last change.
- * @param keys     in the order in which they came into being, which decides who has a lock.
- * @param leases   numbers and times to live in seconds.
+ * @param revision the revision of the last change.
+ * @param keys     the keys in creation order, which determines who holds a lock.
+ * @param leases   each lease's TTL in seconds, by lease id.
  */
 public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> leases)
 {
     private static final int HASH_LENGTH = 32;
-    /** The file is a multiple of this, and then has a hash. */
+    /** A snapshot is a multiple of this length, followed by a hash. */
     private static final int BLOCK_LENGTH = 512;
-    /** Of a revision as a key: its two numbers and what is between them. One that is longer stands for a deletion. */
+    /** A revision key has two longs and a separator. An additional byte marks a deletion. */
     private static final int REVISION_LENGTH = 17;
     private static final int TTL_FIELD = 2;
 
@@ -70,7 +70,7 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
     }
 
     /**
-     * Compares a snapshot with the hash at its end. A copy of the database itself has none.
+     * Verifies a snapshot's trailing hash. A plain copy of etcd's database file has none, and passes.
      *
      * @throws IOException if it cannot be read, or is damaged.
      */

@@ -19,7 +19,7 @@ import io.etcd.jetcd.api.User;
  *
  * @param isEnabled whether authentication is enabled.
  * @param revision  etcd's count of changes to users and roles.
- * @param users     with the hashes of their passwords; a user without a password has an empty one.
+ * @param users     the users with their password hashes, which are empty for users without a password.
  */
 public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List<Role> roles)
 {
@@ -30,14 +30,14 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
     private static final String USERS = "authUsers";
     private static final String ENABLED = "authEnabled";
     private static final String REVISION = "authRevision";
-    /** Of a user, where the generated message lacks it. */
+    /** The number of a user field that the generated message lacks. */
     private static final int OPTIONS_FIELD = 4;
     private static final int NO_PASSWORD_FIELD = 1;
     private static final int BCRYPT_LENGTH = 60;
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     /**
-     * Reads them from a snapshot, without checking its hash.
+     * Reads the users and roles from a snapshot, without checking its hash.
      *
      * @throws IOException if it cannot be read, or is damaged.
      */
@@ -64,7 +64,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
         return new EtcdUsers(isEnabled[0], revision[0], List.copyOf(users), List.copyOf(roles));
     }
 
-    /** The field {@code options} of a user, or of a request that adds one, under the given number. */
+    /** Encodes the {@code options} field of a user or a UserAdd request, with the given field number. */
     public static UnknownFieldSet options(final int number, final boolean hasNoPassword)
     {
         final ByteString options = UnknownFieldSet.newBuilder().addField(NO_PASSWORD_FIELD,
@@ -78,7 +78,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
         return !isEnabled && users.isEmpty() && roles.isEmpty();
     }
 
-    /** Names of the users who cannot sign in to etcd, because their password has a hash that only Synod knows. */
+    /** Returns the users who cannot sign in to etcd, because their password hash is not bcrypt. */
     public List<String> withoutBcrypt()
     {
         return users.stream()
@@ -86,7 +86,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
             .map(user -> user.getName().toStringUtf8()).toList();
     }
 
-    /** Writes their buckets, whose names come before all others. */
+    /** Writes the auth buckets. Their names sort before all other buckets. */
     void write(final BoltWriter writer) throws IOException
     {
         if (isEmpty())

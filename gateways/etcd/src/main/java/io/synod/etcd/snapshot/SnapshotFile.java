@@ -21,8 +21,8 @@ import io.etcd.jetcd.api.Event.EventType;
 import io.etcd.jetcd.api.KeyValue;
 
 /**
- * Makes a file as {@code etcdctl snapshot save} gets it from an etcd, which {@code etcdctl snapshot restore} takes.
- * Keys and their changes are added in any order, and are in a temporary file until then.
+ * Builds a file in the format of {@code etcdctl snapshot save}, for {@code etcdctl snapshot restore}. Keys and changes
+ * can be added in any order, and are buffered in a temporary file.
  */
 public final class SnapshotFile implements AutoCloseable
 {
@@ -42,9 +42,9 @@ public final class SnapshotFile implements AutoCloseable
     private BoltWriter.Layout layout;
 
     /**
-     * Begins a file whose first readable revision is {@code oldest}: 1 if nothing was ever forgotten.
+     * Starts a snapshot whose oldest readable revision is {@code oldest}, which is 1 if nothing was compacted.
      *
-     * @throws IOException if the system has no room for temporary files.
+     * @throws IOException if the temporary file cannot be created.
      */
     public SnapshotFile(final long oldest) throws IOException
     {
@@ -58,11 +58,10 @@ public final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Adds a change behind the oldest revision, with the lease that the key had before in {@code prev_kv}; or a key as
-     * it was at the oldest revision, which may come twice. Any thread may call this. Changes of one revision must come
-     * in their order.
+     * Adds a change after the oldest revision, with the key's previous lease in {@code prev_kv}; or a key as of the
+     * oldest revision, which may be added twice. Thread-safe. The changes of one revision must be added in order.
      *
-     * @throws IOException if it cannot be written.
+     * @throws IOException if the temporary file cannot be written.
      */
     public void add(final Event event) throws IOException
     {
@@ -82,11 +81,11 @@ public final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Ends the file at a revision, leaving out changes that were added beyond it. Leases are given by number, with
-     * their times to live in seconds; one that is missing but has keys gets a second. The index is the number of
-     * commands in the log of the members.
+     * Completes the snapshot at a revision, and omits any later changes.
      *
-     * @throws IOException if what was added cannot be read.
+     * @param newLeases each lease's TTL in seconds, by id. A missing lease that still has keys gets one second.
+     * @param newIndex  the log index to record as etcd's {@code consistent_index}.
+     * @throws IOException if the temporary file cannot be read.
      */
     public void end(final long newestRevision, final Map<Long, Long> newLeases, final long newIndex)
         throws IOException
@@ -108,7 +107,7 @@ public final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Writes the file, and its hash behind it. Does not close the stream.
+     * Writes the file, followed by its hash. Does not close the stream.
      *
      * @throws IOException if it cannot be written.
      */
@@ -138,7 +137,7 @@ public final class SnapshotFile implements AutoCloseable
         writer.begin("key");
         writeKeys(writer).forEach((id, keys) ->
         {
-            // It has ended since. In an etcd its keys go with it too, when the file is restored.
+            // The lease expired during the copy. After a restore, etcd will expire it and delete its keys too.
             if (id != 0 && keys > 0)
             {
                 all.putIfAbsent(id, 1L);
@@ -160,7 +159,7 @@ public final class SnapshotFile implements AutoCloseable
         return writer.end();
     }
 
-    /** Returns how many keys each lease has at the end. */
+    /** Writes the key bucket, and returns how many keys each lease has at the final revision. */
     private Map<Long, Long> writeKeys(final BoltWriter writer) throws IOException
     {
         final Map<Long, Long> held = new HashMap<>();

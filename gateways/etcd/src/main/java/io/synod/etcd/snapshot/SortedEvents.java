@@ -19,21 +19,21 @@ import java.util.PriorityQueue;
 import io.etcd.jetcd.api.Event;
 
 /**
- * Takes events in any order, and gives them back in that of their revisions; those of one revision as they came. They
- * need not fit into memory: sorted runs of them are in a temporary file, and are merged when they are read.
+ * Sorts events by revision, preserving their order within a revision. This is an external merge sort: sorted runs are
+ * written to a temporary file and merged on reading, so the events need not fit in memory.
  */
 final class SortedEvents implements AutoCloseable
 {
     private static final int BUFFER_LENGTH = 1 << 16;
 
-    /** Gets one event after the other. */
+    /** Receives the events in order. */
     @FunctionalInterface
     interface Visitor
     {
         void onEvent(Event event) throws IOException;
     }
 
-    /** What is read of one run. */
+    /** A cursor over one sorted run. */
     private final class Run
     {
         private final int index;
@@ -65,7 +65,7 @@ final class SortedEvents implements AutoCloseable
         }
     }
 
-    /** A part of the file. Several are read at the same time. */
+    /** A stream over one section of the file. Several are open at the same time. */
     private final class Part extends InputStream
     {
         private final long limit;
@@ -105,10 +105,7 @@ final class SortedEvents implements AutoCloseable
     private final List<Event> unwritten = new ArrayList<>();
     private long unwrittenLength;
 
-    /**
-     * Makes an empty file in the directory of {@code java.io.tmpdir}. Runs of {@code runLength} bytes are sorted in
-     * memory.
-     */
+    /** Creates an empty file in {@code java.io.tmpdir}. Runs of {@code runLength} bytes are sorted in memory. */
     SortedEvents(final int runLength) throws IOException
     {
         this.runLength = runLength;
@@ -145,7 +142,7 @@ final class SortedEvents implements AutoCloseable
         unwrittenLength = 0;
     }
 
-    /** Reads all events. May be called again. */
+    /** Visits all events in order. May be called more than once. */
     void forEach(final Visitor visitor) throws IOException
     {
         if (!unwritten.isEmpty())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Snapshots of an etcd, read and written: {@code EtcdSnapshot --> BoltFile} and
+ * Reads and writes etcd snapshots: {@code EtcdSnapshot --> BoltFile} and
  * {@code SnapshotFile --> SortedEvents, BoltWriter}.
  *
  * <p>May import: etcd's messages, nothing of Synod.
