@@ -18,8 +18,9 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Checks the lengths and offsets in a datagram before Aeron uses them: Aeron 1.51 checks only the version. These are
- * the checks that need no state. {@link ReceivedStream} and {@link SentStream} have the others. Nothing here allocates.
+ * Validates the lengths and offsets in a datagram before Aeron uses them, because Aeron 1.51 checks only the version.
+ * These checks are stateless; {@link ReceivedStream} and {@link SentStream} have the stateful ones. Nothing here
+ * allocates.
  */
 final class AeronFrames
 {
@@ -102,7 +103,7 @@ final class AeronFrames
         return offset == length || isPadding ? offset : INVALID;
     }
 
-    /** Whether the header at an offset is that of data or padding, in the same term as the first and in its place. */
+    /** Whether the frame at an offset is data or padding of the first frame's stream and term, at the right offset. */
     static boolean continuesStream(final DirectBuffer datagram, final int first, final int offset)
     {
         final int type = typeAt(datagram, offset);

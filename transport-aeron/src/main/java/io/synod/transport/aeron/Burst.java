@@ -12,22 +12,23 @@ import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 
 /**
- * Datagrams for one destination that go out in one system call. The kernel cuts the bytes at equal distances, so all
- * datagrams but the last have the same length. On the wire they are the same as if each had been sent alone.
+ * Collects datagrams for one destination, and sends them in one system call. The kernel splits the bytes at equal
+ * intervals, so all datagrams but the last must have the same length. On the wire they look as if each had been sent
+ * alone.
  */
 final class Burst
 {
     static final int MAX_LENGTH = Configuration.MAX_UDP_PAYLOAD_LENGTH;
 
-    /** What became of a burst. */
+    /** The result of sending a burst. */
     enum Outcome
     {
         SENT,
 
-        /** The socket takes nothing now. The burst is kept. */
+        /** The socket buffer is full. The burst is kept. */
         BLOCKED,
 
-        /** The kernel or the device does not segment this, so each datagram was sent alone, or lost. */
+        /** The kernel or the device refused to segment the burst, so each datagram was sent alone, or lost. */
         REJECTED
     }
 
@@ -75,7 +76,7 @@ final class Burst
         }
         catch (final PortUnreachableException ex)
         {
-            // This reports an earlier datagram.
+            // This error belongs to an earlier datagram.
             outcome = Outcome.BLOCKED;
         }
         catch (final IOException ex)
@@ -110,7 +111,7 @@ final class Burst
         }
         finally
         {
-            // Otherwise the kernel would cut a longer datagram too, whoever sends it.
+            // Otherwise the kernel would also split any longer datagram that is sent on this socket later.
             UdpOffload.segment(socket, 0);
         }
     }
@@ -127,7 +128,7 @@ final class Burst
         }
         catch (final IOException ex)
         {
-            // The receiver asks for what is lost, and Aeron reports the error if it lasts.
+            // The receiver requests what is lost, and Aeron reports the error if it persists.
             bytes.clear();
         }
     }
@@ -138,7 +139,7 @@ final class Burst
         {
             return socket.send(bytes, address) > 0;
         }
-        // A socket is not connected for a moment if its destination's name has moved. A closed one has to throw.
+        // A socket is briefly unconnected while its destination's address changes. A closed one must throw.
         return (socket.isConnected() || !socket.isOpen()) && socket.write(bytes) > 0;
     }
 }

@@ -15,9 +15,9 @@ import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Sends the streams that have a backlog in {@link Burst}s. Aeron's sender offers one datagram per stream and cycle. If
- * more are waiting, {@link SendEndpoint} declines it and leaves the stream here. After the cycle, the stream is asked
- * for one datagram after the other, and each passes flow and congestion control as usual. No datagram waits for one
- * that does not exist yet. Belongs to the driver's sender thread.
+ * more are waiting, {@link SendEndpoint} declines it and defers the stream to this class. After the cycle, this class
+ * pulls one datagram after another from the stream, and each passes flow and congestion control as usual. It never
+ * waits for more data. Belongs to the driver's sender thread.
  */
 final class BurstSender
 {
@@ -82,10 +82,10 @@ final class BurstSender
         return owner == endpoint && (isGathering || !burst.isEmpty());
     }
 
-    /** Returns false if the socket takes nothing now. The address is null if the socket is connected. */
+    /** Returns false if the socket buffer is full. The address is null if the socket is connected. */
     boolean add(final ByteBuffer datagram, final InetSocketAddress to)
     {
-        // A stream passes the same object as long as its destination stays.
+        // A stream passes the same address object until its destination changes.
         @SuppressWarnings("ReferenceEquality")
         final boolean isSameDestination = to == address;
         if (isSameDestination && burst.tryAdd(datagram))
@@ -157,7 +157,7 @@ final class BurstSender
         return bytes;
     }
 
-    /** For a sender with a thread of its own: calls {@link #doWork} between its cycles. */
+    /** Wraps a dedicated sender thread's idle strategy, so that it calls {@link #doWork} between cycles. */
     IdleStrategy before(final IdleStrategy idle)
     {
         return new IdleStrategy()

@@ -6,8 +6,8 @@ import io.aeron.CommonContext;
 import org.agrona.BitUtil;
 
 /**
- * Builds all Aeron channels and stream ids. Channels that clients send are never used as they are: only their endpoint
- * is taken.
+ * Builds all Aeron channels and stream ids. A channel that a client sends is never used directly; only its endpoint is
+ * extracted.
  */
 final class Channels
 {
@@ -23,7 +23,7 @@ final class Channels
     static final String IPC = CommonContext.IPC_CHANNEL;
     private static final String UDP_PREFIX = "aeron:udp?endpoint=";
 
-    /** Set in the ids of streams to members in shared memory, and never in those that clients choose. */
+    /** Set in the ids of shared-memory streams to members, and never in ids that clients choose. */
     private static final int IPC_REQUESTS_BIT = 1 << 30;
 
     private static final int SHORT_TERM_LENGTH = 1 << 20;
@@ -44,16 +44,15 @@ final class Channels
     }
 
     /**
-     * The id of the stream with requests to one member in shared memory. Members of several clusters may share a
-     * driver, so the id contains the port too, which is unique on a machine. It does not contain the host, which can be
-     * written in many ways.
+     * Returns the id of a member's request stream in shared memory. Members of several clusters may share a driver, so
+     * the id includes the port, which is unique on a machine. It omits the host, which can be spelled in many ways.
      */
     static int ipcRequestsStreamId(final MemberAddress address)
     {
         return IPC_REQUESTS_BIT | address.memberId() << 16 | address.port();
     }
 
-    /** Whether a member may send answers to a stream: not if members listen to it. */
+    /** Whether a client may name this stream id for its responses. The ids on which members listen are excluded. */
     static boolean isClientsStreamId(final int streamId)
     {
         return streamId > REQUESTS_STREAM_ID && (streamId & IPC_REQUESTS_BIT) == 0;
@@ -77,7 +76,7 @@ final class Channels
         return ipc(termLength, config, true);
     }
 
-    /** The same stream whole from the beginning: for short ones, which find room where it is about to run out. */
+    /** Returns the target with fully allocated terms, so that a short stream keeps working when memory runs low. */
     static StreamTarget whole(final StreamTarget target)
     {
         return new StreamTarget(target.host(), target.port(), target.termLength(), target.mtuLength(), false);
@@ -100,7 +99,7 @@ final class Channels
         return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), isSparse);
     }
 
-    /** Half of a term may be on its way: as much as the receiver's window, so that it does not wait for more. */
+    /** Returns the length of short terms. Half a term can be in flight, which must cover the receiver window. */
     static int shortTermLength(final int termLength, final TransportConfig config)
     {
         return Math.min(termLength,
@@ -113,7 +112,7 @@ final class Channels
         return Math.min(configured, TransportConfig.maxFrameLength(termLength));
     }
 
-    /** Takes an address, not a name: see {@link HostNames}. */
+    /** The host must be an IP address, not a name; see {@link HostNames}. */
     static String subscription(final String address, final int port)
     {
         return subscription(address, port, true);
@@ -142,9 +141,9 @@ final class Channels
     }
 
     /**
-     * Parses the channel on which a client wants answers; null if it is anything but one endpoint or shared memory. The
-     * terms of the stream are not sparse: if there is no room for them, opening the stream fails. With sparse terms the
-     * member could crash later, when it writes a page that the full file system cannot provide.
+     * Parses a client's response channel. Returns null unless it is a single endpoint or shared memory. The terms are
+     * not sparse, so a lack of space makes opening the stream fail. With sparse terms the member could crash later, on
+     * writing a page that the full file system cannot provide.
      */
     static StreamTarget responsePublication(
         final String channel, final int termLength, final TransportConfig config)

@@ -28,7 +28,7 @@ final class CipherWarmUp
     private static final int MAX_LENGTH = 8192;
 
     private final long delayNs;
-    /** Null if none is running. The next three fields belong to this thread while it runs. */
+    /** The warm-up thread, or null if none is running. It owns the next three fields while it runs. */
     private Thread thread;
     private int slicesLeft;
     private int datagrams;

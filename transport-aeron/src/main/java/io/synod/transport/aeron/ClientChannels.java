@@ -18,21 +18,21 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LinkSink;
 
 /**
- * The streams of a client: two to each member for requests, which connect again by themselves when the member returns,
- * and those on which members answer. Members that share the client's media driver answer in shared memory, all others
- * at one port of the client's host: directly, or on a return route (see {@link ResponsePath}).
+ * Manages a client's streams: two request streams to each member, which reconnect automatically, and the streams on
+ * which members respond. Members that share the client's media driver respond through shared memory. All others respond
+ * to one port of the client's host, directly or on a return route (see {@link ResponsePath}).
  * <p>
- * The thread of the driver makes all calls. Only the sinks of {@link #link} and {@link #promptLink} may be used by
- * another one, and not during {@link #advance}, {@link #close} and {@link TransportDriver#workForClient}.
+ * The driver's thread makes all calls. Another thread may use only the sinks from {@link #link} and
+ * {@link #promptLink}, and not during {@link #advance}, {@link #close} or {@link TransportDriver#workForClient}.
  */
 @Internal
 public final class ClientChannels implements AutoCloseable
 {
-    /** Enough for the longest query. Keep-alives fill a longer one in time, and its memory is never given back. */
+    /** Enough for the longest query. Keep-alives would eventually fill longer terms, whose memory is never released. */
     private static final int MAX_PROMPT_TERM_LENGTH = 512 << 10;
 
     private final ElasticStream[] streams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
-    /** Opened on demand. */
+    /** The streams for commands to named logs, opened on demand. */
     private final ElasticStream[] namedStreams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
     private final TransportConfig config;
     private final OutgoingStream[] promptStreams = new OutgoingStream[Ballot.MAX_MEMBER_ID + 1];
@@ -59,12 +59,12 @@ public final class ClientChannels implements AutoCloseable
     private RouteRequests routes;
 
     /**
-     * Binds a port for the answers. Does not wait for members.
+     * Binds a port for the responses. Does not wait for members.
      *
-     * @param driver       that belongs to this thread.
-     * @param responseHost name or address at which all members can reach this machine; an IPv6 address without
+     * @param driver       a driver that belongs to this thread.
+     * @param responseHost the name or address at which all members can reach this machine; an IPv6 address has no
      *                     brackets. A loopback address is replaced if a member runs on another machine.
-     * @param ipcMemberIds of those members that share the driver.
+     * @param ipcMemberIds the ids of the members that share the driver.
      */
     public ClientChannels(
         final TransportDriver driver,
@@ -88,8 +88,9 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * The channels of clients in the process of a member that listens at another address than others have of it. They
-     * get their answers there, too, because others may reach no other port. The driver must listen there already.
+     * Creates the channels for clients inside a member whose listen address differs from its advertised one. They
+     * receive their responses at the member's port, because no other port may be reachable. The driver must already
+     * listen there.
      */
     public ClientChannels(
         final TransportDriver driver,
@@ -116,7 +117,7 @@ public final class ClientChannels implements AutoCloseable
         this.addresses = addresses;
         ipcMembers = Arrays.stream(ipcMemberIds).mapToLong(id -> MemberSet.of(addresses.address(id).memberId()))
             .reduce(0, (left, right) -> left | right);
-        // Random ids: a member may still be sending to a client that had the same port before.
+        // Use random ids, because a member may still be sending to an earlier client that had the same port.
         repliesStreamId = Channels.clientsStreamId(new SecureRandom().nextInt());
         lastStreamId = repliesStreamId;
         aeron = driver.aeron();
@@ -213,10 +214,7 @@ public final class ClientChannels implements AutoCloseable
         return stream.current();
     }
 
-    /**
-     * The sink for requests to a member that it may leave in their stream for a while: commands. Always the same
-     * object.
-     */
+    /** Returns the sink for commands to a member, which it may leave unread for a while. Always the same object. */
     public LinkSink link(final int memberId)
     {
         stream(memberId);
@@ -224,8 +222,8 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * The sink for commands to named logs, which do not wait behind those to log 0. The first call begins to open the
-     * stream, and must be made by the thread of the driver.
+     * Returns the sink for commands to named logs, which do not queue behind log 0's. The first call begins to open the
+     * stream, and must be made by the driver's thread.
      */
     public LinkSink namedLink(final int memberId)
     {
@@ -237,14 +235,14 @@ public final class ClientChannels implements AutoCloseable
         return namedStreams[memberId];
     }
 
-    /** As {@link #maxWholeLength}, for an open {@link #namedLink}; 0 while the member does not receive it. */
+    /** Like {@link #maxWholeLength}, for an open {@link #namedLink}; 0 while it is not connected. */
     public int namedWholeLength(final int memberId)
     {
         final OutgoingStream stream = namedStreams[memberId].current();
         return stream.isConnected() && promptStreams[memberId].isConnected() ? stream.maxWholeLength() : 0;
     }
 
-    /** The sink for all other requests to a member, which do not wait behind commands. Always the same object. */
+    /** Returns the sink for all other requests, which do not queue behind commands. Always the same object. */
     public LinkSink promptLink(final int memberId)
     {
         stream(memberId);
@@ -257,21 +255,21 @@ public final class ClientChannels implements AutoCloseable
         return stream(memberId).maxWholeLength();
     }
 
-    /** Whether a member receives the requests; false if it has been silent for five seconds. */
+    /** Whether both request streams to a member are connected; false after five seconds of silence. */
     public boolean isConnected(final int memberId)
     {
         return stream(memberId).isConnected() && promptStreams[memberId].isConnected();
     }
 
-    /** Returns how many of the frames that were offered to the current stream of commands had a result. */
+    /** Returns how many offers to the current command stream had this result. */
     public long count(final int memberId, final SendResult result)
     {
         return stream(memberId).count(result);
     }
 
     /**
-     * The channel on which a member must send its answers and commands; null while it is unknown. It changes if the
-     * member turns out not to reach this client directly.
+     * Returns the channel to which a member must send responses and subscription data, or null while it is unknown. It
+     * changes if the member turns out to be unable to reach this client directly.
      */
     public String responseChannel(final int memberId)
     {
@@ -295,15 +293,15 @@ public final class ClientChannels implements AutoCloseable
         return routes == null ? responseChannel : routes.path(memberId).channel(responseChannel);
     }
 
-    /** The id of the stream for answers, the same for all members. */
+    /** The id of the response stream, which is the same for all members. */
     public int repliesStreamId()
     {
         return repliesStreamId;
     }
 
     /**
-     * Opens a stream for the commands that members send to one subscriber. Each has its own, so that one that does not
-     * read holds up no other. It waits for the driver, and has to be closed before these channels.
+     * Opens a stream for the commands that members send to one subscriber. Each subscriber has a separate stream, so
+     * that a slow one delays no other. This call waits for the driver. The stream must be closed before these channels.
      */
     public CommandsStream openCommands()
     {
@@ -313,7 +311,7 @@ public final class ClientChannels implements AutoCloseable
             new FrameSubscriptions(udp == null ? null : udp.oldestFirst(), ipcSubscription(lastStreamId)));
     }
 
-    /** Continues to connect to members. To be called in each duty cycle. */
+    /** Continues to connect to members. Call this in each duty cycle. */
     public void advance()
     {
         for (final int id : memberIds)
@@ -332,7 +330,7 @@ public final class ClientChannels implements AutoCloseable
         }
     }
 
-    /** Passes received answers to a handler, and returns the number of fragments read. */
+    /** Passes received responses to a handler, and returns the number of fragments read. */
     public int pollReplies(final FrameHandler newHandler, final int fragmentLimit)
     {
         handler = newHandler;

@@ -14,20 +14,20 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Session;
 
 /**
- * The streams between a member and its clients. Requests arrive at the member's address, or in shared memory from
- * clients that share its media driver. Answers go to streams that the clients ask for.
+ * Manages a member's streams from and to its clients. Requests arrive at the member's address, or through shared memory
+ * from clients that share its media driver. Responses go to the streams that the clients name.
  */
 @Internal
 public final class ClientIngress implements AutoCloseable
 {
-    /** Limits the streams with long terms, each of which takes 24 MiB. Further ones keep their short terms. */
+    /** Limits the streams with long terms, each of which takes 24 MiB. Other streams keep their short terms. */
     private static final int MAX_GROWN_STREAMS = 4;
 
     final SmallMtuHosts smallMtuHosts = new SmallMtuHosts();
 
     private final Semaphore longTerms = new Semaphore(MAX_GROWN_STREAMS);
     private final Semaphore noLongTerms = new Semaphore(0);
-    /** All links that are being opened are advanced in each cycle, but only one of the open links. */
+    /** Each cycle advances all links that are being opened, but only one of the open links. */
     private final List<ResponseLink> opening = new ArrayList<>();
     private final List<ResponseLink> open = new ArrayList<>();
     private final StreamClaims claims = new StreamClaims();
@@ -41,8 +41,8 @@ public final class ClientIngress implements AutoCloseable
     private int next;
 
     /**
-     * Binds the address of the member. The driver must belong to this thread. Clients inside its peers may have their
-     * answers at those peers' addresses.
+     * Binds the member's address. The driver must belong to this thread. {@code peers} identifies clients inside other
+     * members, which may receive their responses at those members' addresses.
      */
     public ClientIngress(
         final TransportDriver driver,
@@ -83,7 +83,7 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /**
-     * Passes received requests to a taker, and continues to open links to clients. Returns the number of fragments
+     * Passes received requests to a handler, and continues to open links to clients. Returns the number of fragments
      * read.
      */
     public int poll(final FrameTaker taker, final int fragmentLimit)
@@ -120,31 +120,32 @@ public final class ClientIngress implements AutoCloseable
         }
     }
 
-    /** Who has sent the frame that {@link #poll} is passing. Without keys it is a member, who may do everything. */
+    /** Returns the sender of the frame that {@link #poll} is passing. Without a key file, it has a member's rights. */
     public Party sender()
     {
         final Session client = requests.sender(driver.sealed);
         return client == null ? Party.MEMBER : client.party();
     }
 
-    /** Whether those without keys are served too. */
+    /** Whether clients without credentials are served. */
     public boolean isOpen()
     {
         return driver.keys() == null || driver.keys().isOpen();
     }
 
-    /** How many datagrams the keys did not open; 0 without keys. */
+    /** Returns how many datagrams failed authentication; 0 without a key file. */
     public long refusedDatagrams()
     {
         return driver.sealed == null ? 0 : driver.sealed.refused();
     }
 
     /**
-     * Begins to open a stream to a client, for the handler of its request. The channel and the stream id come from the
-     * client and are not trusted: only the endpoint of the channel is used, and the stream must not be one that members
-     * listen to or that is open for other credentials. Returns a link that is not connected yet, or null if they are
-     * refused. A channel is {@code aeron:udp?endpoint=host:port}, {@code aeron:ipc} or that of a confirmed return
-     * route, as in {@link ClientChannels#responseChannel}.
+     * Begins to open a response stream to the client whose request is being handled. The channel and the stream id come
+     * from the client and are untrusted: only the channel's endpoint is used, and the stream must not be one that
+     * members listen to or that is open for other credentials. A channel is {@code aeron:udp?endpoint=host:port},
+     * {@code aeron:ipc} or a confirmed return route, as in {@link ClientChannels#responseChannel}.
+     *
+     * @return a link that is not connected yet, or null if the channel or the stream id is rejected.
      */
     public ResponseLink openResponse(final String channel, final int streamId, final int termLength)
     {
@@ -176,7 +177,7 @@ public final class ClientIngress implements AutoCloseable
             return null;
         }
         final Session client = requests.sender(driver.sealed);
-        // Those without keys have no session. A client inside a peer is answered in that peer's.
+        // A client without credentials has no session, and one inside a peer uses that peer's session.
         final boolean isForSession = client != null && client.id() != 0 && !toPeer.test(target);
         final Runnable unseal = isForSession ? driver.sealed.replyIn(client, streamId, target.port()) : () -> {};
         final String host = route == null ? target.host() : route.client.getAddress().getHostAddress();
@@ -190,7 +191,7 @@ public final class ClientIngress implements AutoCloseable
         return link;
     }
 
-    /** Wakes the thread that takes a frame next: a client of this process, or the thread that runs the driver. */
+    /** Wakes the thread that handles the frame next: a client in this process, or the thread that runs the driver. */
     void onSent(final boolean isLocal)
     {
         if (driver.sleeper() == null)

@@ -13,9 +13,9 @@ import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Finds the datagrams in a read that the kernel has coalesced. The kernel reports their length in a control message,
- * which Java cannot receive, so it comes from their content. That is safe whatever the content is: each piece is
- * checked like any datagram, and its sender could have sent it alone.
+ * Splits a read that the kernel has coalesced into its datagrams. The kernel reports their length in a control message,
+ * which Java cannot receive, so the boundaries are inferred from the content. That is safe for any content, because
+ * each piece is validated like a datagram that the sender could have sent alone.
  */
 final class Coalesced
 {
@@ -66,7 +66,7 @@ final class Coalesced
             final int frameLength = read.getInt(offset, LITTLE_ENDIAN);
             if (frameLength == 0)
             {
-                // A heartbeat is a datagram by itself.
+                // A heartbeat is always a whole datagram.
                 return offset == first ? DATA_HEADER : offset - first;
             }
             if (AeronFrames.typeAt(read, offset) == HeaderFlyweight.HDR_TYPE_PAD)

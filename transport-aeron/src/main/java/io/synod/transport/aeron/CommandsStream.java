@@ -16,13 +16,13 @@ public final class CommandsStream implements AutoCloseable
         this.subscriptions = subscriptions;
     }
 
-    /** The id that members must be told. */
+    /** The stream id to send to members. */
     public int streamId()
     {
         return streamId;
     }
 
-    /** Passes received commands to a taker, and returns the number of fragments read. */
+    /** Passes received commands to a handler, and returns the number of fragments read. */
     public int poll(final FrameTaker taker, final int fragmentLimit)
     {
         return subscriptions.poll(taker, fragmentLimit);

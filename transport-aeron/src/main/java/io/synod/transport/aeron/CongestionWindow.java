@@ -54,7 +54,7 @@ final class CongestionWindow
     private long spanCleared;
     private long spanLost;
 
-    /** Takes the datagram length of a stream on this path. */
+    /** Registers the datagram length of a stream on this path. */
     void onStream(final int streamMtuLength)
     {
         if (streamMtuLength > mtuLength)
@@ -74,7 +74,7 @@ final class CongestionWindow
         }
     }
 
-    /** The first {@code through} bytes have left the path, as a probe with this round-trip time has shown. */
+    /** Called when a probe with this round-trip time shows that the first {@code through} bytes are cleared. */
     void onCleared(final long through, final long sampleNs, final long nowNs)
     {
         final long bytes = through - cleared;
@@ -103,7 +103,7 @@ final class CongestionWindow
     private void endRound(final long nowNs)
     {
         final long baseNs = roundTrip.baseNs();
-        // The minimum ignores delays that pass within a round, such as a pause of either process.
+        // The minimum ignores delays shorter than a round, such as a pause of either process.
         hasQueue = roundMinNs - baseNs > Math.max(MIN_QUEUE_NS, Math.min(MAX_QUEUE_NS, baseNs / 8));
         calmRounds = hasQueue ? Math.min(calmRounds, calmRounds / 2) : Math.min(MAX_CALM_ROUNDS, calmRounds + 1);
         roundMinNs = Long.MAX_VALUE;
@@ -116,7 +116,7 @@ final class CongestionWindow
         }
     }
 
-    /** The receiver has reported bytes as lost. */
+    /** Called when the receiver reports bytes as lost. */
     void onLost(final long bytes)
     {
         if (cleared < recoveryLimit)

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadFactory;
 
 import io.synod.annotation.Internal;
 
-/** Makes threads of one name. A program ends when its own threads have ended, though these still run. */
+/** Creates daemon threads with a given name. */
 @Internal
 public record Daemon(String name) implements ThreadFactory
 {
@@ -17,7 +17,6 @@ public record Daemon(String name) implements ThreadFactory
         return thread;
     }
 
-    /** Starts a thread. */
     public static void start(final String name, final Runnable task)
     {
         new Daemon(name).newThread(task).start();

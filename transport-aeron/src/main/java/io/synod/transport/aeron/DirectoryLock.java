@@ -11,9 +11,9 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.CloseHelper;
 
 /**
- * A lock on a file, which shows that a process uses the directory of a media driver. The system releases the lock when
- * the process ends, even if it was killed. So a dead owner is detected at once, without clocks or process ids, which
- * may be reused.
+ * A file lock that shows that a process is using a media driver's directory. The operating system releases the lock
+ * when the process exits, even if it was killed. So a dead owner is detected immediately, without relying on clocks or
+ * on process ids, which may be reused.
  */
 record DirectoryLock(String property, FileChannel channel) implements AutoCloseable
 {
@@ -65,7 +65,7 @@ record DirectoryLock(String property, FileChannel channel) implements AutoClosea
     }
 
     /**
-     * Reads the id of the process whose files may still be in the directory; 0 if there was none.
+     * Reads the id of the previous owner, whose files may still be in the directory; 0 if there was none.
      *
      * @throws IOException if the file cannot be read.
      */
@@ -76,7 +76,7 @@ record DirectoryLock(String property, FileChannel channel) implements AutoClosea
     }
 
     /**
-     * Makes this process the owner. To be called after the files of the last owner were deleted.
+     * Records this process as the owner. Call this after deleting the previous owner's files.
      *
      * @throws IOException if the file cannot be written.
      */

@@ -9,10 +9,10 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * The media driver's clock as a client sees it: the time of the driver's last heartbeat plus the time since it came.
- * Driver and client compare each other's heartbeats with their own clocks, so the clocks must agree, also in two
- * processes. This one does not use the wall clock for that. A driver that sends no heartbeats times out, whatever the
- * time of its last one. Not thread-safe.
+ * Gives an Aeron client the media driver's time: the driver's last heartbeat plus the time since it was seen. Driver
+ * and client compare each other's heartbeats with their own clocks, so the clocks must agree even across processes.
+ * This achieves that without the wall clock. A driver that stops its heartbeats still times out, whatever their last
+ * value was. Not thread-safe.
  */
 final class DriverClock implements EpochClock
 {
@@ -38,7 +38,7 @@ final class DriverClock implements EpochClock
         final long nowNs = clock.nanoTime();
         final RingBuffer toDriver = context.toDriverBuffer();
         final long latestMs = toDriver == null ? heartbeatMs : toDriver.consumerHeartbeatTime();
-        // A driver that has ended writes {@code NULL_VALUE}.
+        // A driver that has stopped writes NULL_VALUE.
         if (latestMs != heartbeatMs && latestMs != Aeron.NULL_VALUE)
         {
             heartbeatMs = latestMs;

@@ -26,18 +26,16 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** All options of Aeron that Synod sets, with the reasons. */
+/** Configures Aeron's media driver and client. Every Aeron option that Synod sets is here, with its reason. */
 final class DriverContexts
 {
     /**
-     * If a thread stands still for longer while others of its process go on, the driver takes its client for dead.
-     * Pauses of the whole process do not count: see {@link RunningClock}.
+     * The driver considers a client dead if its thread stalls for this long while the process keeps running. Pauses of
+     * the whole process are excluded; see {@link RunningClock}.
      */
     static final long OWN_DRIVER_TIMEOUT_MS = 60_000;
 
-    /**
-     * A driver in another process is taken for dead if it is silent for this time. Pauses of this process do not count.
-     */
+    /** A driver in another process is considered dead after this much silence, excluding pauses of this process. */
     static final long EXTERNAL_DRIVER_TIMEOUT_MS = 10_000;
 
     /**
@@ -46,7 +44,7 @@ final class DriverContexts
      */
     private static final int COUNTER_VALUES_LENGTH = 4 << 20;
 
-    /** Longest sleep of an idle driver thread. The first frame after a silence may be delayed by it. */
+    /** The longest sleep of an idle driver thread, which can delay the first frame after a silence. */
     private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private static final long MIN_NAMES_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -71,7 +69,7 @@ final class DriverContexts
         final BurstSender bursts)
     {
         final MediaDriver.Context context = new MediaDriver.Context();
-        // Ask only for what the system grants: otherwise the launch would fail, with a warning on System.err.
+        // Request only what the system grants, or the launch would fail with a warning on System.err.
         final int receiveLength = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());
         final int sendLength = granted(StandardSocketOptions.SO_SNDBUF, config.socketBufferLength());
         // Half of the buffer, so that two peers can send at once. But the window must hold at least one datagram.
@@ -90,14 +88,13 @@ final class DriverContexts
             .ipcTermBufferLength(config.requestTermLength())
             .mtuLength(config.mtuLength())
             .ipcMtuLength(config.loopbackMtuLength())
-            // Pages that are never written take no memory. Channels that need all pages at once set this option
-            // themselves.
+            // Unwritten pages take no memory. Channels that need all pages up front override this option.
             .termBufferSparseFile(true)
-            // Refuse a stream if the file system is full, because writing to it would kill the process later. No
-            // warnings about low space: each contains another number of bytes, and would fill a log of distinct errors.
+            // Reject a stream if the file system is full, because writing to it would kill the process later. Disable
+            // low-space warnings: each has a different byte count, so they would fill a log of distinct errors.
             .performStorageChecks(isSpaceKnown(directory))
             .lowStorageWarningThreshold(0)
-            // A stream counts as connected only if the other side receives it, not if a local spy does.
+            // A stream is connected only if the other side receives it, not if a local spy does.
             .spiesSimulateConnection(false)
             // DriverDirectory has already checked that no driver runs there. Aeron's own check would wait for a file
             // that a killed process has left unfinished.
@@ -105,19 +102,18 @@ final class DriverContexts
             .dirDeleteOnShutdown(true)
             .warnIfDirectoryExists(false)
             .printConfigurationOnStart(false)
-            // A local process may stand still for seconds without being dead.
+            // A local process may stall for seconds without being dead.
             .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(OWN_DRIVER_TIMEOUT_MS))
-            // Skip what a dead process has left unfinished in a stream. Must be longer than the liveness timeout of
-            // clients.
+            // Skip a frame that a dead process left unfinished. Must exceed the client liveness timeout.
             .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(OWN_DRIVER_TIMEOUT_MS * 5 / 4))
-            // After this silence a peer counts as gone, and frames for it are refused instead of stored.
+            // After this much silence a peer is considered gone, and frames for it are rejected instead of queued.
             .publicationConnectionTimeoutNs(TimeUnit.SECONDS.toNanos(5))
-            // After this silence the terms with its frames are freed.
+            // After this much silence the terms that hold a sender's frames are freed.
             .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(10))
-            // After a stream was closed its last frames can still be sent again for this time if they get lost.
+            // A closed stream's last frames can still be retransmitted for this long.
             .publicationLingerTimeoutNs(TimeUnit.SECONDS.toNanos(2))
-            // Ask for lost frames at once, and then every 10 ms. With Aeron's default of 100 us, gaps in fifty streams
-            // keep a whole thread busy, and the frames that are sent again get lost again.
+            // Request lost frames immediately, and then every 10 ms. With Aeron's default of 100 us, gaps in fifty
+            // streams keep a whole thread busy, and the retransmissions get lost too.
             .nakUnicastDelayNs(NAK_DELAY_NS)
             .nakUnicastRetryDelayRatio(NAK_RETRY_RATIO)
             // Look up the names of silent peers again, because they may have moved.
@@ -129,7 +125,7 @@ final class DriverContexts
         return context;
     }
 
-    /** The driver would not start where its checks find no mount point: in some chroots. */
+    /** Whether Aeron's storage checks can work. In some chroots they find no mount point, and the launch would fail. */
     private static boolean isSpaceKnown(final DriverDirectory directory)
     {
         try
@@ -142,7 +138,7 @@ final class DriverContexts
         }
     }
 
-    /** Aeron's own system properties may name other classes of sockets, so that tests can lose datagrams. */
+    /** Installs Synod's socket classes. Aeron's system properties may name others, so that tests can drop datagrams. */
     private static void setSockets(
         final MediaDriver.Context context,
         final SocketSleeper sleeper,
@@ -233,7 +229,7 @@ final class DriverContexts
             .conductorIdleStrategy(new SleepingMillisIdleStrategy(1))
             .senderIdleStrategy(bursts == null ? backOff() : bursts.before(backOff()))
             .receiverIdleStrategy(backOff())
-            // Looks up names, which may take seconds, so that the duty cycle does not wait. It is rarely busy.
+            // Name lookups may take seconds, so they run outside the duty cycle. This thread is rarely busy.
             .asyncExecutorEnabled(true)
             .asyncExecutorThreadFactory(new Daemon("synod-driver-names"))
             .asyncExecutorIdleStrategy(new BackoffIdleStrategy(0, 0, MIN_NAMES_PARK_NS, MAX_NAMES_PARK_NS));

@@ -22,9 +22,9 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 
 /**
- * The directory of a media driver that Synod starts, in a file system in memory if the machine has one. A
- * {@link DirectoryLock} is held until the directory is deleted. Without the lock, files of a killed process could not
- * be distinguished from those of a running one.
+ * Creates, locks and cleans up the directory of an embedded media driver, in a memory file system if possible. A
+ * {@link DirectoryLock} is held until the directory is deleted. Without it, a killed process's files could not be
+ * distinguished from a running one's.
  */
 final class DriverDirectory
 {
@@ -41,7 +41,7 @@ final class DriverDirectory
         Set.of(CncFileDescriptor.CNC_FILE, LossReportUtil.LOSS_REPORT_FILE_NAME, "publications", "images");
     private static final Set<String> STREAM_DIRECTORIES = Set.of("publications", "images");
 
-    /** For drivers of earlier versions of Synod, which have no lock. */
+    /** The heartbeat timeout for drivers of older Synod releases, which hold no lock. */
     private static final long DEAD_AFTER_MS = DriverContexts.OWN_DRIVER_TIMEOUT_MS;
 
     /** The directory that was created here and must be deleted; null if the user has chosen the driver's directory. */
@@ -61,8 +61,8 @@ final class DriverDirectory
     }
 
     /**
-     * Makes a directory for a new driver: empty, and not used by a running one. It is chosen here if the configured one
-     * is empty, and must be deleted when the driver is closed.
+     * Prepares an empty directory that no running driver uses. If the option is empty, it chooses a location. Call
+     * {@link #delete} when the driver is closed.
      */
     static DriverDirectory of(final String configured)
     {
@@ -73,7 +73,7 @@ final class DriverDirectory
         }
         final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         final String prefix = "synod-" + System.getProperty("user.name").replaceAll("[^A-Za-z0-9_]", "_") + "-";
-        // Before the choice, and in both places: leftovers may be the reason why the memory is short.
+        // Clean both places before choosing, because leftovers may be the reason why memory is short.
         deleteLeftOvers(MEMORY, prefix);
         deleteLeftOvers(temporary, prefix);
         final Path base = hasMemory() ? MEMORY : temporary;
@@ -93,7 +93,7 @@ final class DriverDirectory
     {
         for (int i = 0; i < ATTEMPTS; i++)
         {
-            // The driver creates its own directory, which everybody can read. So it gets a private one around it.
+            // The driver creates a world-readable directory, so it goes inside a private one.
             final Path own = createPrivate(newName(base, prefix));
             final DirectoryLock lock = lockNew(own);
             if (lock != null)
@@ -110,9 +110,7 @@ final class DriverDirectory
             prefix + ProcessHandle.current().pid() + "-" + Long.toHexString(new SecureRandom().nextLong()));
     }
 
-    /**
-     * Locks a new directory. Returns null if another process has taken it for one of a dead process, and renamed it.
-     */
+    /** Locks a new directory. Returns null if another process has mistaken it for a leftover and renamed it. */
     private static DirectoryLock lockNew(final Path own) throws IOException
     {
         try
@@ -167,9 +165,8 @@ final class DriverDirectory
     }
 
     /**
-     * Whether a driver of another program, which does not use the lock, runs in a directory. Checks first whether its
-     * process exists: after a driver was killed its last heartbeat is still recent, and a member may be started again
-     * at once.
+     * Whether another application's driver, which does not use the lock, is running in a directory. This checks that
+     * its process exists, because a killed driver's last heartbeat is still recent if a member restarts immediately.
      */
     private static boolean isUsedWithoutLock(final Path directory, final long formerOwner)
     {
@@ -178,7 +175,7 @@ final class DriverDirectory
             (!file.isReady() || file.isFresh(DriverContexts.EXTERNAL_DRIVER_TIMEOUT_MS));
     }
 
-    /** Refuses a directory with other files, because Aeron deletes it when the driver starts and ends. */
+    /** Rejects a directory with unrelated files, because Aeron deletes it when the driver starts and stops. */
     private static void checkMayBeDeleted(final String configured)
     {
         final Path directory = Path.of(configured).toAbsolutePath();
@@ -209,7 +206,7 @@ final class DriverDirectory
         }
     }
 
-    /** The name of a file that does not come from a media driver; null if there is none. */
+    /** Returns the name of a file that no media driver created, or null if there is none. */
     private static String foreignEntry(final Path directory) throws IOException
     {
         final Path driverFile = directory.resolve(CncFileDescriptor.CNC_FILE);
@@ -228,7 +225,7 @@ final class DriverDirectory
         return null;
     }
 
-    /** Whether a file may be a remainder of a driver that was killed while it created or deleted its directory. */
+    /** Whether a file may be left over from a driver that was killed while it created or deleted its directory. */
     private static boolean isRest(final Path entry) throws IOException
     {
         if (!Files.isDirectory(entry))
@@ -241,10 +238,7 @@ final class DriverDirectory
         }
     }
 
-    /**
-     * Whether two directories are the same, or one of them contains the other, so that deleting one may delete files of
-     * the other.
-     */
+    /** Whether two directories are the same or one contains the other, so that deleting one may affect the other. */
     static boolean overlap(final Path one, final Path other)
     {
         final Path realOne = real(one);
@@ -288,7 +282,7 @@ final class DriverDirectory
 
     private static boolean hasMemory()
     {
-        // Not by its FileStore, which is unknown in a chroot.
+        // Avoid FileStore, which is unavailable in a chroot.
         return Files.isDirectory(MEMORY) && Files.isWritable(MEMORY) &&
             MEMORY.toFile().getUsableSpace() >= MEMORY_NEEDED;
     }
@@ -328,7 +322,7 @@ final class DriverDirectory
         {
             if (lock != null)
             {
-                // A new process may be about to lock it. Rename it first, so that this process notices, and makes
+                // A new process may be about to lock it. Rename it first, so that the process notices and creates
                 // another.
                 final Path renamed = Files.move(candidate, newName(candidate.getParent(), prefix));
                 deleteDriverFile(renamed.resolve(DRIVER));
@@ -338,8 +332,8 @@ final class DriverDirectory
     }
 
     /**
-     * Whether an earlier version of Synod, without locks, uses the directory. Such a process may have created it just
-     * now, and have put nothing in it yet.
+     * Whether an older Synod release, which holds no lock, is using the directory. Such a process may have just created
+     * it, and put nothing in it yet.
      */
     private static boolean isOfEarlierVersion(final Path candidate, final long pid) throws IOException
     {
@@ -355,10 +349,11 @@ final class DriverDirectory
     }
 
     /**
-     * Makes again what was removed from the directory of a running driver, except the log buffers of open streams,
-     * which are never opened again. If {@code cnc.dat} is gone, a link to the given file replaces it.
+     * Recreates what was removed from a running driver's directory, except the log buffers of open streams, which are
+     * never reopened. If {@code cnc.dat} is gone, a link to the given file replaces it. Returns whether anything was
+     * missing.
      *
-     * @throws IOException if it cannot be made now.
+     * @throws IOException if the files cannot be recreated now.
      */
     boolean restore(final Path driverFile) throws IOException
     {
@@ -375,7 +370,7 @@ final class DriverDirectory
         }
         if (!isLocked)
         {
-            // Another process takes a directory without a lock for that of a dead one, and deletes it.
+            // Another process would treat a directory without a lock as a leftover, and delete it.
             CloseHelper.close(lock);
             lock = DirectoryLock.take(lockFile);
             if (lock == null)
@@ -396,16 +391,13 @@ final class DriverDirectory
         return true;
     }
 
-    /**
-     * Deletes the file that clients of a driver need. It may be a link of {@link #restore}, and IoUtil overlooks links
-     * that lead nowhere.
-     */
+    /** Deletes {@code cnc.dat}. It may be a link that {@link #restore} created, and IoUtil skips dangling links. */
     static void deleteDriverFile(final Path driver) throws IOException
     {
         Files.deleteIfExists(driver.resolve(CncFileDescriptor.CNC_FILE));
     }
 
-    /** Deletes a link that {@link #restore} has made, because the driver does not delete one that leads nowhere. */
+    /** Deletes a link that {@link #restore} created, because the driver does not delete a dangling one. */
     void forgetLink()
     {
         if (Files.isSymbolicLink(Path.of(driver, CncFileDescriptor.CNC_FILE)))
@@ -414,7 +406,7 @@ final class DriverDirectory
         }
     }
 
-    /** To be called after the driver was closed. Files that cannot be deleted now are deleted at the next launch. */
+    /** Call this after closing the driver. Files that cannot be deleted now are deleted at the next launch. */
     void delete()
     {
         if (own != null)

@@ -13,11 +13,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * The state of a media driver, from its file {@code cnc.dat}. Unlike Aeron's own check this never waits for an
- * unfinished file, because a process that was killed during its start never finishes it.
+ * The state of a media driver, read from its {@code cnc.dat}. Unlike Aeron's check, this never waits for an unfinished
+ * file, because a process that was killed during startup never finishes it.
  *
- * @param pid         process id; 0 if it is not known yet.
- * @param heartbeatMs time of the last heartbeat by the driver's own clock; 0 before the first, negative after the end.
+ * @param pid         the process id; 0 if it is not known yet.
+ * @param heartbeatMs the time of the last heartbeat by the driver's clock; 0 before the first, and negative after
+ *                    shutdown.
  */
 record DriverFile(boolean isReady, long pid, long heartbeatMs)
 {
@@ -28,7 +29,7 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
 
     /**
      * Reads the file without mapping it, which would use memory for pages that were never written. The result is not
-     * ready if there is no such file, or only the beginning of one.
+     * ready if the file is missing or incomplete.
      */
     static DriverFile read(final Path directory)
     {

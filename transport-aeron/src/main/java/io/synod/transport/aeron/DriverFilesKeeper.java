@@ -15,13 +15,13 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /**
- * Makes the directory of a media driver again when another program has removed it. At the last logout of a user,
- * systemd removes all their files in {@code /dev/shm}, whether their processes run or not (RemoveIPC in
- * {@code logind.conf}), and in {@code /tmp} those that look old.
+ * Recreates a media driver's directory if another program removes it. At a user's last logout, systemd removes all
+ * their files in {@code /dev/shm}, even if their processes are still running (RemoveIPC in {@code logind.conf}). It
+ * also removes files in {@code /tmp} that look old.
  * <p>
- * What is mapped stays valid, so that streams go on. But new ones need the directories, and new clients in this process
- * need {@code cnc.dat}. That file cannot be made again; but as long as this keeps it open, a link can lead there. Looks
- * once a second, on a thread of its own.
+ * Existing mappings stay valid, so open streams continue. But new streams need the directories, and new clients in this
+ * process need {@code cnc.dat}. That file cannot be recreated, so this class keeps it open and links to its descriptor.
+ * A dedicated thread checks once a second.
  */
 final class DriverFilesKeeper implements AutoCloseable
 {
@@ -31,7 +31,7 @@ final class DriverFilesKeeper implements AutoCloseable
     private final DriverDirectory directory;
     private final ErrorHandler errorHandler;
     private final FileChannel opened;
-    /** Leads to {@link #opened}, from other processes too. */
+    /** The path of {@link #opened} under {@code /proc}, which works from other processes too. */
     private final Path link;
     private final Thread thread = new Daemon("synod-driver-files").newThread(this::run);
     private boolean isClosed;
@@ -46,10 +46,7 @@ final class DriverFilesKeeper implements AutoCloseable
         thread.start();
     }
 
-    /**
-     * Begins to keep the directory of a running driver. Returns null where the system does not show open files as Linux
-     * does.
-     */
+    /** Starts to watch a running driver's directory. Returns null on systems without Linux's {@code /proc/self/fd}. */
     static DriverFilesKeeper start(final DriverDirectory directory, final ErrorHandler errorHandler)
     {
         FileChannel opened = null;
@@ -113,7 +110,7 @@ final class DriverFilesKeeper implements AutoCloseable
         }
     }
 
-    /** Returns false when this is closed. */
+    /** Checks the directory once. Returns false once this keeper is closed. */
     private synchronized boolean look()
     {
         try
@@ -134,7 +131,7 @@ final class DriverFilesKeeper implements AutoCloseable
         return !isClosed;
     }
 
-    /** To be called before the driver is closed, which deletes its directory. */
+    /** Call this before closing the driver, which deletes its directory. */
     @Override
     public void close()
     {

@@ -11,13 +11,14 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.transport.client.LinkSink;
 
 /**
- * A stream whose terms are only as long as its recent frames require. A stream soon occupies all three of its terms at
- * both ends, so terms for the longest possible command would cost a member 48 MiB for every client.
+ * A client's command stream, whose terms are only as long as its recent frames require. A stream soon occupies all
+ * three of its terms at both ends, so terms for the longest possible command would cost a member 48 MiB for every
+ * client.
  * <p>
  * Aeron cannot resize a term, so a second stream is opened and takes over once it is connected. Until then a frame that
- * is too long is refused, as by a full stream. The old stream still delivers what it holds, but new frames may overtake
- * that: the leader then reports a gap and the client sends again. On a distant or lossy path that would be expensive,
- * so there all frames are refused until the old stream is delivered.
+ * is too long is back-pressured. The old stream still delivers what it holds, but new frames may overtake that: the
+ * leader then reports a gap and the client resends. On a distant or lossy path that would be expensive, so there all
+ * frames are back-pressured until the old stream is delivered.
  * <p>
  * Half a term can be in flight, so the terms also grow while they limit the throughput to a distant member.
  */
@@ -113,7 +114,7 @@ final class ElasticStream implements LinkSink, AutoCloseable
         }
     }
 
-    /** The stream that takes frames now. */
+    /** The stream that currently accepts frames. */
     OutgoingStream current()
     {
         return current;

@@ -6,10 +6,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * A {@code host:port} from a configuration or from a client, which is not trusted. It is checked so that it can be put
- * into an Aeron channel without changing other parts of the channel.
+ * Parses an untrusted {@code host:port} from a configuration or a client. Validation ensures that it can be embedded in
+ * an Aeron channel without changing the channel's other parts.
  *
- * @param host    name, IPv4 address or IPv6 address without brackets; empty if there is a problem.
+ * @param host    a name, an IPv4 address, or an IPv6 address without brackets; empty if there is a problem.
  * @param port    from 1 to 65535; 0 if there is a problem.
  * @param problem what is wrong and what would be right; null if the endpoint is valid.
  */
@@ -67,14 +67,14 @@ record Endpoint(String host, int port, String problem)
         return host.indexOf(':') >= 0 || isDotted(host);
     }
 
-    /** Whether a host is this machine for certain, so that long datagrams can be used. */
+    /** Whether a host is certainly this machine, so that long datagrams can be used. */
     static boolean isLoopback(final String host)
     {
         final InetAddress address = literal(host);
         return address == null ? "localhost".equalsIgnoreCase(host) : address.isLoopbackAddress();
     }
 
-    /** Checks the host at which a client wants answers. Returns what is wrong, or null. */
+    /** Validates the host at which a client wants responses. Returns what is wrong, or null. */
     static String problemOfResponseHost(final String host)
     {
         final String problem = problemOfHost(host);

@@ -5,11 +5,11 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 
-/** Takes complete frames. */
+/** Receives reassembled frames. */
 @FunctionalInterface
 @Internal
 public interface FrameHandler
 {
-    /** Takes a frame, which may be empty. */
+    /** Handles a frame, which may be empty. */
     void onFrame(DirectBuffer buffer, int offset, int length);
 }

@@ -20,7 +20,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.Session;
 
-/** A subscription that assembles fragments to frames. */
+/** An Aeron subscription that reassembles fragments into frames. */
 final class FrameSubscription implements AutoCloseable
 {
     private static final long RETRY_FOR_NS = TimeUnit.SECONDS.toNanos(10);
@@ -38,8 +38,8 @@ final class FrameSubscription implements AutoCloseable
     private boolean isOldestFirst;
 
     /**
-     * Opens the subscription and waits until the driver has done so. Only for the start, because it blocks. The client
-     * must belong to this thread. The option from which the channel comes is for the error message.
+     * Opens the subscription and blocks until the driver has done so. The Aeron client must belong to this thread.
+     * {@code option} names the channel's source in the error message.
      */
     FrameSubscription(final Aeron aeron, final String channel, final int streamId, final String option)
     {
@@ -60,7 +60,7 @@ final class FrameSubscription implements AutoCloseable
             }
             catch (final RegistrationException ex)
             {
-                // The socket of an earlier subscription to the same endpoint is still being closed: try again.
+                // Retry if the socket of an earlier subscription to the same endpoint is still being closed.
                 if (ex.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE ||
                     deadlineNs - clock.nanoTime() < 0)
                 {
@@ -76,7 +76,7 @@ final class FrameSubscription implements AutoCloseable
         firstOffsets.remove(image.sessionId());
     }
 
-    /** Aeron's assembler has no limit. It drops a frame when one of its fragments is skipped. */
+    /** Limits a frame's length, which Aeron's assembler does not. Skipping a fragment makes it drop the frame. */
     private Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
         final int flags = header.flags() & FrameDescriptor.UNFRAGMENTED;
@@ -104,7 +104,7 @@ final class FrameSubscription implements AutoCloseable
         return isRefused ? Action.ABORT : Action.CONTINUE;
     }
 
-    /** Who sent the latest frame; null if it came through shared memory. */
+    /** Returns the session of the latest frame's sender, or null if the frame came through shared memory. */
     Session sender(final SealedSockets sealed)
     {
         return isShared ? null : sealed.owner(streamId, sessionId);

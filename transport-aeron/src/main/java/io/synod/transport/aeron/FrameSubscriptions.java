@@ -10,10 +10,7 @@ import org.agrona.CloseHelper;
 
 import io.synod.transport.keys.Session;
 
-/**
- * Several subscriptions that are polled as one: over UDP, and in shared memory. Each poll begins with another one than
- * the last, so that none starves.
- */
+/** Polls several UDP and shared-memory subscriptions as one, in round-robin order so that none starves. */
 final class FrameSubscriptions implements AutoCloseable
 {
     private final FrameSubscription[] all;
@@ -27,7 +24,7 @@ final class FrameSubscriptions implements AutoCloseable
         polled = all[0];
     }
 
-    /** Listens for those who reach a member: peers, or clients, some of which come through memory. */
+    /** Subscribes to a stream at a member's address, and for client requests also in shared memory. */
     static FrameSubscriptions of(
         final Aeron aeron,
         final HostNames names,
@@ -72,7 +69,7 @@ final class FrameSubscriptions implements AutoCloseable
         return fragments;
     }
 
-    /** Who sent the latest frame; null if there are no keys, or it came through shared memory. */
+    /** Returns the session of the latest frame's sender; null without a key file, or for shared memory. */
     Session sender(final SealedSockets sealed)
     {
         return sealed == null ? null : polled.sender(sealed);

@@ -5,14 +5,14 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 
-/** Takes complete frames, if it has room for them. */
+/** Receives reassembled frames, and can apply back pressure. */
 @FunctionalInterface
 @Internal
 public interface FrameTaker
 {
     /**
-     * Takes a frame, which may be empty. Returns false if there is no room now: nothing was done, and a later poll
-     * passes the same frame again. Later frames of the same sender wait for it; those of other senders do not.
+     * Handles a frame, which may be empty. Returns false, having done nothing, if it has no capacity; a later poll then
+     * passes the same frame again. That blocks later frames of the same sender, but not of other senders.
      */
     boolean onFrame(DirectBuffer buffer, int offset, int length);
 }

@@ -7,13 +7,13 @@ import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Asks the name service of this machine each time. The JVM remembers an answer for 30 seconds, and its setting for that
- * ({@code networkaddress.cache.ttl}) is one for the whole program. But it remembers each spelling by itself, and names
- * are the same in upper and lower case: so each lookup spells the name by chance.
+ * Resolves host names while bypassing the JVM's cache. The JVM caches an answer for 30 seconds, and the setting for
+ * that ({@code networkaddress.cache.ttl}) affects the whole application. But the cache is case-sensitive and host names
+ * are not, so each lookup randomizes the name's case.
  */
 final class FreshNames implements HostNames.Resolver
 {
-    /** Gives a thousand spellings. There are no more, because a program may have told the JVM to forget nothing. */
+    /** Allows about a thousand spellings. This bounds the cache if the application has made its entries permanent. */
     private static final int SPELLED_LETTERS = 10;
 
     @Override
@@ -25,7 +25,7 @@ final class FreshNames implements HostNames.Resolver
         }
         catch (final UnknownHostException ex)
         {
-            // A few name services want the very letters that they were given.
+            // A few name services are case-sensitive.
             return InetAddress.getByName(host);
         }
     }

@@ -10,11 +10,11 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A {@link RenewedPublication} that has longer terms while its own would limit the throughput to a distant receiver,
- * because only half a term can be in flight. Aeron cannot resize a term, so another publication takes over once it is
- * connected and the previous one is delivered. The receiver must read the older of the two first.
+ * A {@link RenewedPublication} that switches to longer terms while short ones would limit the throughput to a distant
+ * receiver, because only half a term can be in flight. Aeron cannot resize a term, so another publication takes over
+ * once it is connected and the previous one is delivered. The receiver must read the older of the two first.
  * <p>
- * The threads are those of {@link RenewedPublication}: the sender calls {@link #toSend()}, and the owner all else.
+ * Threads are as in {@link RenewedPublication}: the sender calls {@link #toSend()}, and the owner everything else.
  */
 final class GrowingPublication implements AutoCloseable
 {
@@ -148,7 +148,7 @@ final class GrowingPublication implements AutoCloseable
         }
         else
         {
-            // One of the two ends lacks the memory.
+            // The new stream did not connect in time, so one of the two ends lacks the memory.
             next.close();
             resizeAtNs = clock.nanoTime() + HOLD_NS;
         }

@@ -2,8 +2,8 @@
 package io.synod.transport.aeron;
 
 /**
- * Notices when many named logs send heartbeats to a peer at once, as after a restart. Short datagrams may exceed the
- * congestion window, so on their own stream these heartbeats would leave none of it for the frames of elections.
+ * Detects when many named logs send heartbeats to a peer at once, as after a restart. Short datagrams may exceed the
+ * congestion window, so on the heartbeat stream such a flood would starve the frames of elections.
  */
 final class HeartbeatFlood
 {

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import io.synod.protocol.ConfigException;
 
 /**
- * Looks up the addresses of hosts. A lookup may take ten seconds, so each has its own thread, and only streams to that
- * host wait for it. The media driver gets addresses, never names: it would look them up one after the other, and open
- * no other stream meanwhile.
+ * Resolves host names asynchronously. A lookup may take ten seconds, so each runs on a separate thread, and only
+ * streams to that host wait for it. The media driver gets only addresses, because it would resolve names one at a time
+ * and open no other stream meanwhile.
  */
 final class HostNames
 {
@@ -31,9 +31,7 @@ final class HostNames
     /** Uses the name service of this machine. */
     static final HostNames SYSTEM = new HostNames(new FreshNames());
 
-    /**
-     * Limit of simultaneous lookups, because clients can send any names. Further ones fail, and are tried again later.
-     */
+    /** Limits concurrent lookups, because clients can send any names. Excess lookups fail, and are retried later. */
     private static final int MAX_LOOKUPS = 256;
 
     private final Map<String, CompletableFuture<InetAddress>> running = new ConcurrentHashMap<>();
@@ -101,13 +99,13 @@ final class HostNames
         }
     }
 
-    /** Looks up a host and waits for the answer. Only for the start, because it blocks. Returns an address as text. */
+    /** Resolves a host and returns its address as text. It blocks, so use it only at startup. */
     String lookUp(final String host) throws UnknownHostException
     {
         return Endpoint.isAddress(host) ? host : resolver.resolve(host).getHostAddress();
     }
 
-    /** The same for a host from an option, which the error message names. */
+    /** Like {@link #lookUp}, but reports a failure as a configuration error in the given option. */
     String addressOf(final String host, final String option)
     {
         try

@@ -36,7 +36,7 @@ final class InterruptProofLogs implements LogFactory
         this.context = context;
     }
 
-    /** Launches a media driver that creates its files this way. */
+    /** Launches a media driver whose file mappings survive interrupts. */
     static MediaDriver launch(final MediaDriver.Context context)
     {
         final InterruptProofLogs logs = new InterruptProofLogs(context);
@@ -58,7 +58,7 @@ final class InterruptProofLogs implements LogFactory
         }
     }
 
-    /** Makes an Aeron client map its files this way. */
+    /** Makes an Aeron client's file mappings survive interrupts. */
     static void install(final Aeron.Context context)
     {
         try

@@ -6,8 +6,8 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Runs an agent of Aeron on whatever thread calls. {@link AgentInvoker#invoke} ends the agent when that thread was
- * interrupted, though others may go on with it.
+ * Runs an Aeron agent on the calling thread. It replaces {@link AgentInvoker#invoke}, which closes the agent if that
+ * thread is interrupted, even though other threads could continue to run it.
  */
 record InvokedAgent(AgentInvoker invoker, ErrorHandler errorHandler)
 {
@@ -33,11 +33,11 @@ record InvokedAgent(AgentInvoker invoker, ErrorHandler errorHandler)
         }
         catch (final Throwable ex)
         {
-            // Memory without room on its file system is an error of the JVM, and no reason to end.
+            // Mapped memory on a full file system throws an Error, which is no reason to stop the agent.
             errorHandler.onError(ex);
             if (Thread.currentThread().isInterrupted())
             {
-                // It may have failed for that reason, in the middle of something that nobody does again.
+                // The interrupt may have aborted an operation midway, and Aeron would not retry it.
                 invoker.close();
             }
         }

@@ -90,7 +90,7 @@ final class KeyWatch implements AutoCloseable
         }
     }
 
-    /** A text that differs after each change of the file. */
+    /** Returns a string that changes whenever the file does. */
     private String version()
     {
         try

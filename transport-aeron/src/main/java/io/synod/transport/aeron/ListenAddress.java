@@ -5,12 +5,12 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
 /**
- * Where a member listens. That is the address in {@code members}, unless the option {@code listen} names another one:
- * in a container and behind NAT a machine does not have the address at which others reach it.
+ * The address to which a member binds. That is its address in {@code members}, unless the option {@code listen} names
+ * another: in a container or behind NAT, the address that others use is not local.
  *
- * @param told    the address that others have of the member.
- * @param host    name or address of this machine; an IPv6 address has no brackets.
- * @param isApart whether an option names it. Then it is used as it is.
+ * @param told    the advertised address, at which others reach the member.
+ * @param host    a name or address of this machine; an IPv6 address has no brackets.
+ * @param isApart whether {@code listen} is set, in which case the host is used unchanged.
  */
 @Internal
 public record ListenAddress(MemberAddress told, String host, int port, boolean isApart)
@@ -18,10 +18,10 @@ public record ListenAddress(MemberAddress told, String host, int port, boolean i
     private static final String FORM = "; it is the address to bind to, for example 0.0.0.0 or 10.0.0.1:20110";
 
     /**
-     * Reads the option {@code listen}: {@code host:port}, a host alone for the port of {@code told}, or empty for
-     * {@code told} itself.
+     * Parses the option {@code listen}: {@code host:port}, a host alone to keep the advertised port, or empty to use
+     * the advertised address.
      *
-     * @throws ConfigException if it is neither.
+     * @throws ConfigException if the text has none of these forms.
      */
     public static ListenAddress of(final MemberAddress told, final String text)
     {
@@ -46,23 +46,23 @@ public record ListenAddress(MemberAddress told, String host, int port, boolean i
         return Endpoint.text(host, port);
     }
 
-    /** Whether only this machine reaches the member for certain. */
+    /** Whether the member is certainly reachable only from this machine. */
     public boolean isLoopback()
     {
         return Endpoint.isLoopback(host) && told.isLoopback();
     }
 
     /**
-     * Where clients in this process listen for answers: an address of this machine that the members reach.
+     * Returns the host at which clients in this process receive responses: a local address that members can reach.
      *
-     * @throws ConfigException if the member listens at all addresses, and none is found on the way to the members.
+     * @throws ConfigException if the member listens at a wildcard address, and there is no route to any member.
      */
     public String responseHost(final MemberAddresses members)
     {
         return !isApart ? told.host() : Endpoint.isNobodys(host) ? OwnHost.towards(members) : host;
     }
 
-    /** The option that names it, for messages. */
+    /** The option that sets this address, for error messages. */
     public String option()
     {
         return isApart ? "listen=" + endpoint() : "members: '" + told + "'";

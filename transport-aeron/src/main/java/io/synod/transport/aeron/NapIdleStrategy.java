@@ -12,21 +12,23 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.annotation.Internal;
 
 /**
- * Polls a few more times, and then sleeps until it is woken. Polling for longer would take the CPU from the threads
- * that bring the work, if there are more threads than cores. It also wakes on a timer, for work that nothing announces.
+ * An idle strategy that polls a few more times, and then sleeps until it is woken. With more threads than cores,
+ * polling for longer would take the CPU from the threads that produce the work. It also wakes on a timer, for work that
+ * comes without a wake-up.
  */
 @Internal
 public final class NapIdleStrategy implements IdleStrategy
 {
-    /** A member has four threads: on a larger machine each can have a processor for a while. */
+    /** A member has four threads. With at least this many cores, each can afford to poll for longer. */
     private static final int MANY_PROCESSORS = 4;
     private static final int FEW_TURNS = 16;
     private static final int MANY_TURNS = 70;
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
-     * A yield to a thread that never blocks, such as a JIT compiler, lasts a whole time slice, and new work does not
-     * end it. A sleeping thread gets the CPU back when it is woken. So after a slow yield there are none for a while.
+     * A yield to a thread that never blocks, such as a JIT compiler, lasts a whole time slice even if work arrives,
+     * whereas a sleeping thread gets the CPU back when it is woken. So after a yield this slow, the thread stops
+     * yielding for a while.
      */
     private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -48,8 +50,8 @@ public final class NapIdleStrategy implements IdleStrategy
     private long activeNs;
 
     /**
-     * Creates a strategy for one thread, whose sleeper others wake. The first sleep is a millisecond at most, and each
-     * is twice as long as the one before, up to {@code maxSleepNs}: nothing wakes the thread for deadlines.
+     * Creates a strategy for one thread, which others wake through its sleeper. The first sleep lasts at most a
+     * millisecond, and each doubles up to {@code maxSleepNs}. That limit bounds how late the thread notices a deadline.
      */
     public NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs)
     {
@@ -69,8 +71,8 @@ public final class NapIdleStrategy implements IdleStrategy
      * Lets the thread rest after a quarter of a second without activity: it no longer polls before it sleeps, and each
      * sleep may last {@code longestNs}. Call this before the thread starts.
      *
-     * @param isActivity takes the work count of each step, on the thread. Routine work such as heartbeats should not
-     *                   count.
+     * @param isActivity tests each iteration's work count, on the idling thread. It should ignore routine work such as
+     *                   heartbeats.
      */
     public NapIdleStrategy resting(final long longestNs, final IntPredicate isActivity)
     {
@@ -130,7 +132,7 @@ public final class NapIdleStrategy implements IdleStrategy
         sleeper.rise();
     }
 
-    /** There is work for the thread. Any other thread may call this, after the work was made visible. */
+    /** Wakes the thread. Any other thread may call this, after it has published the work. */
     public void wake()
     {
         sleeper.wake();

@@ -11,17 +11,17 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.transport.BulkPacer;
 
 /**
- * Two streams to one target: one with short terms for most frames, and one with long terms. Each term is written from
- * its beginning to its end before it is used again, so a stream soon needs memory for all of its terms, whatever the
- * length of its frames. Short terms stay in the processor's caches, too. The long terms are used for frames that do not
- * fit into the short ones, and while a distant target needs more bytes in flight than those allow.
+ * Sends to one target over two streams: one with short terms for most frames, and one with long terms. Each term is
+ * filled completely before it is reused, so a stream soon needs memory for all its terms, however short its frames are.
+ * Short terms also stay in the CPU's caches. The long terms carry frames that do not fit into the short ones, and are
+ * used while a distant target needs more bytes in flight.
  * <p>
- * If a frame overtook an earlier one on the other stream, the protocol would take that for a loss. So one stream is in
- * use at a time, and the other takes over only when nothing is left to overtake.
+ * If a frame overtook an earlier one on the other stream, the protocol would treat that as a loss. So only one stream
+ * is in use at a time, and the other takes over only when nothing is left to overtake.
  */
 final class OutgoingPair implements AutoCloseable
 {
-    /** After such a silence a receiver that nothing holds up has read everything. */
+    /** After this much silence, a receiver that is not stalled has read everything. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** On a distant path a change of streams costs a round trip, so the long terms stay in use for this time. */
@@ -33,7 +33,7 @@ final class OutgoingPair implements AutoCloseable
     private final NanoClock clock;
 
     private boolean isLong;
-    /** Whether frames are refused until the short stream is delivered. */
+    /** Whether frames are back-pressured until the short stream is delivered. */
     private boolean isDraining;
     private long longSentNs;
     private long longNeededNs;
@@ -68,7 +68,7 @@ final class OutgoingPair implements AutoCloseable
         }
         else if (isDraining || frameLength > maxShortLength || needsLongTerms(shortFrames))
         {
-            // Short frames could pass those that the receiver has not read yet. A long one takes longer to arrive.
+            // Short frames could overtake frames that the receiver has not read yet. A long one takes longer to arrive.
             isLong = shortFrames.isDelivered() ||
                 frameLength > maxShortLength && (shortFrames.isClear() || shortFrames.isSent());
             isDraining = !isLong;
@@ -125,7 +125,7 @@ final class OutgoingPair implements AutoCloseable
         return current().allowsBulk(pacer);
     }
 
-    /** The traffic to the target; null if it is not known. */
+    /** The congestion state of the path to the target; null if it is not known. */
     PathFlow path()
     {
         return shortFrames.path();
@@ -138,7 +138,7 @@ final class OutgoingPair implements AutoCloseable
         longFrames.advance();
     }
 
-    /** Looks up the host again, if it is a name, and follows it to another address. */
+    /** Resolves the host again if it is a name, and reopens the streams if its address has changed. */
     void findHost()
     {
         shortFrames.findHost();

@@ -13,18 +13,18 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.transport.BulkPacer;
 
 /**
- * A stream to one target. It is opened without waiting, and opened again if that failed (for example because a name is
- * still unknown), if the stream was lost, if nobody receives it, or if its host has another address.
+ * An outgoing stream to one target, which opens without blocking. It is reopened if opening failed (for example on an
+ * unknown name), if the stream was lost, if it has no receiver, or if its host's address has changed.
  */
 final class OutgoingStream implements AutoCloseable
 {
     /**
-     * Counted from the end of the connection, which Aeron notices after five seconds. The sum of ten seconds is the
-     * time for which a receiver keeps its side of a silent stream.
+     * Counted from the disconnect, which Aeron notices after five seconds. The total of ten seconds is how long a
+     * receiver keeps its side of a silent stream.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** While nobody receives the stream, its host is looked up at this interval. */
+    /** While the stream has no receiver, its host is resolved again at this interval. */
     private static final long FIND_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final long[] counts = new long[SendResult.COUNT];
@@ -44,8 +44,8 @@ final class OutgoingStream implements AutoCloseable
     private long soughtNs;
 
     /**
-     * Begins to open the stream. The client must belong to this thread. The option is for the error message: it sets
-     * the target's term length, which limits the length of frames.
+     * Begins to open the stream. The Aeron client must belong to this thread. {@code option} names the setting for the
+     * term length, for the error message about a frame that is too long.
      */
     OutgoingStream(
         final Aeron aeron,
@@ -129,7 +129,7 @@ final class OutgoingStream implements AutoCloseable
             !publications.target().channelAt(answer.join().getHostAddress()).equals(publication.channel());
     }
 
-    /** Looks up the host, if it is a name. If it has another address now, the stream is opened anew. */
+    /** Resolves the host again if it is a name. The stream is reopened if the address has changed. */
     void findHost()
     {
         if (isNamed && lookup == null)
@@ -145,7 +145,7 @@ final class OutgoingStream implements AutoCloseable
         return publication != null && publication.isConnected();
     }
 
-    /** The traffic to the target; null if the stream has not connected yet, or its driver is in another process. */
+    /** The path's congestion state; null if the stream has not connected yet, or its driver is in another process. */
     PathFlow path()
     {
         final StreamFlow flow = publications.flow();
@@ -173,7 +173,7 @@ final class OutgoingStream implements AutoCloseable
         return isDelivered() || !flow.path.isLossy() && position() <= flow.sentPosition();
     }
 
-    /** Whether the receiver has every frame. Also true if there is no point in waiting for that. */
+    /** Whether the receiver has every frame. Also true if the stream is disconnected, or its progress is unknown. */
     boolean isDelivered()
     {
         final StreamFlow flow = publications.flow();

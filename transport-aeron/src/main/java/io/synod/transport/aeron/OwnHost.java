@@ -19,8 +19,8 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 
 /**
- * Finds where other machines reach this one. Debian and Ubuntu write its name into {@code /etc/hosts} as 127.0.1.1: so
- * that means another address here than anywhere else. Only for the start, because lookups block.
+ * Finds the address at which other machines can reach this one. Debian and Ubuntu map the host name to 127.0.1.1 in
+ * {@code /etc/hosts}, so the name resolves differently here than elsewhere. Lookups block, so use this only at startup.
  */
 @Internal
 public final class OwnHost
@@ -44,10 +44,10 @@ public final class OwnHost
     }
 
     /**
-     * The address of this machine on the way to the members. Sends nothing: connecting a UDP socket only reads the
-     * routing table. Members on other machines are tried first.
+     * Returns the local address of the route to the members, preferring members on other machines. It sends nothing,
+     * because connecting a UDP socket only reads the routing table.
      *
-     * @throws ConfigException if none of them can be reached from here.
+     * @throws ConfigException if no member can be reached from here.
      */
     public static String towards(final MemberAddresses members)
     {
@@ -132,9 +132,9 @@ public final class OwnHost
     }
 
     /**
-     * The address at which members on other machines reach this one, if the lookup of its name does not give it.
-     * Returns null if the lookup is right: it gives no loopback address, or all members are on this machine. The option
-     * from which the host comes is for the error message.
+     * Returns the address at which remote members reach this machine, if its name resolves to a loopback address here.
+     * Returns null if the name resolves normally, or if all members are on this machine. {@code option} names the
+     * host's source in the error message.
      */
     static String addressForOthers(
         final HostNames names, final String host, final MemberAddresses members, final String option)
@@ -173,7 +173,7 @@ public final class OwnHost
         }
     }
 
-    /** The address that datagrams to a host come from. None is sent. */
+    /** Returns the source address of datagrams to a host, or null if that is not routable. Sends nothing. */
     private static String localAddressTo(final String address, final int port)
         throws UnknownHostException, SocketException
     {

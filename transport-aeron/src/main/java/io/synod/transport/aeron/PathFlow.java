@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.transport.client.LinkStatus;
 
 /**
- * The traffic to one destination. Its streams share a {@link CongestionWindow}.
+ * Tracks the traffic to one destination, whose streams share a {@link CongestionWindow}.
  * <p>
- * Aeron's status messages are rare and stop at the first gap, so they cannot tell what is in flight. The sender
+ * Aeron's status messages are rare and stop at the first gap, so they do not show what is in flight. The sender
  * therefore puts <i>probes</i> between its datagrams: Aeron's RTT measurement frames, which every receiver echoes. An
  * echo shows that all bytes before the probe have arrived or are lost. The echoed value holds the time and the byte
  * count, so probes need no state here.
  * <p>
- * Belongs to the driver's sender thread, except for the methods that say otherwise.
+ * Belongs to the driver's sender thread, except where a method is documented otherwise.
  */
 final class PathFlow
 {
@@ -95,7 +95,7 @@ final class PathFlow
         isLossy = true;
     }
 
-    /** Whether the socket can send bursts, and how many bytes it has just sent in one. */
+    /** Records whether the socket can send bursts, and how many bytes it has just sent in one. */
     void onOffload(final boolean isOn, final int bytes)
     {
         if (hasOffload != isOn)
@@ -136,7 +136,7 @@ final class PathFlow
         return TimeUnit.NANOSECONDS.toMicros(nowNs) << Integer.SIZE | probedThrough & LOW_BITS;
     }
 
-    /** Takes the echo of a probe. Ignores one that has been overtaken, or that no probe can have caused. */
+    /** Handles a probe's echo. Ignores an echo that has been overtaken, or that no probe can have caused. */
     void onEcho(final long value, final long nowNs)
     {
         final long through = probedThrough - (probedThrough - value & LOW_BITS);

@@ -16,8 +16,8 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.client.LinkStatus;
 
 /**
- * The streams between a member and its peers: three to each peer, and one socket at the member's address that
- * receives from all of them. They connect by themselves when a peer starts, or starts again.
+ * Manages the streams between a member and its peers: three to each peer, and one socket at the member's address that
+ * receives from all of them. They connect automatically when a peer starts or restarts.
  */
 @Internal
 public final class PeerChannels implements FrameSink, AutoCloseable
@@ -78,7 +78,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         });
     }
 
-    /** Sends to a peer at an address from now on. Changes nothing if it had that address before. */
+    /** Opens the streams to a peer, or reopens them if its address has changed. */
     public void open(final MemberAddress peer)
     {
         if (!peer.equals(addresses[peer.memberId()]))
@@ -89,10 +89,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         }
     }
 
-    /**
-     * Looks up the host of a silent peer again, if it has a stream: its name may have another address by now. Does not
-     * wait.
-     */
+    /** Resolves a silent peer's host again, in case its address has changed. Does not block. */
     public void findAgain(final int memberId)
     {
         if (streams[memberId] != null)
@@ -101,7 +98,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         }
     }
 
-    /** Whether frames for a peer go to the same endpoint. */
+    /** Whether a target is the endpoint of a peer. */
     boolean isAt(final StreamTarget target)
     {
         for (final MemberAddress peer : addresses)
@@ -114,7 +111,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return false;
     }
 
-    /** Sends nothing more to a peer, which need not have a stream. */
+    /** Closes the streams to a peer, if there are any. */
     public void close(final int memberId)
     {
         CloseHelper.close(streams[memberId]);
@@ -132,7 +129,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         final int bodyLength)
     {
         Verify.that(to != memberId && to >= 0 && to < streams.length, "a frame is for a peer", to, memberId);
-        // A peer without an address gets nothing, like one that a message is lost to.
+        // A frame for a peer without an address is dropped, as if the network had lost it.
         return streams[to] == null || streams[to].offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
@@ -170,7 +167,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return true;
     }
 
-    /** Whether a peer receives the frames; false if it has been silent for five seconds. */
+    /** Whether the streams to a peer are connected; false after five seconds of silence. */
     public boolean isConnected(final int memberId)
     {
         return stream(memberId).isConnected();
@@ -178,7 +175,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
 
     /**
      * Returns the measurements of the links whose round-trip time is known; none if the media driver runs in another
-     * process. Any thread may call this, but another one than the owner may briefly miss a new link.
+     * process. Any thread may call this, but a thread other than the owner may briefly miss a new link.
      */
     public List<LinkStatus> links()
     {
@@ -198,7 +195,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         return links;
     }
 
-    /** Returns how many of the offered frames had a result. */
+    /** Returns how many offers to a peer had this result. */
     public long count(final int memberId, final SendResult result)
     {
         return stream(memberId).count(result);

@@ -73,7 +73,7 @@ final class PeerStreams implements AutoCloseable
             ordered.overtake(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    /** During a flood, the pulses keep the named logs alive. */
+    /** Whether a frame may overtake others. During a flood, standing heartbeats may not; pulses keep the logs alive. */
     private boolean isUrgent(final int templateId)
     {
         return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == PulseDecoder.TEMPLATE_ID ||
@@ -92,7 +92,7 @@ final class PeerStreams implements AutoCloseable
         }
     }
 
-    /** Looks up the host again, if it is a name, and follows it to another address. */
+    /** Resolves the host again if it is a name, and reopens the streams if its address has changed. */
     void findHost()
     {
         ordered.findHost();
@@ -104,7 +104,7 @@ final class PeerStreams implements AutoCloseable
         return ordered.isConnected();
     }
 
-    /** For any thread: the traffic to the peer; null if it is not known. */
+    /** For any thread: the congestion state of the path to the peer; null if it is not known. */
     PathFlow path()
     {
         return path;

@@ -18,22 +18,23 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Sessions;
 
 /**
- * A plain datagram to the address of a member, and its reply: for those that get no answer over Aeron. It needs neither
- * the media driver, which may stand still with the disk, nor the right cluster name.
+ * Queries a member that does not respond over Aeron, with a plain UDP datagram. A probe needs neither the right cluster
+ * name nor the media driver, which a stalled disk can block.
+ *
  * <pre>
  *   0        4      8        16         20      24      32       40           41
  *   +--------+------+--------+----------+-------+-------+--------+------------+------+-------+-------+
  *   | "SYNO" | ? !  | nonce  | memberId | alarm | ageMs | notMet | nameLength | name | cause | zeros | 512 bytes
  *   +--------+------+--------+----------+-------+-------+--------+------------+------+-------+-------+
  * </pre>
- * Numbers are big-endian. A query has only the first four fields; its memberId is that of the member that asks, or
- * -1. It is as long as a reply, so that nobody can use a member to flood another machine. Aeron drops such datagrams,
- * because their fifth byte is no version of its protocol.
+ * Numbers are big-endian. A query has only the first four fields, and its {@code memberId} is the asking member's, or
+ * -1. It is as long as a reply, which rules out amplification attacks. Aeron drops these datagrams, because their fifth
+ * byte is not a version of its protocol.
  */
 @Internal
 public final class Probe
 {
-    /** The asker is a command, not a member. */
+    /** The id of an asker that is not a member, such as a command-line tool. */
     public static final int NOBODY = -1;
 
     static final int LENGTH = 512;
@@ -47,35 +48,35 @@ public final class Probe
     private static final int TRIES = 3;
     private static final int NO_ALARM = -1;
 
-    /** What came back. */
+    /** The outcome of a probe. */
     public enum Reach
     {
-        /** The machine says that no process listens there. */
+        /** The host reports that no process listens at the port. */
         REFUSED,
 
-        /** Nothing. */
+        /** No reply arrived. */
         SILENT,
 
-        /** A reply. */
+        /** The member replied. */
         ANSWERED
     }
 
     /**
-     * What a member says of itself.
+     * The state that a member reports about itself.
      *
-     * @param notMet the members that it waits for before it takes part, as bits.
-     * @param alarm  the worst that is wrong with it; null if nothing is.
+     * @param notMet a bit set of the members that it is waiting for before it participates.
+     * @param alarm  its most severe alarm; null if it has none.
      */
     public record Reply(int memberId, String clusterName, long notMet, Alarm alarm)
     {
-        /** Whether the member belongs to a cluster, as far as the part of the name that fits into a reply shows. */
+        /** Whether the member belongs to the named cluster, judging by the part of the name that fits into a reply. */
         public boolean isOf(final String name)
         {
             final String sent = new String(printable(name, MAX_NAME_LENGTH), StandardCharsets.US_ASCII);
             return clusterName.equals(Alarm.causeOf(sent));
         }
 
-        /** A buffer to be sent. */
+        /** Returns the reply as a datagram that is ready to send. */
         ByteBuffer encode(final long nonce)
         {
             final byte[] name = printable(clusterName, MAX_NAME_LENGTH);
@@ -96,7 +97,7 @@ public final class Probe
             return cause.substring(0, Math.min(limit, cause.length())).getBytes(StandardCharsets.US_ASCII);
         }
 
-        /** Null if it is no reply to this nonce. */
+        /** Parses a datagram, or returns null if it is not a reply to this nonce. */
         static Reply decode(final ByteBuffer buffer, final long nonce)
         {
             if (buffer.remaining() != LENGTH || buffer.getInt() != MAGIC || buffer.getInt() != REPLY ||
@@ -127,10 +128,10 @@ public final class Probe
         }
     }
 
-    /** What came back from an address; the reply is null unless there was one. */
+    /** The outcome of a probe, and the reply, which is null unless the member answered. */
     public record Result(Reach reach, Reply reply)
     {
-        /** Nothing came back. */
+        /** No reply arrived. */
         public static final Result SILENT = new Result(Reach.SILENT, null);
     }
 
@@ -138,18 +139,18 @@ public final class Probe
     {
     }
 
-    /** Asks a member of a cluster without keys. */
+    /** Probes a member of a cluster that has no key file. */
     public static Result ask(final MemberAddress address, final int asker, final int timeoutMs)
     {
         return ask(address, null, asker, timeoutMs);
     }
 
     /**
-     * Asks a member, up to three times, and waits for the reply.
+     * Probes a member up to three times, and waits for its reply.
      *
-     * @param keys      of the cluster; null if it has none.
-     * @param asker     id of the member that asks, or {@link #NOBODY}.
-     * @param timeoutMs the longest time to wait each time; at least 1.
+     * @param keys      the credentials; null if the cluster has no key file.
+     * @param asker     the id of the asking member, or {@link #NOBODY}.
+     * @param timeoutMs the timeout of each attempt; at least 1.
      */
     public static Result ask(final MemberAddress address, final Keys keys, final int asker, final int timeoutMs)
     {
@@ -158,7 +159,7 @@ public final class Probe
             .putInt(MAGIC).putInt(QUERY).putLong(nonce).putInt(asker).clear();
         try (DatagramSocket socket = new DatagramSocket())
         {
-            // Only a connected socket is told that nobody listens.
+            // Only a connected socket reports an unreachable port.
             socket.connect(new InetSocketAddress(address.host(), address.port()));
             socket.setSoTimeout(timeoutMs);
             for (int i = 0; i < TRIES; i++)
@@ -179,7 +180,7 @@ public final class Probe
         }
         catch (final IOException | IllegalArgumentException ex)
         {
-            // The name is not known here, or there is no way to the address.
+            // The name cannot be resolved, or there is no route to the address.
             return Result.SILENT;
         }
     }

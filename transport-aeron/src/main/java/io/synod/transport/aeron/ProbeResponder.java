@@ -14,38 +14,38 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 
 /**
- * Replies to each {@link Probe} that comes to a socket of the media driver. Normally the driver's thread finds them
- * among Aeron's datagrams. While that thread stands still, another one may read the sockets in its place.
+ * Replies to each {@link Probe} that arrives at a socket of the media driver. Normally the driver's thread finds probes
+ * among Aeron's datagrams. While that thread is stalled, another thread may read the sockets instead.
  */
 @Internal
 public final class ProbeResponder
 {
-    /** Read in one go. What is no probe gets lost then, as any datagram may. */
+    /** The most datagrams that {@link #readForDriver} reads from a socket. Any that are not probes are dropped. */
     private static final int MAX_DATAGRAMS = 256;
 
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
-    /** When each member has asked last, by {@link System#nanoTime}; 0 if it has not. */
+    /** When each member last sent a probe, by {@link System#nanoTime}; 0 if it never did. */
     private final AtomicLongArray askedNs = new AtomicLongArray(Ballot.MAX_MEMBER_ID + 1);
-    /** Has room for a probe that is sealed. */
+    /** Large enough for an encrypted probe. */
     private final ByteBuffer buffer = ByteBuffer.allocate(Probe.MAX_SEALED_LENGTH);
     /** Null if there are no keys. */
     private volatile SealedSockets sealed;
     private volatile Supplier<Probe.Reply> replies = () -> null;
 
-    /** Replies from now on with what a supplier makes, which may be called on any thread. */
+    /** Sets the supplier of replies, which may be called on any thread. */
     public void reply(final Supplier<Probe.Reply> newReplies)
     {
         replies = newReplies;
     }
 
-    /** Whether a probe of another member has come within a time, though perhaps nothing else of it. */
+    /** Whether a member has probed this one within a time, even if its other traffic does not arrive. */
     public boolean wasAskedBy(final int memberId, final long limitNs)
     {
         final long lastNs = askedNs.get(memberId);
         return lastNs != 0 && System.nanoTime() - lastNs < limitNs;
     }
 
-    /** From now on probes are sealed, and others get no reply. */
+    /** Requires probes to be encrypted from now on. Others get no reply. */
     void openWith(final SealedSockets newSealed)
     {
         sealed = newSealed;
@@ -58,10 +58,10 @@ public final class ProbeResponder
         sockets.add(socket);
     }
 
-    /** Replies to a datagram, if it is a query. False if it is for Aeron. */
+    /** Replies to a datagram if it is a query. Returns false if it is for Aeron instead. */
     boolean take(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {
-        // Aeron's buffer is little-endian, and stands behind the datagram.
+        // Aeron's buffer is little-endian, and its position is at the end of the datagram.
         if (datagram.position() != Probe.LENGTH || datagram.get(0) != (byte)(Probe.MAGIC >>> 24) ||
             datagram.get(4) != (byte)(Probe.QUERY >>> 24))
         {
@@ -77,7 +77,7 @@ public final class ProbeResponder
         return isQuery;
     }
 
-    /** The reply to a query; null if there is none, or it is no query. */
+    /** Returns the reply to a query, or null if the datagram is not a query or no reply is available. */
     ByteBuffer replyTo(final ByteBuffer query)
     {
         if (query.remaining() != Probe.LENGTH || query.getInt() != Probe.MAGIC || query.getInt() != Probe.QUERY)
@@ -102,12 +102,12 @@ public final class ProbeResponder
         }
         catch (final IOException ex)
         {
-            // Whoever asks does so again.
+            // The asker retries.
             reply.clear();
         }
     }
 
-    /** Reads the sockets while the thread that should do so stands still. For one thread at a time. */
+    /** Reads the sockets while the driver's thread is stalled. Only one thread at a time may call this. */
     public void readForDriver()
     {
         sockets.removeIf(socket -> !tryRead(socket));

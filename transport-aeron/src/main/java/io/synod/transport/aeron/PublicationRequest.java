@@ -41,10 +41,7 @@ final class PublicationRequest implements AutoCloseable
         }
     }
 
-    /**
-     * Returns the publication once it is open, and null before that. To be called until it is open or
-     * {@link #isFailed}.
-     */
+    /** Returns the publication once it is open, and null before that. Poll until then, or until {@link #isFailed}. */
     ExclusivePublication poll()
     {
         if (lookup != null && lookup.isDone())

@@ -22,11 +22,11 @@ import io.synod.annotation.Internal;
 import io.synod.transport.keys.Session;
 
 /**
- * The socket of a receiver, whose datagrams wake the media driver's thread. It is read only if it has one. Also replies
- * to probes and passes on the datagrams of return routes, which are not for Aeron.
+ * The media driver's receiving socket. Its datagrams wake the driver's thread, and it is read only when one is waiting.
+ * It also answers probes and forwards the datagrams of return routes, which are not for Aeron.
  * <p>
- * Aeron's poller would take one datagram per cycle. So {@link #receive} handles all datagrams itself, and goes on while
- * long ones arrive.
+ * Aeron's poller would read only one datagram per cycle. So {@link #receive} handles all datagrams itself, and keeps
+ * reading while long ones arrive.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
  * Aeron's invalid packets unless it may be an ordinary duplicate.
@@ -55,7 +55,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private final AtomicCounter underRuns;
     private final ReceivedStreams streams;
     private final ReceiverFeedback.Naks naks = super::sendNakMessage;
-    /** Null if the driver has threads of its own. */
+    /** Null if the driver has dedicated threads. */
     private SocketSleeper sleeper;
     private ProbeResponder probes;
     private RouteSockets routes;
@@ -63,13 +63,13 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     /** Null if there are no keys. */
     private SealedSockets sealed;
     private SocketSleeper.Ear ear;
-    /** Who sent the latest datagram. */
+    /** The session of the latest datagram's sender. */
     private Session session;
     /** Whether one read may return several datagrams. */
     private boolean isCoalescing;
     private int fruitfulCycles;
 
-    /** A socket that is not open yet. */
+    /** Creates an endpoint without opening its socket. */
     public ReceiveEndpoint(
         final UdpChannel udpChannel,
         final DataPacketDispatcher dispatcher,
@@ -84,7 +84,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         streams = new ReceivedStreams(clock.nanoTime());
     }
 
-    /** What it needs of its media driver. Sleeper and keys may be null. */
+    /**
+     * Connects this endpoint to its media driver's shared objects. {@code newSleeper} and {@code newSealed} may be
+     * null.
+     */
     final void use(
         final SocketSleeper newSleeper,
         final ProbeResponder newProbes,
@@ -111,7 +114,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         routes.listen(receiveDatagramChannel);
     }
 
-    /** Handles what has arrived. The buffer's position then tells Aeron how much work that was. */
+    /** Handles the waiting datagrams, and reports their total length to Aeron as the buffer's position. */
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
@@ -165,7 +168,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         while (offset < limit && ++pieces < MAX_PIECES);
     }
 
-    /** Whether to lose a datagram that has arrived. For sockets that simulate a faulty network. */
+    /** Whether to drop a received datagram. Subclasses override this to simulate a faulty network. */
     protected boolean losesDatagram(final InetSocketAddress source)
     {
         return false;
@@ -268,7 +271,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         }
     }
 
-    /** Echoes a probe. Aeron leaves the reception delta at 0; here it is the position that is complete, plus 1. */
+    /** Echoes a probe. Aeron leaves the reception delta at 0; here it carries the gap-free position plus 1. */
     @Override
     public void sendRttMeasurement(
         final int transportIndex,

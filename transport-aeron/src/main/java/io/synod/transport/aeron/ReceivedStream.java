@@ -4,9 +4,10 @@ package io.synod.transport.aeron;
 import io.aeron.logbuffer.LogBufferDescriptor;
 
 /**
- * The parts of an incoming stream that Aeron has stored. Aeron lets a datagram overwrite an earlier one. A sender could
- * then make a frame end inside another frame's payload, and have that payload read as a header with any length and any
- * sender's ids. So each byte of a stream is stored at most once. Belongs to the driver's receiver thread.
+ * Tracks the ranges of an incoming stream that Aeron has stored. Aeron lets a datagram overwrite an earlier one. A
+ * sender could then make a frame end inside another frame's payload, and have that payload read as a header with any
+ * length and any sender's ids. So each byte of a stream is stored at most once. Belongs to the driver's receiver
+ * thread.
  */
 final class ReceivedStream
 {

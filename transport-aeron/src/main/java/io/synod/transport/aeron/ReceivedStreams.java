@@ -36,7 +36,7 @@ final class ReceivedStreams
         sweptNs = nowNs;
     }
 
-    /** Takes a setup frame that is well formed. Returns false if it contradicts an earlier one. */
+    /** Handles a well-formed setup frame. Returns false if it contradicts an earlier one. */
     boolean onSetup(
         final int streamId, final int sessionId, final int initialTermId, final int termLength, final long nowNs)
     {
@@ -61,7 +61,7 @@ final class ReceivedStreams
         return true;
     }
 
-    /** Takes note of a status message that Aeron sends. */
+    /** Records a status message that Aeron sends. */
     void onStatus(final int streamId, final int sessionId, final int termId, final int termOffset)
     {
         final Known known = streams.get(SealedSockets.key(streamId, sessionId));

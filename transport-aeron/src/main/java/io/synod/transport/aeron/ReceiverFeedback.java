@@ -13,7 +13,7 @@ import io.aeron.driver.media.ImageConnection;
  */
 final class ReceiverFeedback
 {
-    /** The configured window is granted once for each such part of the round trip: 100 MB/s by default. */
+    /** The configured window is granted once per this much round-trip time, which allows 100 MB/s by default. */
     static final long WINDOW_SPAN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long MAX_ROUND_TRIP_NS = TimeUnit.SECONDS.toNanos(1);
@@ -51,7 +51,7 @@ final class ReceiverFeedback
         roundTripNs = Math.max(0, Math.min(MAX_ROUND_TRIP_NS, statedRoundTripNs));
     }
 
-    /** Takes note of a status message, and returns the window to put into it. */
+    /** Records a status message, and returns the window to put into it. */
     int onStatus(final ImageConnection[] to, final int newSessionId, final int newStreamId, final int windowLength)
     {
         connections = to;
@@ -73,7 +73,7 @@ final class ReceiverFeedback
         }
     }
 
-    /** Takes Aeron's NAK for the first gap, which it repeats every 10 ms, and sends the NAKs that are due. */
+    /** Handles Aeron's NAK for the first gap, which it repeats every 10 ms, and sends the NAKs that are due. */
     void onFirstGap(final int termId, final int termOffset, final int length, final Naks naks, final long nowNs)
     {
         final long position = stream.position(termId, termOffset);

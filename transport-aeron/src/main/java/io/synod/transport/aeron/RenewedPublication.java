@@ -10,14 +10,14 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * A publication that is replaced by a new one to the same target if it has had no receiver for a while. There are two
- * reasons. A receiving media driver that once lacked memory or files for a stream ignores that session for ever, and
- * accepts only a new one (Aeron up to 1.51). And the name of the host may have another address now.
+ * reasons. A receiving media driver that once lacked memory or files for a stream ignores that session forever, and
+ * accepts only a new one (Aeron up to 1.51). And the host's name may now resolve to another address.
  * <p>
  * It is also replaced, by one with shorter datagrams, if the path silently drops its long ones. Aeron cannot split a
  * frame that is already in the term, so the frames that were not delivered are lost.
  * <p>
- * One thread, the owner, opens, advances and closes it. One thread, which may be another one, sends: it may use the
- * result of {@link #toSend()} until it calls that method again.
+ * One thread, the <i>owner</i>, opens, advances and closes it. The same or another thread, the <i>sender</i>, may use
+ * the result of {@link #toSend()} until it calls that method again.
  */
 final class RenewedPublication implements AutoCloseable
 {
@@ -46,8 +46,8 @@ final class RenewedPublication implements AutoCloseable
     private long askAtNs;
 
     /**
-     * Begins to open a publication with a client that belongs to the owner's thread. It is replaced after
-     * {@code renewAfterNs} without a receiver; Aeron notices after five seconds that there is none.
+     * Begins to open a publication with an Aeron client that belongs to the owner's thread. The publication is replaced
+     * after {@code renewAfterNs} without a receiver; Aeron takes five seconds to notice that there is none.
      */
     RenewedPublication(
         final Aeron aeron,

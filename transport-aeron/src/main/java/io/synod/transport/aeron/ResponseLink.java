@@ -12,11 +12,11 @@ import io.synod.annotation.Internal;
 import io.synod.transport.client.LinkSink;
 
 /**
- * A stream to one client, on the channel that the client asked for. The thread of the {@link ClientIngress} opens it,
- * during {@link ClientIngress#poll}, and closes it. One thread, which may be another one, offers frames, and must have
- * stopped before the link is closed.
+ * A stream to one client, on the channel that the client requested. The {@link ClientIngress} thread opens it, during
+ * {@link ClientIngress#poll}, and closes it. The same or another thread offers frames, and must have stopped before the
+ * link is closed.
  * <p>
- * A link that has failed is not opened again: a client that is still running asks for a new one.
+ * A failed link is not reopened, because a client that is still running requests a new one.
  */
 @Internal
 public final class ResponseLink implements LinkSink, AutoCloseable
@@ -40,7 +40,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     /** Written by the thread of the ingress until the link is open, and then by the thread that offers. */
     private volatile boolean isFailed;
 
-    /** The host is the client's, which a target on a return route does not name. */
+    /** {@code host} is the client's real host, which differs from the target's on a return route. */
     ResponseLink(
         final ClientIngress ingress,
         final Aeron aeron,
@@ -87,7 +87,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         return result == SendResult.SENT;
     }
 
-    /** For the ingress: continues to open the stream, and renews it if nobody receives it. */
+    /** For the ingress: continues to open the stream, and renews it if it has no receiver. */
     int advance()
     {
         final int workCount = publications.advance();
@@ -110,8 +110,8 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     }
 
     /**
-     * Whether the client receives the stream; false if it has been silent for five seconds, or has not answered yet.
-     * For the thread that offers.
+     * Whether the stream is connected; false before the client has answered, and after five seconds of silence. Only
+     * for the thread that offers.
      */
     public boolean isConnected()
     {
@@ -119,13 +119,13 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         return current != null && current.isConnected();
     }
 
-    /** Whether the link could not be opened or was lost for good, and must be closed. For both threads. */
+    /** Whether the link could not be opened or is permanently lost, and must be closed. Either thread may call this. */
     public boolean isFailed()
     {
         return isFailed;
     }
 
-    /** Returns how many of the offered frames had a result. Exact only on the thread that offers. */
+    /** Returns how many offers had this result. Exact only on the thread that offers. */
     public long count(final SendResult result)
     {
         return counts[result.ordinal()];

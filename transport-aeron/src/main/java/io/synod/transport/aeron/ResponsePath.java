@@ -25,12 +25,12 @@ final class ResponsePath
     static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /**
-     * Takes longer than the request stream needs to notice that a member has stopped. A member that is connected and
-     * still does not answer has been downgraded.
+     * The unanswered requests after which the route is abandoned. The request stream notices a stopped member sooner,
+     * so a member that is still connected by then has been downgraded.
      */
     static final int MAX_UNANSWERED = 32;
 
-    /** While the client is not polled it reads no responses either, so such a pause counts only this long. */
+    /** A client that is not polled reads no responses, so such a pause adds at most this much to the wait. */
     private static final long MAX_STEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The client's socket. */
@@ -89,7 +89,7 @@ final class ResponsePath
         return isDirect;
     }
 
-    /** The response channel to name to the member; null while an answer that decides it is due. */
+    /** Returns the response channel to send to the member, or null while the choice awaits the member's answer. */
     String channel(final String directChannel)
     {
         return isRouted ? routeChannel : isUndecided && !isDirect ? null : directChannel;
@@ -100,7 +100,7 @@ final class ResponsePath
         return source.equals(address);
     }
 
-    /** Takes any member's answer, and ignores it unless it has this path's token. */
+    /** Handles an answer from any member, and ignores it unless it has this path's token. */
     void onAnswer(final RouteMessage message, final boolean isOtherAddress)
     {
         if (message.token() == token)
@@ -110,6 +110,8 @@ final class ResponsePath
     }
 
     /**
+     * Continues to choose the path, or keeps the route alive.
+     *
      * @param isConnected whether the member receives the client's requests.
      * @param hasAsked    whether the client has sent a request, to which a response is due.
      */
@@ -144,7 +146,7 @@ final class ResponsePath
         }
     }
 
-    /** The member's name may have another address by now. */
+    /** Restarts the choice, and resolves the member's name again in case its address has changed. */
     private void onConnected(final long nowNs)
     {
         lookup = names.find(member.host());

@@ -25,7 +25,7 @@ final class Retransmissions
     private long[] ranges;
     private int count;
 
-    /** Takes a NAK for the positions {@code [start, limit)}, and returns how many bytes it has newly reported lost. */
+    /** Handles a NAK for the positions {@code [start, limit)}, and returns how many bytes it newly reports as lost. */
     long onNak(final long start, final long limit, final long cleared)
     {
         if (ranges == null)
@@ -64,7 +64,7 @@ final class Retransmissions
         return lost;
     }
 
-    /** Forgets the ranges that the receiver has by now, and those that have cleared the path if space is short. */
+    /** Forgets the delivered ranges. If space is short, it also forgets those that have cleared the path. */
     void onDelivered(final long position, final long cleared)
     {
         int delivered = 0;
@@ -99,7 +99,7 @@ final class Retransmissions
         return NONE;
     }
 
-    /** A waiting range was sent up to a position. The rest of it keeps waiting. */
+    /** Records that a waiting range was resent up to a position. The rest of it keeps waiting. */
     void onResent(final int index, final long position, final long mark)
     {
         if (position < limit(index))

@@ -33,7 +33,7 @@ final class ReturnRoutes
     private static final int SECRET_LENGTH = 32;
 
     private final SecureRandom random = new SecureRandom();
-    /** By {@link #channelOf} their tokens. */
+    /** Keyed by {@link #channelOf} of the route's token. */
     private final Map<String, ReturnRoute> byChannel = new HashMap<>();
     private final Map<InetSocketAddress, ReturnRoute> byAlias = new ConcurrentHashMap<>();
     private final Map<InetSocketAddress, ReturnRoute> byClient = new ConcurrentHashMap<>();
@@ -114,7 +114,7 @@ final class ReturnRoutes
         }
     }
 
-    /** An endpoint may be opened just before its route expires, and continues if the client returns. */
+    /** A route outlives its expiry, because an endpoint may open just before that, and the client may return. */
     private static boolean isUnused(final ReturnRoute route, final long nowNs)
     {
         return route.endpoint == null && nowNs - route.confirmedNs >= 2 * EXPIRY_NS;

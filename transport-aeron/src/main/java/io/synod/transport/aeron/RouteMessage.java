@@ -53,7 +53,7 @@ record RouteMessage(int kind, long token, long cookie, ByteBuffer seen)
         return datagram.position() == LENGTH && datagram.get(6) == -1 && datagram.get(7) == -1;
     }
 
-    /** Reads a buffer's remaining bytes without moving its position. Returns null if they are no route message. */
+    /** Reads a buffer's remaining bytes without moving its position. Returns null if they are not a route message. */
     static RouteMessage decode(final ByteBuffer content)
     {
         final ByteBuffer in = content.slice();

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.synod.transport.keys.Sessions;
 
 /**
- * Takes the datagrams of return routes out of those that a media driver receives, and passes them to the member's
+ * Separates return-route datagrams from the others that a media driver receives, and passes them to the member's
  * {@link ReturnRoutes} or to the clients' {@link RouteRequests}. For all threads of the driver.
  */
 final class RouteSockets
@@ -55,7 +55,7 @@ final class RouteSockets
         clients.remove(client);
     }
 
-    /** The route whose streams have an endpoint; null if it is an ordinary address. */
+    /** Returns the route that has this alias, or null if it is an ordinary address. */
     ReturnRoute routeOf(final InetSocketAddress endpoint)
     {
         final ReturnRoutes routes = served;
@@ -79,7 +79,9 @@ final class RouteSockets
         return true;
     }
 
-    /** Handles an unencrypted datagram that ends at the buffer's position. Returns false if it is no route message. */
+    /**
+     * Handles an unencrypted datagram that ends at the buffer's position. Returns false unless it is a route message.
+     */
     boolean take(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {
         final RouteMessage message =
@@ -105,13 +107,13 @@ final class RouteSockets
         return answer == null ? null : answer.encode();
     }
 
-    /** The first data of a stream has arrived, so its sender receives this driver's status messages. */
+    /** Called on a stream's first data, which proves that its sender receives this driver's status messages. */
     void onStreamWorks(final InetSocketAddress source, final DatagramChannel socket)
     {
         clients.forEach(client -> client.onStreamWorks(source, socket));
     }
 
-    /** Drops the datagram if it cannot be sent, as the network might. All of them are repeated. */
+    /** Drops the datagram if it cannot be sent, as the network might. All such datagrams are repeated. */
     static void send(final ByteBuffer datagram, final InetSocketAddress to, final DatagramChannel socket)
     {
         try

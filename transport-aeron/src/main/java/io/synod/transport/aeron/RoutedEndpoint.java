@@ -11,10 +11,10 @@ import io.aeron.driver.media.UdpChannel;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * The sender of the streams on one {@link ReturnRoute}. It sends from the member's socket, because NAT and firewalls
- * admit only datagrams from the address that the client has sent to. The client's status messages and NAKs therefore
- * arrive at the member's socket, which forwards them unopened to this endpoint's own socket. That takes them to the
- * driver's sender thread in every threading mode.
+ * Sends the streams of one {@link ReturnRoute}. It sends from the member's socket, because NAT and firewalls admit only
+ * datagrams from the address that the client has sent to. The client's status messages and NAKs therefore arrive at the
+ * member's socket, which forwards them unopened to this endpoint's own socket. That delivers them to the driver's
+ * sender thread in every threading mode.
  */
 final class RoutedEndpoint extends SendEndpoint
 {

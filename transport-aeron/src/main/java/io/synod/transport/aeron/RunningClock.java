@@ -30,8 +30,7 @@ final class RunningClock implements NanoClock, EpochClock
     private volatile long lookedNs;
 
     /**
-     * Creates a clock that starts now. The first value of {@link #time} should be that of the wall clock, because other
-     * Aeron programs expect that.
+     * Creates a clock that starts now. {@code startMs} should be the wall-clock time, as other Aeron programs expect.
      */
     RunningClock(final NanoClock source, final long startMs)
     {

@@ -17,12 +17,12 @@ import io.synod.transport.keys.Sessions;
 import io.synod.transport.keys.UnknownSecrets;
 
 /**
- * The sockets of a media driver, if there are keys: each datagram is sealed as late and opened as early as possible, so
- * that Aeron never sees what a stranger has sent. Also remembers whose each received stream is.
+ * Encrypts the datagrams of a media driver that has a key file. Each datagram is sealed as late and opened as early as
+ * possible, so that Aeron never sees unauthenticated data. It also tracks which session owns each incoming stream.
  */
 final class SealedSockets
 {
-    /** A sealed datagram is longer by less than this, so the one inside is shorter. A multiple of Aeron's alignment. */
+    /** Space left in each datagram for the encryption overhead, rounded up to Aeron's alignment. */
     static final int ROOM = 64;
 
     private static final int MAX_LENGTH = 1 << 16;
@@ -31,12 +31,15 @@ final class SealedSockets
     private final Sessions sessions;
     private final ProbeResponder probes;
     private final RouteSockets routes;
-    /** For the thread that sends, and for the one that receives: they may be two. */
+    /** One buffer for the sender thread and one for the receiver thread, which may differ. */
     private final ByteBuffer sent = ByteBuffer.allocateDirect(MAX_LENGTH);
     private final ByteBuffer replied = ByteBuffer.allocateDirect(MAX_LENGTH);
-    /** By the ids of stream and publication. */
+    /** The session that owns each incoming stream, by Aeron's stream id and session id. */
     private final Long2ObjectHashMap<Session> owners = new Long2ObjectHashMap<>();
-    /** By the id of the stream and the port. Each claim is an object of its own: a later one outlasts an earlier. */
+    /**
+     * The session for each response stream, by stream id and port. Each claim is a distinct object, so that releasing
+     * an earlier claim leaves a later one in place.
+     */
     private final Map<Long, Supplier<Session>> answered = new ConcurrentHashMap<>();
     private int forgetAt = FEW_STREAMS;
 
@@ -49,9 +52,9 @@ final class SealedSockets
     }
 
     /**
-     * Has a stream sealed for a client, because the address that it names may be anybody's. This goes by the stream,
-     * whose id is random and travels sealed, and not by the socket, which all streams to one address share. Run the
-     * result to end this.
+     * Encrypts a response stream in a client's session, because the address that the client names could belong to
+     * anyone. The session is selected by the stream, whose random id travels encrypted, rather than by the socket,
+     * which all streams to one address share. Run the result to release the claim.
      */
     Runnable replyIn(final Session session, final int streamId, final int port)
     {
@@ -61,14 +64,14 @@ final class SealedSockets
         return () -> answered.remove(key, claim);
     }
 
-    /** The session that a stream is for; null if it is for the member that has the address. */
+    /** Returns the client session of a response stream, or null if the stream is for the member at its address. */
     Session sessionOf(final int streamId, final int port)
     {
         final Supplier<Session> claim = answered.get(key(streamId, port));
         return claim == null ? null : claim.get();
     }
 
-    /** What to send in the place of a datagram; null if the address has to be greeted first. */
+    /** Returns the bytes to send for a datagram, or null if the handshake with the address is not complete. */
     ByteBuffer seal(
         final ByteBuffer datagram, final Session session, final InetSocketAddress to, final DatagramChannel socket)
     {
@@ -82,7 +85,7 @@ final class SealedSockets
         return isSealed ? sent : sessions.keys().isOpen() ? datagram : null;
     }
 
-    /** What to send as a reply to a received stream; null if nothing authentic has come from the address. */
+    /** Returns the bytes to send for a reply, or null if no authentic datagram has arrived from the address. */
     ByteBuffer sealReply(final ByteBuffer datagram, final InetSocketAddress to)
     {
         return sessions.sealReply(datagram, to, replied) ? replied : sessions.keys().isOpen() ? datagram : null;
@@ -110,7 +113,7 @@ final class SealedSockets
         }
         catch (final IOException ex)
         {
-            // As if it were lost: it is repeated.
+            // Treat it as lost. It will be repeated.
             datagram.clear();
         }
     }
@@ -121,7 +124,9 @@ final class SealedSockets
         sessions.replace(keys);
     }
 
-    /** Begins a received stream. False if the sender must not send such a one, or it is another's. */
+    /**
+     * Assigns an incoming stream to a session. Returns false if the sender may not use it, or another party owns it.
+     */
     boolean admit(final Session session, final int streamId, final int sessionId)
     {
         if (Channels.isBetweenMembers(streamId) && !session.party().isMember())
@@ -146,7 +151,10 @@ final class SealedSockets
         }
     }
 
-    /** Whose a received stream is: nobody's if its session was forgotten while something of it waited. */
+    /**
+     * Returns the session that owns an incoming stream. If the session was forgotten while its frames were still
+     * queued, this is {@link Sessions#NOBODY}.
+     */
     Session owner(final int streamId, final int sessionId)
     {
         synchronized (owners)
@@ -156,7 +164,7 @@ final class SealedSockets
         }
     }
 
-    /** Streams end without a word to the sockets, sessions after a silence. */
+    /** Forgets the streams of expired sessions, because Aeron does not notify the sockets when a stream ends. */
     private void forgetEnded()
     {
         if (owners.size() >= forgetAt)

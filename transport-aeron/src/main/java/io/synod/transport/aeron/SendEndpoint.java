@@ -29,11 +29,11 @@ import io.synod.transport.keys.Session;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The socket of a sender, which is polled less often than Aeron would. It receives only status messages and requests
- * for lost frames. But a member has one such socket for each peer and client, and polling all of them in each cycle
- * takes longer than polling the one that receives commands. So it is read only if there is a datagram; where that is
- * not known, at intervals. These are times, not numbers of cycles, because a cycle may take milliseconds if many
- * threads share a processor.
+ * The media driver's sending socket, which is polled less often than in stock Aeron. It receives only feedback such as
+ * status messages and NAKs. But a member has one such socket for each peer and client, and polling them all in each
+ * cycle would take longer than polling the one that receives commands. So it is read only when a datagram is waiting,
+ * or at intervals if that is unknown. The intervals are measured in time rather than cycles, because a cycle may take
+ * milliseconds on a busy CPU.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
  * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion. A
@@ -51,19 +51,19 @@ public class SendEndpoint extends SendChannelEndpoint
     private final CachedNanoClock clock;
     private final AtomicCounter invalidPackets;
     private final AtomicCounter naks;
-    /** By the ids of stream and publication. */
+    /** Keyed by Aeron's stream id and session id. */
     private final Long2ObjectHashMap<StreamFlow> streams = new Long2ObjectHashMap<>();
     private final File directory;
     private final ByteBuffer probeBuffer = ByteBuffer.allocateDirect(RttMeasurementFlyweight.HEADER_LENGTH);
     /** Shared by all streams; null if each stream has its own destination. */
     private final PathFlow path;
-    /** Null if its datagrams wake nobody. */
+    /** Null if the driver has dedicated threads, which datagrams do not wake. */
     private SocketSleeper sleeper;
-    /** Null if nobody tells whether there are datagrams. */
+    /** The socket's readiness flag; null if there is no sleeper to set it. */
     private SocketSleeper.Ear ear;
     /** Null if there are no keys. */
     private SealedSockets sealed;
-    /** Who sent the latest datagram; null if there are no keys. */
+    /** The session of the latest datagram's sender; null if there are no keys. */
     private Session sender;
     private long nextReceiveNs;
     /** Null if the receivers of its streams need no verification. */
@@ -72,7 +72,7 @@ public class SendEndpoint extends SendChannelEndpoint
     private BurstSender bursts;
     private long nextBurstNs;
 
-    /** A socket that is not open yet. */
+    /** Creates an endpoint without opening its socket. */
     public SendEndpoint(
         final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context)
     {
@@ -86,7 +86,7 @@ public class SendEndpoint extends SendChannelEndpoint
         path = connectAddress == null ? null : new PathFlow(clock.nanoTime());
     }
 
-    /** What it needs of its media driver. Each may be null. */
+    /** Connects this endpoint to its media driver's shared objects, each of which may be null. */
     final void use(
         final SocketSleeper newSleeper,
         final SealedSockets newSealed,
@@ -133,7 +133,7 @@ public class SendEndpoint extends SendChannelEndpoint
         }
     }
 
-    /** Whether to lose the datagram that is being sent. For sockets that simulate a faulty network. */
+    /** Whether to drop the outgoing datagram. Subclasses override this to simulate a faulty network. */
     protected boolean losesDatagram()
     {
         return false;
@@ -195,7 +195,7 @@ public class SendEndpoint extends SendChannelEndpoint
         return clock.nanoTime();
     }
 
-    /** Returns false if the socket takes nothing now. The address is null if the socket is connected. */
+    /** Returns false if the socket buffer is full. The address is null if the socket is connected. */
     final boolean sendBurst(final Burst burst, final InetSocketAddress address)
     {
         final int bytes = burst.offloadedLength();
@@ -268,7 +268,7 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return true;
         }
-        // A client's sessions with members are all in the name of that client.
+        // All of a client's sessions with members carry that client's name.
         final Party receiver = flow.stream.session == null ? sealed.keys().party() : flow.stream.session.party();
         return receiver.name().equals(sender.party().name());
     }

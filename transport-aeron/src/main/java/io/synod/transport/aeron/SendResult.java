@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 import io.synod.annotation.Internal;
 import io.synod.protocol.InvariantViolation;
 
-/** The result of offering a frame: {@link #SENT}, or the reason why it was not sent. The results are counted. */
+/** The result of offering a frame: {@link #SENT}, or the reason why it was not sent. */
 @Internal
 public enum SendResult
 {
@@ -21,13 +21,12 @@ public enum SendResult
     /** The receiver is too slow. */
     BACK_PRESSURED,
 
-    /** The stream goes on to its next term, and could not take the frame at a second attempt either. */
+    /** The stream was rotating to its next term, and a second attempt failed too. */
     ADMIN_ACTION,
 
     /** The stream was lost or closed; another one is opened. */
     CLOSED;
 
-    /** Number of results. */
     public static final int COUNT = values().length;
 
     static SendResult offer(

@@ -14,9 +14,10 @@ import io.synod.transport.keys.Session;
 import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 
 /**
- * Where the frames of an outgoing stream start. Aeron retransmits from any offset that a NAK names. From an offset
- * inside a payload it would read the payload as frames, and send a client's bytes as if they were this member's. Aeron
- * retransmits less than a term, so one term of offsets is enough. Belongs to the driver's sender thread.
+ * Tracks where the frames of an outgoing stream start, in order to validate NAKs. Aeron retransmits from any offset
+ * that a NAK names. From an offset inside a payload it would read the payload as frames, and send a client's bytes as
+ * if they were this member's. Aeron retransmits less than a term, so one term of offsets is enough. Belongs to the
+ * driver's sender thread.
  */
 final class SentStream
 {
@@ -59,8 +60,8 @@ final class SentStream
     }
 
     /**
-     * Takes note of a datagram that Aeron sends, from the buffer's position to its limit. Returns how many bytes of a
-     * term its frames fill.
+     * Records a datagram that Aeron sends, from the buffer's position to its limit. Returns how many bytes of a term
+     * its frames fill.
      */
     int onSend(final ByteBuffer datagram)
     {
@@ -100,7 +101,7 @@ final class SentStream
         starts[first / Long.SIZE] |= 1L << (first % Long.SIZE);
     }
 
-    /** Whether a NAK that is well formed asks for bytes within a term, from the start of a frame. */
+    /** Whether a well-formed NAK asks for bytes within a term, from the start of a frame. */
     boolean allowsNak(final int termOffset, final int length)
     {
         final int bit = termOffset / FRAME_ALIGNMENT;
@@ -108,7 +109,7 @@ final class SentStream
             (starts[bit / Long.SIZE] >>> (bit % Long.SIZE) & 1) != 0;
     }
 
-    /** Whether a status message that is well formed has an offset and a window that fit this stream. */
+    /** Whether a well-formed status message has an offset and a window that fit this stream. */
     boolean allowsStatus(final int termOffset, final int windowLength)
     {
         return termOffset < termLength && windowLength <= termLength / 2;

@@ -6,16 +6,16 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.synod.annotation.Internal;
 
-/** A thread that sleeps while there is nothing for it to do, and that another one wakes when there is. */
+/** Lets one thread sleep while it has no work, and lets other threads wake it without losing a wake-up. */
 @Internal
 public class Sleeper
 {
-    /** Null while the thread is at work, or looks for some without sleeping. */
+    /** The thread that has announced a sleep; null while it is working or polling. */
     private volatile Thread thread;
 
-    // Called by the thread that sleeps.
+    // Called by the sleeping thread.
 
-    /** Announces a sleep. Look once more for work after that: what comes later wakes this thread. */
+    /** Announces a sleep. Check for work once more after this call; any later work will wake this thread. */
     public final void prepare()
     {
         thread = Thread.currentThread();
@@ -27,13 +27,13 @@ public class Sleeper
         return thread != null;
     }
 
-    /** Sleeps until another thread calls {@link #wake}. */
+    /** Sleeps until another thread calls {@link #wake}, or the time has passed. */
     public void sleep(final long mostNs)
     {
         LockSupport.parkNanos(this, mostNs);
     }
 
-    /** There is work. */
+    /** Cancels an announced sleep, because the thread has found work. */
     public final void rise()
     {
         if (thread != null)
@@ -44,15 +44,15 @@ public class Sleeper
 
     // Called by any thread.
 
-    /** There is work for the thread. Call this after it was made visible. */
+    /** Wakes the thread if it has announced a sleep. Call this after publishing the work. */
     public void wake()
     {
-        // The work must be seen by a thread that announces its sleep just now.
+        // A thread that is announcing its sleep concurrently must see the work.
         VarHandle.fullFence();
         final Thread sleeping = thread;
         if (sleeping == Thread.currentThread())
         {
-            // It has found work since it announced its sleep, and looks once more.
+            // The thread has created work for itself since it announced its sleep, so it must check again.
             thread = null;
         }
         else if (sleeping != null)
@@ -61,7 +61,7 @@ public class Sleeper
         }
     }
 
-    /** Ends the present sleep of a thread, or else its next one. */
+    /** Ends a thread's current sleep, or otherwise its next one. */
     void rouse(final Thread sleeping)
     {
         LockSupport.unpark(sleeping);

@@ -10,23 +10,23 @@ import org.agrona.collections.ArrayUtil;
 import io.synod.annotation.Internal;
 
 /**
- * Threads that each sleep until there is work for them. If they take turns to run a media driver, one of them waits at
- * its sockets for all.
+ * A group of threads that each sleep until they have work. If they take turns running a media driver, one of them waits
+ * on its sockets on behalf of all.
  */
 @Internal
 public final class Sleepers
 {
-    /** Null while no thread waits at the sockets. */
+    /** The thread that is waiting on the sockets; null if there is none. */
     private final AtomicReference<Poller> atSockets = new AtomicReference<>();
-    /** Those of {@link #addUnlisted}. */
+    /** The sleepers from {@link #addUnlisted}. */
     private volatile Sleeper[] unlisted = {};
     private volatile Sleeper[] all = {};
-    /** Called instead of waking a thread. */
+    /** Callbacks that {@link #wakeAll} runs in addition to waking the threads. */
     private volatile Runnable[] listeners = {};
     /** Null if none of these threads runs a media driver now. */
     private volatile Sleeper sockets;
 
-    /** Adds a thread, and returns a sleeper for it alone. It cannot be removed. */
+    /** Adds a thread permanently, and returns its sleeper. */
     public synchronized Sleeper add()
     {
         final Sleeper[] more = Arrays.copyOf(all, all.length + 1);
@@ -35,7 +35,7 @@ public final class Sleepers
         return more[more.length - 1];
     }
 
-    /** Adds a thread that takes turns at the sockets, but that {@link #wakeAll} does not wake. */
+    /** Adds a thread that takes turns waiting on the sockets, but that {@link #wakeAll} does not wake. */
     public synchronized Sleeper addUnlisted()
     {
         final Sleeper sleeper = new Poller();
@@ -43,7 +43,7 @@ public final class Sleepers
         return sleeper;
     }
 
-    /** Removes a sleeper of {@link #addUnlisted}. */
+    /** Removes a sleeper that {@link #addUnlisted} returned. */
     public synchronized void remove(final Sleeper sleeper)
     {
         unlisted = ArrayUtil.remove(unlisted, sleeper);
@@ -55,7 +55,7 @@ public final class Sleepers
         return sockets != null;
     }
 
-    /** The caller stops running the media driver for a while. Wakes a sleeping thread to take over, if none has. */
+    /** Called when a thread stops running the media driver. Wakes another to take over, unless one already has. */
     public void handOver()
     {
         if (sockets != null && atSockets.get() == null && !wakeOne(all))
@@ -77,7 +77,7 @@ public final class Sleepers
         return false;
     }
 
-    /** Calls a listener when there may be work. It must neither wait nor throw. */
+    /** Adds a listener that is called when there may be work. It must neither block nor throw. */
     public synchronized void tell(final Runnable listener)
     {
         final Runnable[] more = Arrays.copyOf(listeners, listeners.length + 1);
@@ -85,7 +85,7 @@ public final class Sleepers
         listeners = more;
     }
 
-    /** Removes a listener of {@link #tell}. */
+    /** Removes a listener that {@link #tell} added. */
     public synchronized void forget(final Runnable listener)
     {
         listeners = Arrays.stream(listeners).filter(known -> known != listener).toArray(Runnable[]::new);
@@ -97,7 +97,7 @@ public final class Sleepers
         sockets = newSockets;
     }
 
-    /** There may be something for any of them. */
+    /** Wakes all listed threads and runs the listeners, because any of them may have work. */
     public void wakeAll()
     {
         for (final Sleeper sleeper : all)
@@ -112,7 +112,7 @@ public final class Sleepers
 
     private final class Poller extends Sleeper
     {
-        /** Covers a wake-up that comes just before this thread takes the place at the sockets. */
+        /** Catches a wake-up that arrives just before this thread starts to wait on the sockets. */
         private final AtomicBoolean isRoused = new AtomicBoolean();
 
         @Override
@@ -137,7 +137,7 @@ public final class Sleepers
             {
                 super.sleep(mostNs);
             }
-            // The caller looks for work next.
+            // The caller checks for work next, so a pending wake-up is obsolete.
             isRoused.set(false);
         }
 

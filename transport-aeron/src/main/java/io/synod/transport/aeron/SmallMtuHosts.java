@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The hosts to which long datagrams were recently dropped. Finding that out costs a stream its frames in flight, so a
- * transfer that starts again on a new stream would fail every time. One thread.
+ * Remembers the hosts whose paths have recently dropped long datagrams. Discovering that costs a stream its frames in
+ * flight, so without this a transfer that restarts on a new stream would fail every time. Not thread-safe.
  */
 final class SmallMtuHosts
 {

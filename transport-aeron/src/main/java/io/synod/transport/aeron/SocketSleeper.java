@@ -13,28 +13,28 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.CloseHelper;
 
 /**
- * The thread that runs a media driver: a datagram wakes it too. Without that it would look for datagrams again and
- * again, which costs processor time, and find them late. Also tells which sockets have datagrams: a member has one for
- * each peer and client, and reading each of them in each step would cost a system call, nearly always in vain.
+ * A {@link Sleeper} for the thread that runs a media driver, which also wakes when a datagram arrives. Polling instead
+ * would cost CPU time and add latency. It also reports which sockets are readable: a member has one for each peer and
+ * client, and reading each in every iteration would nearly always waste a system call.
  */
 final class SocketSleeper extends Sleeper implements AutoCloseable
 {
-    /** Held by a thread that sleeps. */
+    /** Held by the thread that is sleeping on {@link #selector}. */
     private final ReentrantLock selecting = new ReentrantLock();
     private final Selector selector = open();
-    /** For the thread that runs the media driver: it must not take a call from one that sleeps at the first. */
+    /** A second selector for readiness checks, which must not consume a wake-up meant for a sleeping thread. */
     private final Selector arrivals = open();
-    /** Threads that get through memory what this one receives for them. */
+    /** The client threads that read, through shared memory, what this driver receives for them. */
     final Sleepers localClients = new Sleepers();
-    /** The end of a sleep tells which sockets have datagrams. */
+    /** Whether a sleep has just updated the readiness flags. */
     private boolean hasJustSlept;
 
-    /** Whether a socket may have a datagram. What is missed here, the next sleep or {@link #listen} tells again. */
+    /** A socket's readiness flag. A missed update is harmless, as the next sleep or {@link #listen} repeats it. */
     static final class Ear
     {
         private boolean isReady = true;
 
-        /** True once for each time that somebody listened and there was a datagram. */
+        /** Returns and clears the flag. */
         boolean takeReady()
         {
             final boolean wasReady = isReady;
@@ -43,7 +43,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         }
     }
 
-    /** Adds a socket that does not block. */
+    /** Registers a non-blocking socket, and returns its readiness flag. */
     Ear hear(final DatagramChannel socket)
     {
         try
@@ -60,8 +60,8 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     }
 
     /**
-     * Finds out which sockets have datagrams. Call this before the media driver reads them. Does without the system
-     * call if a sleep has just told, or is about to.
+     * Updates the readiness flags. Call this before the media driver reads its sockets. It skips the system call if a
+     * sleep has just updated them, or is about to.
      */
     void listen()
     {
@@ -72,7 +72,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         hasJustSlept = false;
     }
 
-    /** Some sockets were closed. They keep their ports until this is called. */
+    /** Deregisters closed sockets, which keep their ports until this is called. */
     void forgetClosed()
     {
         select(arrivals, 0);
@@ -89,12 +89,12 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         }
         else
         {
-            // Whoever sleeps there forgets them when it wakes up.
+            // The sleeping thread deregisters them when it wakes up.
             selector.wakeup();
         }
     }
 
-    /** In whole milliseconds, at least one. */
+    /** Rounds the timeout down to whole milliseconds, with a minimum of one. */
     @Override
     public void sleep(final long mostNs)
     {
@@ -102,7 +102,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         try
         {
             select(selector, Math.max(1, TimeUnit.NANOSECONDS.toMillis(mostNs)));
-            // If another thread runs the media driver, it may find a datagram one step later.
+            // If another thread runs the media driver, it may find a datagram one iteration later.
             hasJustSlept = true;
         }
         finally
@@ -147,7 +147,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         }
         catch (final ClosedSelectorException ex)
         {
-            // The media driver has ended: this thread is about to learn of it.
+            // The media driver has been closed, which this thread is about to notice.
         }
     }
 

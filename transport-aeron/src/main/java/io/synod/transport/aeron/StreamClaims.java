@@ -9,8 +9,8 @@ import java.util.Map;
 import io.synod.transport.keys.Party;
 
 /**
- * Records whose each stream of replies is. A client chooses the stream's id and port, and they select the key that the
- * stream is encrypted with, so no client may name a stream that is open for other credentials.
+ * Records which party owns each response stream. A client chooses the stream's id and port, which select the key that
+ * encrypts the stream, so no client may name a stream that is open for other credentials.
  */
 final class StreamClaims
 {

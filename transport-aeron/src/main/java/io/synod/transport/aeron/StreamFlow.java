@@ -16,7 +16,8 @@ import io.synod.transport.keys.Session;
 
 /**
  * Sends one stream at the pace that its {@link PathFlow} allows, and retransmits in place of Aeron, which would answer
- * every NAK immediately and in full. Belongs to the driver's sender thread, except for the methods that say otherwise.
+ * every NAK immediately and in full. Belongs to the driver's sender thread, except where a method is documented
+ * otherwise.
  */
 final class StreamFlow
 {
@@ -146,13 +147,13 @@ final class StreamFlow
         probeIfDue();
     }
 
-    /** Takes a status message. Its position can lag by a quarter of the receiver's window, even on an idle stream. */
+    /** Handles a status message. Its position can lag by a quarter of the receiver's window, even on an idle stream. */
     void onStatus(final int termId, final int termOffset)
     {
         onDelivered(stream.position(termId, termOffset));
     }
 
-    /** Takes the echo of a probe, with the receiver's complete position plus 1. 0.0.3 and earlier report 0. */
+    /** Handles a probe's echo, which reports the receiver's gap-free position plus 1. 0.0.3 and earlier report 0. */
     void onEcho(final long value, final long report)
     {
         onDelivered(report - 1);
@@ -172,7 +173,7 @@ final class StreamFlow
         retransmissions.onDelivered(deliveredPosition, path.window.cleared());
     }
 
-    /** Takes a NAK that {@link SentStream#allowsNak} has accepted. */
+    /** Handles a NAK that {@link SentStream#allowsNak} has accepted. */
     void onNak(final int termId, final int termOffset, final int length)
     {
         final long start = stream.position(termId, termOffset);
@@ -289,7 +290,7 @@ final class StreamFlow
         return Math.max(deliveredPosition, assumedPosition);
     }
 
-    /** For any thread: false if the receiver is of 0.0.3 or earlier, once it has echoed a probe after some data. */
+    /** For any thread: false once an echo after some data has shown that the receiver runs 0.0.3 or earlier. */
     boolean reportsDelivery()
     {
         return assumedPosition == 0;

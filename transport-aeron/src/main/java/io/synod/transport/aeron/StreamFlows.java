@@ -35,7 +35,7 @@ final class StreamFlows
         FLOWS.remove(new Key(directory, stream));
     }
 
-    /** Takes a connected publication. Returns null if it uses shared memory, or a driver in another process. */
+    /** Finds a connected publication's flow. Returns null for shared memory, or a driver in another process. */
     static StreamFlow find(final Aeron aeron, final Publication publication)
     {
         return FLOWS.get(new Key(

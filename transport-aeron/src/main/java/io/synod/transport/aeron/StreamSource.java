@@ -4,9 +4,9 @@ package io.synod.transport.aeron;
 import java.net.InetSocketAddress;
 
 /**
- * Where an incoming stream comes from, and how much its receiver may send there. A source address can be forged, and
- * Aeron would answer a single setup frame with status messages and NAKs for ten seconds. Belongs to the driver's
- * receiver thread.
+ * Tracks an incoming stream's source address, and limits how much the receiver sends there. A source address can be
+ * forged, and Aeron would answer a single setup frame with status messages and NAKs for ten seconds. Belongs to the
+ * driver's receiver thread.
  */
 final class StreamSource
 {

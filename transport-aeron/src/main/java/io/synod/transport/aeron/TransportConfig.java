@@ -222,7 +222,7 @@ public record TransportConfig(
             socketBufferLength, receiverWindowLength, "");
     }
 
-    /** Bytes of a datagram before it is sealed, if there are keys. */
+    /** Returns how much of a datagram is left for Aeron after the encryption overhead, if there is a key file. */
     int plainLength(final int datagramLength)
     {
         return keys.isEmpty() ? datagramLength : Math.max(MIN_MTU_LENGTH, datagramLength - SealedSockets.ROOM);

@@ -22,14 +22,14 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.UnknownSecrets;
 
 /**
- * A client of a media driver, and the driver itself if it is started here. All channels are created with one of these,
- * and belong to the same thread: the one that calls {@link #doWork()}. Another thread or process creates its own by
- * {@link #connect}.
+ * Owns an Aeron client, and the media driver too if it is embedded. All channels are created from a
+ * {@code TransportDriver}, and belong to the thread that calls its {@link #doWork()}. Another thread or process gets a
+ * separate instance from {@link #connect}.
  */
 @Internal
 public final class TransportDriver implements AutoCloseable
 {
-    /** Replaces Aeron's message, which contains changing numbers, so that a log of distinct errors counts it as one. */
+    /** Replaces Aeron's message, whose changing numbers would make each occurrence a distinct error in the log. */
     private static final String NO_ROOM = "transport.driverDirectory has no space for another stream, so a client or " +
         "peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
@@ -42,7 +42,7 @@ public final class TransportDriver implements AutoCloseable
 
     private final DriverDirectory directory;
     private final MediaDriver mediaDriver;
-    /** Null if the driver is not started here, or its files cannot be removed while it runs. */
+    /** Null if the driver is not started here, or if this system does not support restoring its files. */
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
     private KeyWatch keyWatch;
@@ -63,7 +63,7 @@ public final class TransportDriver implements AutoCloseable
     private final InvokedAgent clientAgent;
     private int leastBytes = MANY_BYTES;
     private boolean isClosed;
-    /** Whether the client had an error. If that has closed the client, only its next invocation shows it. */
+    /** Whether the Aeron client had an error. Only its next invocation shows whether that has closed it. */
     private boolean hasFailed;
 
     private TransportDriver(
@@ -99,9 +99,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Starts a media driver, or connects to a running one, as the configuration says. Run it by {@link #doWork()}, and
-     * close it after all channels. The handler is called on the driver's threads, with errors that no call has caused,
-     * such as unknown names and malformed datagrams.
+     * Starts a media driver or connects to a running one, depending on the configuration. Run it with
+     * {@link #doWork()}, and close it after all channels. The handler receives asynchronous errors, such as unknown
+     * names and malformed datagrams, on the driver's threads.
      */
     public static TransportDriver launch(final TransportConfig config, final ErrorHandler errorHandler)
     {
@@ -153,8 +153,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Connects to a running media driver, in another process or on another thread of this one. The handler gets errors
-     * that no call has caused.
+     * Connects to a media driver that runs in another process or on another thread. The handler receives asynchronous
+     * errors.
      */
     public static TransportDriver connect(final String directory, final ErrorHandler errorHandler)
     {
@@ -183,7 +183,7 @@ public final class TransportDriver implements AutoCloseable
         }
     }
 
-    /** Whether a media driver runs, judged by its files: false also if it writes no heartbeat for 3 seconds. */
+    /** Whether a directory's files show a running media driver; false if it writes no heartbeat for 3 seconds. */
     public static boolean isRunning(final String directory)
     {
         final Path path = Path.of(directory);
@@ -191,9 +191,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Does one step of the duty cycle: sends and receives if the driver runs on this thread, and handles events of the
-     * driver. Must be called regularly: without it no stream gets connected, and after a minute a driver on another
-     * thread takes this client for dead.
+     * Runs one duty cycle: sends and receives if the driver runs on this thread, and handles the driver's events. Call
+     * this regularly. Otherwise no stream connects, and after a minute a driver on another thread considers this client
+     * dead.
      */
     public int doWork()
     {
@@ -201,8 +201,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * The first half of {@link #doWork}: sends and receives if the driver runs on this thread. Meanwhile other threads
-     * may offer frames to publications, each of them one at a time.
+     * The first half of {@link #doWork}: sends and receives if the driver runs on this thread. Other threads may offer
+     * frames meanwhile, as long as each publication has one user at a time.
      */
     public int drive()
     {
@@ -210,8 +210,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * The second half of {@link #doWork}: handles events of the driver. Closes all streams if the driver has dropped
-     * this client, so that no other thread may use one meanwhile.
+     * The second half of {@link #doWork}: handles the driver's events. It closes all streams if the driver has dropped
+     * this client, so no other thread may use a stream during this call.
      */
     public int workForClient()
     {
@@ -232,9 +232,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Tells the driver whether this thread is busy, for the following calls of {@link #doWork()}. For a busy thread the
-     * driver goes on while it moves any bytes, so that everything that has arrived is handled together; otherwise only
-     * while it moves many.
+     * Sets whether this thread is busy, for later calls of {@link #doWork()}. A busy thread keeps running the driver
+     * while it moves any bytes, so that everything that has arrived is handled in one batch. Otherwise the driver is
+     * rerun only while it moves many bytes.
      */
     public void busy(final boolean isBusy)
     {
@@ -242,9 +242,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Runs the driver several times while it moves many bytes. Each run receives only one short datagram of a socket
-     * and sends one of a stream. Commands that are received together are also processed together, which needs fewer
-     * system calls for each.
+     * Runs the driver repeatedly while it moves enough bytes, because each run handles only one short datagram per
+     * socket or stream. Commands that are received together are also processed together, which saves system calls.
      */
     private int driveOn()
     {
@@ -260,7 +259,7 @@ public final class TransportDriver implements AutoCloseable
             work += moved;
             if (sleeper != null && moved > 0)
             {
-                // This thread does not go to sleep now, and has to listen again.
+                // This thread will not sleep now, so the next listen() must check the sockets itself.
                 sleeper.rise();
             }
         }
@@ -268,15 +267,15 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Lets the thread that calls {@link #doWork()} sleep until there is work; datagrams wake it. Null if the driver has
-     * threads of its own, or runs elsewhere.
+     * Returns the sleeper for the thread that calls {@link #doWork()}, which datagrams also wake. Null if the driver
+     * has dedicated threads, or runs elsewhere.
      */
     public Sleeper sleeper()
     {
         return sleeper;
     }
 
-    /** Replies to probes that come to this driver's sockets. It gets none if the driver runs in another process. */
+    /** Returns the responder for probes at this driver's sockets. It gets none if the driver runs elsewhere. */
     public ProbeResponder probes()
     {
         return probes;
@@ -300,7 +299,7 @@ public final class TransportDriver implements AutoCloseable
         return sealed == null ? new UnknownSecrets() : sealed.unknownSecrets();
     }
 
-    /** The address from which the last datagram came that the keys did not open; null if there is none. */
+    /** Returns the source of the last datagram that failed authentication, or null if there is none. */
     public String refusedFrom()
     {
         final InetSocketAddress from = sealed == null ? null : sealed.refusedFrom();
@@ -308,8 +307,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Threads of this process that use this driver through {@link #connect}. What comes for them wakes them, unless the
-     * driver has threads of its own. Null if nothing would wake them.
+     * Returns the group for threads in this process that use this driver through {@link #connect}, and that are woken
+     * when their data arrives. Null if the driver has dedicated threads, or runs elsewhere.
      */
     public Sleepers localClients()
     {

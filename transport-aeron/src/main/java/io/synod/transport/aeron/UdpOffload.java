@@ -15,9 +15,9 @@ import org.agrona.SystemUtil;
 import org.agrona.UnsafeApi;
 
 /**
- * Linux's socket options {@code UDP_SEGMENT} and {@code UDP_GRO} (see {@code udp(7)}), with which one system call moves
- * many datagrams. Java has no API for them, so this calls the JDK's own {@code setsockopt}. It gets there through the
- * JVM flag that Agrona needs anyway, so applications need no second one.
+ * Sets Linux's socket options {@code UDP_SEGMENT} and {@code UDP_GRO} (see {@code udp(7)}), with which one system call
+ * moves many datagrams. Java has no API for them, so this calls the JDK's internal {@code setsockopt}. It reaches that
+ * through the JVM flag that Agrona needs anyway, so applications need no further flag.
  */
 final class UdpOffload
 {
@@ -86,7 +86,7 @@ final class UdpOffload
         }
     }
 
-    /** Has the kernel cut whatever is sent into datagrams of a length; 0 turns that off. */
+    /** Makes the kernel split each write into datagrams of this length; 0 turns that off. */
     static void segment(final DatagramChannel socket, final int length) throws IOException
     {
         set(socket, SOL_UDP, UDP_SEGMENT, length);
