@@ -5,8 +5,9 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Verify;
 
 /**
- * The sequences of acknowledged requests of a session, as runs in which request id and sequence both increase by one.
- * The request ids have no gaps, also not between runs. Mutable and reusable, with room for {@link #MAX_RUNS}.
+ * The sequences assigned to a session's acknowledged requests, encoded as runs in which request id and sequence both
+ * increase by one. The request ids have no gaps, even between runs. Mutable and reusable; holds up to {@link #MAX_RUNS}
+ * runs.
  */
 @Internal
 public final class AckRuns

@@ -11,11 +11,11 @@ import io.synod.transport.FrameLayout;
 final class AcksReader
 {
     private final AcksDecoder acks = new AcksDecoder();
-    /** The runs read last. Valid only if they were not refused. */
+    /** The runs read last. Valid only if they were not rejected. */
     final AckRuns runs = new AckRuns();
 
     /**
-     * Reads and checks acknowledgements whose layout, with the count of the group, was checked already. Returns
+     * Reads and validates acknowledgements whose layout, including the group count, has already been checked. Returns
      * {@link FrameError#NONE} if {@link #runs} are valid.
      */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)

@@ -5,11 +5,11 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 
-/** A part of a long answer of a state machine, to a command or to a query. Mutable and reusable. */
+/** One part of a state machine's long result for a command or a query. Mutable and reusable. */
 @Internal
 public final class AnswerPart
 {
-    /** In place of a request id: the answer is one to a query. */
+    /** The request id of a query's result. */
     public static final long QUERY = 0;
 
     private long source;
@@ -22,11 +22,11 @@ public final class AnswerPart
     private int length;
 
     /**
-     * Sets what is answered.
+     * Sets the request that this result answers.
      *
-     * @param newSource    session of the command, or nonce of the query.
-     * @param newRequestId of the command; {@link #QUERY} for a query.
-     * @param newResult    sequence of the command, or of the last command that the state had.
+     * @param newSource    the command's session, or the query's nonce.
+     * @param newRequestId the command's request id; {@link #QUERY} for a query.
+     * @param newResult    the command's sequence, or for a query the sequence of the last applied command.
      */
     public AnswerPart answers(final long newSource, final long newRequestId, final long newResult)
     {
@@ -36,7 +36,7 @@ public final class AnswerPart
         return this;
     }
 
-    /** Sets where the part stands in the answer, from 0, and the length of the whole answer. */
+    /** Sets the part's offset in the result, and the length of the whole result. */
     public AnswerPart at(final int newPartOffset, final int newTotalLength)
     {
         partOffset = newPartOffset;

@@ -5,13 +5,13 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 
-/** Sends a backup to one client, on the stream of its subscriptions. */
+/** Sends a backup to one client, on its subscription stream. */
 @FunctionalInterface
 @Internal
 public interface BackupOutbox
 {
     /**
-     * Sends the next bytes of a backup, perhaps none, with their position in the file. The refusal is 0, or one of
+     * Sends the next bytes of a backup, possibly none, with their position in the file. The refusal is 0, or one of
      * {@link Refusals} if no more bytes will be sent.
      */
     boolean sendBackupPart(long backupId, long position, int refusal, DirectBuffer buffer, int offset, int length);

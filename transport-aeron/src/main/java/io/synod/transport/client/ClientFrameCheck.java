@@ -10,7 +10,7 @@ import io.synod.transport.FrameFormat;
 import io.synod.transport.FrameLayout;
 import io.synod.transport.WholeCheck;
 
-/** Checks everything of a frame between client and member except the fields of its message. */
+/** Checks everything in a client frame except the message's fields: integrity, addresses and layout. */
 final class ClientFrameCheck
 {
     private static final int ANY_MEMBER = -1;
@@ -45,7 +45,7 @@ final class ClientFrameCheck
         return new ClientFrameCheck(identity, format, ANY_MEMBER, connectionId);
     }
 
-    /** The receiver of the request, or the sender of the answer, that was checked last. */
+    /** The member that the frame checked last is addressed to (a request) or comes from (a response). */
     int memberId()
     {
         return header.memberId();

@@ -9,8 +9,8 @@ import io.synod.codecs.client.ClientHeaderEncoder;
 import io.synod.transport.FrameChecksum;
 
 /**
- * The head of a frame between client and member: everything except the body. All frames are built in the same short
- * buffer. The fields that are the same in all frames of a link are written once, at construction.
+ * Builds and sends a client frame's head, which is everything except the body. All frames are built in one short
+ * buffer, and the header fields that never change on a link are written once, at construction.
  */
 final class ClientHead
 {
@@ -27,8 +27,8 @@ final class ClientHead
     private final LinkSink sink;
 
     /**
-     * Creates a head for the frames of one link in one direction. The connection id must not be 0; {@code maxLength} is
-     * that of the longest head, including the header.
+     * Creates a head for one direction of one link. The connection id must not be 0. {@code maxLength} is the length of
+     * the longest head, including the header.
      */
     ClientHead(
         final ClientIdentity identity,
@@ -57,8 +57,8 @@ final class ClientHead
     }
 
     /**
-     * Sends a frame with a body, without copying it first as the generated encoder would. The block must be written
-     * already; the body may be empty.
+     * Sends the block in the buffer followed by a body, which may be empty, without the copy that the generated encoder
+     * would make.
      */
     boolean sendWithBody(
         final int templateId,

@@ -8,8 +8,8 @@ import io.synod.transport.FieldRules;
 /**
  * The log to which a frame between a client and a member belongs.
  *
- * @param clusterId any but 0, so that zeroed memory belongs to no cluster.
- * @param groupId   number of the log in the node, from 0.
+ * @param clusterId any value but 0, so that zeroed memory belongs to no cluster.
+ * @param groupId   the log within the node, from 0.
  */
 public record ClientIdentity(long clusterId, int groupId)
 {

@@ -4,11 +4,11 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 
 /**
- * Who the members are, as one of them knows it.
+ * The cluster's membership, as one member knows it.
  *
- * @param epoch     number of the membership: the greatest counts.
- * @param voters    as in {@link io.synod.protocol.MemberSet}.
- * @param addresses as in the option {@code members}.
+ * @param epoch     the number of the membership; the highest reported is the most recent.
+ * @param voters    a {@link io.synod.protocol.MemberSet}.
+ * @param addresses in the syntax of the option {@code members}.
  */
 @Internal
 public record ClusterMembers(int epoch, long voters, long learners, String addresses)

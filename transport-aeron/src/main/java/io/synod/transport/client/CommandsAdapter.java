@@ -34,9 +34,9 @@ public final class CommandsAdapter extends CountedFrames
     }
 
     /**
-     * Takes a frame. The inbox gets the part in this buffer. Returns true if the frame was accepted, or counted and
-     * dropped. Returns false if {@link CommandsInbox#onCommands} had no room: nothing was counted, and the same frame
-     * must be passed again.
+     * Validates and dispatches a frame, without copying its part. Returns true if the frame was accepted, or counted
+     * and dropped. Returns false if {@link CommandsInbox#onCommands} had no capacity; the frame is then not counted,
+     * and must be passed again.
      */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -131,7 +131,6 @@ public final class CommandsAdapter extends CountedFrames
         return FrameError.NONE;
     }
 
-    /** What the decoder reads. */
     private final class Part implements CommandsInbox.CommandsPart
     {
         private DirectBuffer buffer;

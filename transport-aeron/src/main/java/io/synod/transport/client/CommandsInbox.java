@@ -5,20 +5,20 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 
-/** Takes at the client what {@link CommandsOutbox} has sent. */
+/** Receives, on the client, what {@link CommandsOutbox} sends. */
 @Internal
 public interface CommandsInbox
 {
     /**
-     * Takes a part of an entry. Entries come in the order of the log, and their parts in order too, unless some are
-     * lost. Returns false if there is no room now: the same frame must be passed again later.
+     * Called with a part of an entry. Entries and their parts arrive in log order, but some may be lost. Returns false
+     * if there is no capacity now; the same frame must then be passed again later.
      */
     boolean onCommands(int memberId, long subscriptionId, CommandsPart part);
 
-    /** A subscription has nothing to send now, or has ended, as in {@link CommandsOutbox#sendFeedState}. */
+    /** Called when a subscription is idle or has ended; see {@link CommandsOutbox#sendFeedState}. */
     void onFeedState(int memberId, long subscriptionId, long nextSequence, int refusal);
 
-    /** The next bytes of a backup, as in {@link BackupOutbox#sendBackupPart}; valid only during the call. */
+    /** Called with the next bytes of a backup, valid only during the call; see {@link BackupOutbox#sendBackupPart}. */
     default void onBackupPart(
         final int memberId,
         final long backupId,

@@ -12,10 +12,10 @@ public interface CommandsOutbox
     boolean sendCommands(long subscriptionId, Entry entry, int partOffset, int partLength);
 
     /**
-     * Tells how far a subscription was sent.
+     * Reports a subscription's progress.
      *
-     * @param nextSequence sequence of the next command that will be sent; with {@link Refusals#TRUNCATED} that of the
-     *                     first command that the member still has.
+     * @param nextSequence the sequence of the next command to be sent; with {@link Refusals#TRUNCATED}, the sequence of
+     *                     the first command that the member still has.
      * @param refusal      0, or one of {@link Refusals} if no more commands will be sent.
      */
     boolean sendFeedState(long subscriptionId, long nextSequence, int refusal);

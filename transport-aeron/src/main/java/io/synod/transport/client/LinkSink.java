@@ -11,11 +11,11 @@ public interface LinkSink
 {
     /**
      * Sends a complete frame, or nothing. Both buffers are copied before the call returns. The head begins at offset 0.
-     * The body may be empty, and its buffer is then any buffer. Returns false if there is no room now, or no receiver.
+     * If the body is empty, its buffer is ignored. Returns false under back pressure, or if there is no receiver.
      */
     boolean offer(DirectBuffer head, int headLength, DirectBuffer body, int bodyOffset, int bodyLength);
 
-    /** Whether no frame is known to be on its way: each has arrived or is lost for good, or the sink cannot tell. */
+    /** Whether no frame is known to be in flight: all have arrived or are lost, or the sink does not track delivery. */
     default boolean isDelivered()
     {
         return true;

@@ -32,7 +32,7 @@ public record LogNote(Kind kind, String log, String text, long value)
         BEHIND,
         /** A reader whose lag cannot be measured at present. */
         UNKNOWN_LAG,
-        /** The lag of a reader, such as a consumer group. It does not need attention by itself. */
+        /** The lag of a reader, such as a consumer group. A lag alone does not need attention. */
         LAG;
 
         /** Whether the note is about a reader, and not about a problem of the log. */

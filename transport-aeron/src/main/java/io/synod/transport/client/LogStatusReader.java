@@ -8,7 +8,7 @@ import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
-/** Reads what a member says of its log. */
+/** Reads and validates the LogStatus message. */
 final class LogStatusReader
 {
     private final LogStatusDecoder decoder = new LogStatusDecoder();
@@ -41,7 +41,7 @@ final class LogStatusReader
         return isInRange ? FrameError.NONE : FrameError.RANGE;
     }
 
-    /** What was read last. Valid only if it was not refused. */
+    /** The status read last. Valid only if it was not rejected. */
     LogStatus status()
     {
         return new LogStatus(decoder.firstSequence(), decoder.snapshotSlot(), decoder.snapshotSequence(),

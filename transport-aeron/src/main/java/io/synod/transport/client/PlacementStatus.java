@@ -37,7 +37,7 @@ public record PlacementStatus(Map<Integer, String> zones, List<ZoneRisk> risks, 
      */
     public PlacementStatus abridged(final Predicate<String> isVisible)
     {
-        // The names of the main log and the catalog are in parentheses, and no secret.
+        // The names of the main log and the catalog are in parentheses, and visible to every client.
         final Predicate<String> isShown = isVisible.or(name -> name.startsWith("("));
         return new PlacementStatus(zones,
             risks.stream().map(risk -> new ZoneRisk(risk.cause(), risk.logs(), risk.zone(),

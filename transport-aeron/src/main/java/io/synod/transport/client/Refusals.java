@@ -10,10 +10,10 @@ public final class Refusals
     /** The member serves the client. */
     public static final int NONE = 0;
 
-    /** The member already has its greatest number of connections. */
+    /** The member has reached its connection limit. */
     public static final int CONNECTION_LIMIT = 1;
 
-    /** The member already has its greatest number of subscriptions. */
+    /** The member has reached its subscription limit. */
     public static final int SUBSCRIPTION_LIMIT = 2;
 
     /** The member does not know the connection, perhaps because the client was silent for too long: connect again. */
@@ -25,10 +25,10 @@ public final class Refusals
     /** The requested commands are no longer in the log. */
     public static final int TRUNCATED = 5;
 
-    /** Only of backups: the member cannot read all that belongs to one. */
+    /** For backups only: the member cannot read all the data that the backup needs. */
     public static final int UNREADABLE = 6;
 
-    /** Only of backups: the member already sends one. */
+    /** For backups only: the member is already sending one. */
     public static final int BACKUP_LIMIT = 7;
 
     private Refusals()

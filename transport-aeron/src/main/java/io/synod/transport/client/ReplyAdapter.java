@@ -9,9 +9,9 @@ import io.synod.transport.CountedFrames;
 import io.synod.transport.FrameError;
 
 /**
- * Decodes answers of members and calls the client. A frame is checked completely before it is used. A valid one causes
- * exactly one call; any other one is counted and dropped. The contents of a frame never cause an exception, and only a
- * status is allocated. Not thread-safe.
+ * Decodes members' responses and passes them to the client. Each frame is validated completely first. A valid one
+ * causes exactly one call, and any other is counted and dropped. No frame contents can cause an exception, and frames
+ * on the command path allocate nothing. Not thread-safe.
  */
 @Internal
 public final class ReplyAdapter extends CountedFrames
@@ -27,8 +27,8 @@ public final class ReplyAdapter extends CountedFrames
     }
 
     /**
-     * The connection that a frame of a member is for, before it is checked: any number if the frame is damaged, and 0
-     * if it is too short to have one.
+     * Reads a response's connection id without validating the frame. The result is arbitrary if the frame is damaged,
+     * and 0 if it is too short.
      */
     public static long connectionId(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -36,7 +36,7 @@ public final class ReplyAdapter extends CountedFrames
             buffer.getLong(offset + ClientHeaderDecoder.connectionIdEncodingOffset(), ClientHeaderDecoder.BYTE_ORDER);
     }
 
-    /** Takes a frame, and returns whether it was accepted. The inbox gets a result in this buffer. */
+    /** Validates and dispatches a frame, and returns whether it was accepted. A result is not copied. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);

@@ -8,9 +8,9 @@ import io.synod.transport.CountedFrames;
 import io.synod.transport.FrameError;
 
 /**
- * Decodes requests of clients and calls the member. A frame is checked completely before it is used. A valid one causes
- * one call, or one for each command; any other one is counted and dropped. The contents of a frame never cause an
- * exception, and only the channel of a connect is allocated. Not thread-safe.
+ * Decodes clients' requests and passes them to the member. Each frame is validated completely first. A valid one causes
+ * one call, or one for each command, and any other is counted and dropped. No frame contents can cause an exception,
+ * and frames on the command path allocate nothing. Not thread-safe.
  */
 @Internal
 public final class RequestAdapter extends CountedFrames
@@ -19,7 +19,6 @@ public final class RequestAdapter extends CountedFrames
     private final RequestReader reader;
     private final AppendReader appends;
 
-    /** Creates an adapter for one member of one group. */
     public RequestAdapter(final ClientIdentity identity, final int memberId, final RequestInbox inbox)
     {
         check = ClientFrameCheck.atMember(identity, memberId, ClientFormats.REQUESTS);
@@ -28,9 +27,9 @@ public final class RequestAdapter extends CountedFrames
     }
 
     /**
-     * Takes a frame, if the inbox has room for its commands. It gets them in this buffer. Returns true if the frame was
-     * accepted, or counted and dropped. Returns false if {@link RequestInbox#onAppend} had no room: nothing was
-     * counted, and the same frame must be passed again.
+     * Validates and dispatches a frame, without copying its commands. Returns true if the frame was accepted, or
+     * counted and dropped. Returns false if {@link RequestInbox#onAppend} had no capacity; the frame is then not
+     * counted, and must be passed again.
      */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -4,16 +4,16 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 
 /**
- * Where a named subscription goes on, as a member tells it.
+ * The position at which a named subscription resumes, as a member reports it.
  *
- * @param name            of the subscription; empty if there is no further one.
- * @param nextSequence    the next that it needs; 0 if there is no such name.
- * @param savedNs         replicated time at which it was saved last, in nanoseconds since 1970.
- * @param decidedSequence the last that the member knows to be decided; 0 if there is none.
+ * @param name            the subscription's name; empty at the end of a listing.
+ * @param nextSequence    the next sequence that it needs; 0 if there is no such name.
+ * @param savedNs         the replicated time at which it was last saved, in epoch nanoseconds.
+ * @param decidedSequence the last sequence that the member knows to be decided; 0 if there is none.
  */
 @Internal
 public record SavedPosition(String name, long nextSequence, long savedNs, long timeNs, long decidedSequence)
 {
-    /** There is no further name. */
+    /** Marks the end of a listing. */
     public static final SavedPosition NONE = new SavedPosition("", 0, 0, 0, 0);
 }

@@ -4,7 +4,7 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 
 /**
- * A member's answer to the question where a subscription starts.
+ * A member's response to a request for a subscription's start position.
  *
  * @param sequence      the sequence after the last decided command, or for a time, a sequence below which all commands
  *                      are earlier; 0 while the member is still looking.

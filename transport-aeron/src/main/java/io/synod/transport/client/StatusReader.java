@@ -20,14 +20,14 @@ final class StatusReader
         return decoder.nonce();
     }
 
-    /** The status read last. Valid only if it was not refused. */
+    /** The status read last. Valid only if it was not rejected. */
     MemberStatus status()
     {
         return status;
     }
 
     /**
-     * Reads a status and checks it. The layout of the frame is checked already, with the count of the group. Returns
+     * Reads and validates a status whose layout, including the group count, has already been checked. Returns
      * {@link FrameError#NONE} if {@link #status()} is valid.
      */
     FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)
@@ -109,7 +109,7 @@ final class StatusReader
         status.connections = decoder.connections();
         status.subscriptions = decoder.subscriptions();
         status.faultySlots = decoder.faultySlots();
-        // Older members do not say these.
+        // Older members do not report these.
         status.forces = Math.max(0, decoder.forces());
         status.backupAgeMs = Math.max(-1, decoder.backupAgeMs());
         final boolean hasTimes = decoder.actingVersion() >= StatusDecoder.commandTimesSinceVersion();

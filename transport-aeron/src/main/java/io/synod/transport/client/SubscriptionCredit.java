@@ -4,8 +4,8 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 
 /**
- * How members and clients count the credit of a subscription to a named log. Those of one process share a stream, so a
- * member sends a part only while the subscription's earlier parts have cost less than the client's limit.
+ * The rules for credit-based flow control of subscriptions to named logs. A process's subscriptions share one stream,
+ * so a member sends a part only while the subscription's earlier parts have cost less than the client's limit.
  */
 @Internal
 public final class SubscriptionCredit
@@ -13,7 +13,7 @@ public final class SubscriptionCredit
     /** The limit until the client sends one. */
     public static final int INITIAL = 32 << 10;
 
-    /** About what a frame takes in the client's memory beside its part. */
+    /** The approximate memory that a frame takes on the client in addition to its part. */
     private static final int FRAME_COST = 96;
 
     private SubscriptionCredit()

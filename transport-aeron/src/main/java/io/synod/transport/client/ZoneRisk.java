@@ -4,10 +4,10 @@ package io.synod.transport.client;
 import java.util.List;
 
 /**
- * Logs that would lose their majority together with one zone, all for the same cause.
+ * Logs that would lose their majority if one zone failed, all for the same cause.
  *
  * @param cause    why their voters are not spread better.
- * @param logs     how many logs there are. The main log and the catalog count too.
+ * @param logs     the number of such logs, including the main log and the catalog.
  * @param zone     a zone whose loss the first of them would not survive.
  * @param examples the names of some of them.
  */
@@ -16,7 +16,7 @@ public record ZoneRisk(Cause cause, int logs, String zone, List<String> examples
     /** Clients skip the causes of later releases. */
     public enum Cause
     {
-        /** No placement on the present members survives each zone. */
+        /** No placement on the current members survives the loss of each zone. */
         LAYOUT,
         /** The log has fewer than three replicas. */
         FEW_REPLICAS,

@@ -11,7 +11,7 @@
  *                                                                                    v
  *   xInbox &lt;--- onX --- xReader &lt;--- xAdapter &lt;-------------------- onFrame(buffer, offset, length)
  *                                       | ClientFrameCheck: length, version, checksum, addresses, layout
- *                                       + Refusal: one counter each
+ *                                       + FrameError: one counter each
  * </pre>
  *
  * May import: codecs, protocol, and the classes of transport that are common to all frames.
