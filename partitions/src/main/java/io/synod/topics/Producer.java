@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import io.synod.Codec;
 import io.synod.OrderedLog;
@@ -42,7 +43,7 @@ public final class Producer<T>
      * Sends a record without headers.
      *
      * @param key   selects the partition; null for none.
-     * @param value not null.
+     * @param value may be null; see {@link ProducerRecord}.
      * @return a future that completes when the record is committed.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
@@ -70,10 +71,25 @@ public final class Producer<T>
     public CompletableFuture<RecordId> sendBinary(final byte[] key, final T value, final Map<String, String> headers)
         throws InterruptedException
     {
+        return send(() -> encodeBinary(key, value, headers));
+    }
+
+    /**
+     * Like {@link #send(String, Object)}, for a record that may have a timestamp, any headers, or a chosen partition.
+     *
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    public CompletableFuture<RecordId> send(final ProducerRecord<T> record) throws InterruptedException
+    {
+        return send(() -> encode(record));
+    }
+
+    private CompletableFuture<RecordId> send(final Supplier<EncodedRecord> encoder) throws InterruptedException
+    {
         final EncodedRecord record;
         try
         {
-            record = encodeBinary(key, value, headers);
+            record = encoder.get();
         }
         catch (final IllegalArgumentException ex)
         {
@@ -121,16 +137,30 @@ public final class Producer<T>
         return encodeBinary(key == null ? null : RecordFormat.utf8(key), value, headers);
     }
 
-    /** Like {@link #encode}, with a key that is not text. */
+    /** Like {@link #encode(String, Object, Map)}, with a key that is not text. */
     public EncodedRecord encodeBinary(final byte[] key, final T value, final Map<String, String> headers)
     {
-        Objects.requireNonNull(value, "value must not be null");
-        Objects.requireNonNull(headers, "headers must not be null");
-        final byte[] command = RecordFormat.encode(key, headers, bytesOf(value));
-        final int partition =
-            key == null ? Math.floorMod(turn.getAndIncrement(), topic.partitions()) : topic.partitionOf(key);
+        return encode(ProducerRecord.wrap(key, value, headers));
+    }
+
+    /** Like {@link #encode(String, Object, Map)}, for any record. */
+    public EncodedRecord encode(final ProducerRecord<T> record)
+    {
+        Objects.requireNonNull(record, "record must not be null");
+        final byte[] command = record.command(record.value() == null ? null : bytesOf(record.value()));
+        final int partition = partitionOf(record);
         topic.known().requireComplete();
         return new EncodedRecord(topic.name(), partition, command);
+    }
+
+    private int partitionOf(final ProducerRecord<T> record)
+    {
+        if (record.partition().isPresent())
+        {
+            return topic.checked(record.partition().getAsInt());
+        }
+        return record.key() == null ?
+            Math.floorMod(turn.getAndIncrement(), topic.partitions()) : topic.partitionOf(record.key());
     }
 
     private byte[] bytesOf(final T value)

@@ -332,7 +332,8 @@ final class Readers<T>
             try
             {
                 final RecordFormat parts = RecordFormat.decode(buffer, offset, length);
-                final T value = Objects.requireNonNull(codec.decode(parts.value()), "the codec returned null");
+                final T value = parts.value() == null ? null :
+                    Objects.requireNonNull(codec.decode(parts.value()), "the codec returned null");
                 final int logId = topic.partitionLog(assignment.partition()).logId();
                 return new TopicRecord<>(assignment.partition(), logId, sequence, timeNs, parts, value);
             }

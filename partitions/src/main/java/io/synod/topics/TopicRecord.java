@@ -3,7 +3,11 @@ package io.synod.topics;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.synod.Codec;
 import io.synod.LogPosition;
@@ -20,8 +24,7 @@ public final class TopicRecord<T>
     private final int logId;
     private final long sequence;
     private final long timeNs;
-    private final byte[] key;
-    private final Map<String, String> headers;
+    private final RecordFormat parts;
     private final T value;
 
     TopicRecord(
@@ -32,8 +35,8 @@ public final class TopicRecord<T>
         this.logId = logId;
         this.sequence = sequence;
         this.timeNs = timeNs;
-        this.key = parts.key();
-        this.headers = parts.headers();
+        // The encoded value is not kept, because the application may keep many records.
+        this.parts = new RecordFormat(parts.key(), parts.headers(), parts.timestampMs(), null);
         this.value = value;
     }
 
@@ -61,34 +64,61 @@ public final class TopicRecord<T>
         return Instant.ofEpochSecond(0, timeNs);
     }
 
+    /** Returns the {@linkplain ProducerRecord#withTimestamp producer's timestamp}, if it has set one. */
+    public Optional<Instant> timestamp()
+    {
+        return parts.timestampMs().stream().mapToObj(Instant::ofEpochMilli).findAny();
+    }
+
     /** Returns the key, decoded as UTF-8; null if the record has none. */
     public String key()
     {
-        return key == null ? null : new String(key, StandardCharsets.UTF_8);
+        return parts.key() == null ? null : new String(parts.key(), StandardCharsets.UTF_8);
     }
 
     /** Returns a copy of the key's bytes; null if the record has no key. */
     public byte[] keyBytes()
     {
-        return key == null ? null : key.clone();
+        return parts.key() == null ? null : parts.key().clone();
     }
 
-    /** Returns the headers, unmodifiable and in the order in which they were sent. */
+    /**
+     * Returns the headers as {@linkplain Header#text text}, unmodifiable and in the order in which they were sent. A
+     * repeated name has its last value, and is missing if that is null. {@link #headerList} returns them exactly.
+     */
     public Map<String, String> headers()
     {
-        return headers;
+        if (parts.headers().isEmpty())
+        {
+            return Map.of();
+        }
+        final Map<String, String> texts = new LinkedHashMap<>();
+        headerList().forEach(header -> texts.compute(header.name(), (name, earlier) -> header.text()));
+        return Collections.unmodifiableMap(texts);
     }
 
-    /** Returns the result of {@link Codec#decode}. */
+    /** Returns all headers, unmodifiable and in the order in which they were sent. */
+    public List<Header> headerList()
+    {
+        return parts.headers().stream().map(Header::new).toList();
+    }
+
+    /** Returns the result of {@link Codec#decode}; null if the record was sent with a null value. */
     public T value()
     {
         return value;
+    }
+
+    /** Returns a record to send, with this record's key, value, headers and timestamp, but not its partition. */
+    public ProducerRecord<T> toProducerRecord()
+    {
+        return ProducerRecord.like(parts, value);
     }
 
     @Override
     public String toString()
     {
         return "TopicRecord[partition=" + partition + ", sequence=" + sequence + ", key=" + key() + ", headers=" +
-            headers + ", value=" + value + "]";
+            headers() + ", value=" + value + "]";
     }
 }

@@ -3,42 +3,58 @@ package io.synod.topics.format;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
 
 import org.agrona.DirectBuffer;
-
-import io.synod.Codec;
 
 /**
  * The parts of a record, and the command that contains them. Numbers are little-endian.
  * <pre>
- * int8   version, 1
+ * int8   version, 1 or 2
+ * int8   flags, only in version 2: 1 = there is a timestamp, 2 = the value is null
+ * int64  the timestamp in milliseconds since 1970, if there is one
  * int32  length of the key, or -1 for none; then the key
- * int32  number of headers; then for each its name and its value, as an int32 length and UTF-8
+ * int32  number of headers; then for each its name in UTF-8, and its value, each after an int32 length (-1 for null)
  *        the value, up to the end of the command
  * </pre>
+ * A record has version 1, which release 0.1.0 reads, unless it has a flag, a repeated header, or a header whose value
+ * is null or not UTF-8. So each record has exactly one encoding.
+ * <p>
+ * This class does not copy the arrays that it is given or returns.
  */
 public final class RecordFormat
 {
-    private static final byte VERSION = 1;
-    private static final int NO_KEY = -1;
-    private static final int FIXED_LENGTH = 1 + 2 * Integer.BYTES;
-    private static final Codec<String> UTF8 = Codec.utf8();
+    private static final byte PLAIN = 1;
+    private static final byte EXTENDED = 2;
+    private static final int HAS_TIMESTAMP = 1;
+    private static final int NULL_VALUE = 2;
+    private static final int NULL_LENGTH = -1;
+    private static final int MIN_LENGTH = 1 + 2 * Integer.BYTES;
+
+    /** A header. Its value may be null. */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Field(String name, byte[] value)
+    {
+    }
 
     private final byte[] key;
-    private final Map<String, String> headers;
+    private final List<Field> headers;
+    private final OptionalLong timestampMs;
     private final byte[] value;
 
-    private RecordFormat(final byte[] key, final Map<String, String> headers, final byte[] value)
+    /** The key and the value may be null. */
+    public RecordFormat(final byte[] key, final List<Field> headers, final OptionalLong timestampMs, final byte[] value)
     {
         this.key = key;
         this.headers = headers;
+        this.timestampMs = timestampMs;
         this.value = value;
     }
 
@@ -48,55 +64,93 @@ public final class RecordFormat
         return key;
     }
 
-    /** Unmodifiable, and in the order in which they were written. */
-    public Map<String, String> headers()
+    /** In the order in which they were written. */
+    public List<Field> headers()
     {
         return headers;
     }
 
+    public OptionalLong timestampMs()
+    {
+        return timestampMs;
+    }
+
+    /** Null if the record has no value. */
     public byte[] value()
     {
         return value;
     }
 
     /**
-     * Returns the command for a record, whose key may be null.
+     * Returns the command for this record.
      *
-     * @throws IllegalArgumentException if a header is not valid Unicode, or the record exceeds 2 GiB.
+     * @throws IllegalArgumentException if the name of a header is not valid Unicode, or the record exceeds 2 GiB.
      */
-    public static byte[] encode(final byte[] key, final Map<String, String> headers, final byte[] value)
+    public byte[] encode()
     {
-        final List<byte[]> texts = new ArrayList<>(2 * headers.size());
-        headers.forEach((name, text) ->
+        final byte version = version();
+        final byte[][] names = new byte[headers.size()][];
+        long length = (long)MIN_LENGTH + (version == EXTENDED ? 1 : 0) + (timestampMs.isPresent() ? Long.BYTES : 0) +
+            lengthOf(key) + lengthOf(value);
+        for (int index = 0; index < names.length; index++)
         {
-            texts.add(utf8(Objects.requireNonNull(name, "the name of a header must not be null")));
-            texts.add(utf8(Objects.requireNonNull(text, "the value of a header must not be null")));
-        });
-        long length = (long)FIXED_LENGTH + (key == null ? 0 : key.length) + value.length;
-        for (final byte[] text : texts)
-        {
-            length += (long)Integer.BYTES + text.length;
+            names[index] = utf8(headers.get(index).name());
+            length += 2L * Integer.BYTES + names[index].length + lengthOf(headers.get(index).value());
         }
         if (length > Integer.MAX_VALUE)
         {
             throw new IllegalArgumentException("a record of " + length + " bytes is too long");
         }
 
-        final ByteBuffer out = ByteBuffer.allocate((int)length).order(ByteOrder.LITTLE_ENDIAN).put(VERSION);
-        if (key == null)
+        final ByteBuffer out = ByteBuffer.allocate((int)length).order(ByteOrder.LITTLE_ENDIAN).put(version);
+        if (version == EXTENDED)
         {
-            out.putInt(NO_KEY);
+            out.put((byte)flags());
         }
-        else
+        if (timestampMs.isPresent())
         {
-            out.putInt(key.length).put(key);
+            out.putLong(timestampMs.getAsLong());
         }
-        out.putInt(texts.size() / 2);
-        for (final byte[] text : texts)
+        put(out, key).putInt(names.length);
+        for (int index = 0; index < names.length; index++)
         {
-            out.putInt(text.length).put(text);
+            put(put(out, names[index]), headers.get(index).value());
         }
-        return out.put(value).array();
+        return (value == null ? out : out.put(value)).array();
+    }
+
+    private static int lengthOf(final byte[] bytes)
+    {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    private static ByteBuffer put(final ByteBuffer out, final byte[] bytes)
+    {
+        return bytes == null ? out.putInt(NULL_LENGTH) : out.putInt(bytes.length).put(bytes);
+    }
+
+    private int flags()
+    {
+        return (timestampMs.isPresent() ? HAS_TIMESTAMP : 0) | (value == null ? NULL_VALUE : 0);
+    }
+
+    private byte version()
+    {
+        return flags() == 0 && (headers.isEmpty() || areDistinctTexts(headers)) ? PLAIN : EXTENDED;
+    }
+
+    /** Whether the headers fit in a map of strings. */
+    private static boolean areDistinctTexts(final List<Field> headers)
+    {
+        final Set<String> names = new HashSet<>();
+        for (final Field header : headers)
+        {
+            if (!names.add(header.name()) || header.value() == null || !isUtf8(header.value()))
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -106,16 +160,30 @@ public final class RecordFormat
      */
     public static RecordFormat decode(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (length < FIXED_LENGTH || buffer.getByte(offset) != VERSION)
+        final byte version = length < MIN_LENGTH ? 0 : buffer.getByte(offset);
+        if (version != PLAIN && version != EXTENDED)
         {
-            throw new IllegalArgumentException("the command is not a record of format " + VERSION +
+            throw new IllegalArgumentException("the command is not a record of format " + PLAIN + " or " + EXTENDED +
                 ": it was appended without a producer, or by a later release");
         }
         final Input in = new Input(buffer, offset + 1, offset + length);
-        final int keyLength = in.readInt();
-        final byte[] key = keyLength == NO_KEY ? null : in.read(keyLength);
-        final Map<String, String> headers = readHeaders(in);
-        return new RecordFormat(key, headers, in.read(in.limit - in.offset));
+        final int flags = version == EXTENDED ? in.readByte() : 0;
+        if ((flags & ~(HAS_TIMESTAMP | NULL_VALUE)) != 0)
+        {
+            throw new IllegalArgumentException("the record has unknown flags: it may be from a later release");
+        }
+        final OptionalLong timestampMs =
+            (flags & HAS_TIMESTAMP) == 0 ? OptionalLong.empty() : OptionalLong.of(in.readLong());
+        final byte[] key = in.readNullable();
+        final List<Field> headers = readHeaders(in);
+        final byte[] rest = in.read(in.limit - in.offset);
+        final RecordFormat parts =
+            new RecordFormat(key, headers, timestampMs, (flags & NULL_VALUE) != 0 && rest.length == 0 ? null : rest);
+        if (parts.flags() != flags || parts.version() != version)
+        {
+            throw new IllegalArgumentException("the headers or the value of the record do not fit its format");
+        }
+        return parts;
     }
 
     /**
@@ -136,23 +204,49 @@ public final class RecordFormat
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Map<String, String> readHeaders(final Input in)
+    private static boolean isUtf8(final byte[] bytes)
+    {
+        int ascii = 0;
+        while (ascii < bytes.length && bytes[ascii] >= 0)
+        {
+            ascii++;
+        }
+        try
+        {
+            if (ascii < bytes.length)
+            {
+                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            }
+            return true;
+        }
+        catch (final CharacterCodingException ex)
+        {
+            return false;
+        }
+    }
+
+    private static List<Field> readHeaders(final Input in)
     {
         final int count = in.readInt();
         if (count == 0)
         {
-            return Map.of();
+            return List.of();
         }
-        final Map<String, String> headers = new LinkedHashMap<>();
+        if (count < 0)
+        {
+            throw new IllegalArgumentException("the record has a negative number of headers");
+        }
+        final List<Field> headers = new ArrayList<>();
         for (int index = 0; index < count; index++)
         {
-            headers.put(in.readText(), in.readText());
+            final byte[] name = in.read(in.readInt());
+            if (!isUtf8(name))
+            {
+                throw new IllegalArgumentException("the name of a header of the record is not UTF-8");
+            }
+            headers.add(new Field(new String(name, StandardCharsets.UTF_8), in.readNullable()));
         }
-        if (headers.size() != count)
-        {
-            throw new IllegalArgumentException("the record has a repeated header, or a negative number of headers");
-        }
-        return Collections.unmodifiableMap(headers);
+        return Collections.unmodifiableList(headers);
     }
 
     private static final class Input
@@ -168,9 +262,25 @@ public final class RecordFormat
             this.limit = limit;
         }
 
+        byte readByte()
+        {
+            return buffer.getByte(skip(1));
+        }
+
         int readInt()
         {
             return buffer.getInt(skip(Integer.BYTES), ByteOrder.LITTLE_ENDIAN);
+        }
+
+        long readLong()
+        {
+            return buffer.getLong(skip(Long.BYTES), ByteOrder.LITTLE_ENDIAN);
+        }
+
+        byte[] readNullable()
+        {
+            final int length = readInt();
+            return length == NULL_LENGTH ? null : read(length);
         }
 
         byte[] read(final int length)
@@ -179,19 +289,6 @@ public final class RecordFormat
             final byte[] bytes = new byte[length];
             buffer.getBytes(from, bytes);
             return bytes;
-        }
-
-        String readText()
-        {
-            final byte[] bytes = read(readInt());
-            try
-            {
-                return UTF8.decode(bytes);
-            }
-            catch (final Exception ex)
-            {
-                throw new IllegalArgumentException("a header of the record is not UTF-8", ex);
-            }
         }
 
         private int skip(final int length)

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics.format;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+
+import io.synod.topics.format.RecordFormat.Field;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,15 +25,52 @@ class RecordFormatTest
 {
     private static final int ROUNDS = 20_000;
     private static final long SEED = Long.getLong("synod.seed", 55);
+    private static final HexFormat HEX = HexFormat.of();
+    private static final List<String> TEXTS = List.of("", "a", "b", "\0", "\u00e9", "\ud83d\ude00", "trace-id");
+    private static final OptionalLong NONE = OptionalLong.empty();
 
     private final Random random = new Random(SEED);
 
     @Test
-    void storedRecordsKeepTheirBytes()
+    void theRecordsOfRelease010AreReadAndWrittenAlike() throws IOException
     {
-        assertEquals("01" + "010000006b" + "01000000" + "0100000068" + "02000000c3a9" + "76",
-            HexFormat.of().formatHex(RecordFormat.encode(new byte[]{'k'}, Map.of("h", "\u00e9"), new byte[]{'v'})));
-        assertEquals("01ffffffff00000000", HexFormat.of().formatHex(RecordFormat.encode(null, Map.of(), new byte[0])));
+        final List<String> lines;
+        try (InputStream in = getClass().getResourceAsStream("/released/records-0.1.0.txt"))
+        {
+            lines = new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().skip(1).toList();
+        }
+        assertEquals(16, lines.size());
+        for (final String line : lines)
+        {
+            final List<byte[]> fields =
+                Arrays.stream(line.split(";", -1)).map(hex -> hex.equals("-") ? null : HEX.parseHex(hex)).toList();
+            final List<Field> headers = new ArrayList<>();
+            for (int index = 3; index < fields.size(); index += 2)
+            {
+                headers.add(new Field(new String(fields.get(index), StandardCharsets.UTF_8), fields.get(index + 1)));
+            }
+            final RecordFormat parts = new RecordFormat(fields.get(1), headers, NONE, fields.get(2));
+
+            assertArrayEquals(fields.get(0), parts.encode());
+            assertEquals(describe(parts), describe(decodeAmidOtherBytes(fields.get(0))));
+        }
+    }
+
+    /** Release 0.1.0 rejects a command whose first byte is not 1. */
+    @Test
+    void eachFeatureThatRelease010LacksNeedsVersion2()
+    {
+        final byte[] v = {'v'};
+        final String noKey = "ffffffff";
+        assertEncoding("0202" + "0100000076" + "00000000", new RecordFormat(v, List.of(), NONE, null));
+        assertEncoding("0201" + "feffffffffffffff" + noKey + "00000000" + "76",
+            new RecordFormat(null, List.of(), OptionalLong.of(-2), v));
+        assertEncoding("0200" + noKey + "01000000" + "0100000068" + "ffffffff" + "76",
+            new RecordFormat(null, List.of(new Field("h", null)), NONE, v));
+        assertEncoding("0200" + noKey + "01000000" + "0100000068" + "01000000c3" + "76",
+            new RecordFormat(null, List.of(new Field("h", new byte[]{(byte)0xc3})), NONE, v));
+        assertEncoding("0200" + noKey + "02000000" + "01000000680100000076".repeat(2) + "76",
+            new RecordFormat(null, List.of(new Field("h", v), new Field("h", v)), NONE, v));
     }
 
     @Test
@@ -36,15 +78,8 @@ class RecordFormatTest
     {
         for (int round = 0; round < ROUNDS; round++)
         {
-            final byte[] key = random.nextInt(4) == 0 ? null : bytes();
-            final Map<String, String> headers = headers();
-            final byte[] value = bytes();
-
-            final RecordFormat decoded = decodeAmidOtherBytes(RecordFormat.encode(key, headers, value));
-
-            assertArrayEquals(key, decoded.key());
-            assertEquals(List.copyOf(headers.entrySet()), List.copyOf(decoded.headers().entrySet()));
-            assertArrayEquals(value, decoded.value());
+            final RecordFormat parts = parts();
+            assertEquals(describe(parts), describe(decodeAmidOtherBytes(parts.encode())));
         }
     }
 
@@ -54,16 +89,17 @@ class RecordFormatTest
         int rejected = 0;
         for (int round = 0; round < ROUNDS; round++)
         {
-            final byte[] whole = RecordFormat.encode(bytes(), headers(), bytes());
-            final byte[] command = random.nextBoolean() ? whole : Arrays.copyOf(whole, random.nextInt(whole.length));
+            final byte[] whole = parts().encode();
+            final byte[] command =
+                random.nextBoolean() ? whole : Arrays.copyOf(whole, random.nextInt(whole.length + 4));
             for (int left = random.nextInt(3); left > 0 && command.length > 0; left--)
             {
-                command[random.nextInt(command.length)] = (byte)(random.nextBoolean() ? random.nextInt() : -1);
+                command[random.nextInt(command.length)] =
+                    (byte)(random.nextBoolean() ? random.nextInt() : random.nextInt(-1, 5));
             }
             try
             {
-                final RecordFormat decoded = decodeAmidOtherBytes(command);
-                assertArrayEquals(command, RecordFormat.encode(decoded.key(), decoded.headers(), decoded.value()));
+                assertArrayEquals(command, decodeAmidOtherBytes(command).encode());
             }
             catch (final IllegalArgumentException ex)
             {
@@ -77,7 +113,19 @@ class RecordFormatTest
     void rejectsTextThatWouldNotSurviveEncoding()
     {
         assertThrows(IllegalArgumentException.class, () -> RecordFormat.utf8("\ud83d\ude00a\ud83d"));
-        assertThrows(IllegalArgumentException.class, () -> RecordFormat.encode(null, Map.of("\ude00", ""), bytes()));
+        assertThrows(IllegalArgumentException.class,
+            new RecordFormat(null, List.of(new Field("\ude00", bytes())), NONE, bytes())::encode);
+    }
+
+    private static void assertEncoding(final String hex, final RecordFormat parts)
+    {
+        assertEquals(hex, HEX.formatHex(parts.encode()));
+    }
+
+    private static String describe(final RecordFormat parts)
+    {
+        return Arrays.toString(parts.key()) + parts.timestampMs() + Arrays.toString(parts.value()) +
+            parts.headers().stream().map(each -> each.name() + "=" + Arrays.toString(each.value())).toList();
     }
 
     private RecordFormat decodeAmidOtherBytes(final byte[] command)
@@ -88,21 +136,31 @@ class RecordFormatTest
         return RecordFormat.decode(new UnsafeBuffer(around), offset, command.length);
     }
 
+    private RecordFormat parts()
+    {
+        final List<Field> headers = new ArrayList<>();
+        for (int left = random.nextInt(4); left > 0; left--)
+        {
+            headers.add(new Field(text(), random.nextInt(4) == 0 ? bytesOrNull() : RecordFormat.utf8(text())));
+        }
+        return new RecordFormat(
+            bytesOrNull(), headers, random.nextInt(4) == 0 ? OptionalLong.of(random.nextLong()) : NONE, bytesOrNull());
+    }
+
+    private String text()
+    {
+        return TEXTS.get(random.nextInt(TEXTS.size()));
+    }
+
+    private byte[] bytesOrNull()
+    {
+        return random.nextInt(4) == 0 ? null : bytes();
+    }
+
     private byte[] bytes()
     {
         final byte[] bytes = new byte[random.nextInt(12)];
         random.nextBytes(bytes);
         return bytes;
-    }
-
-    private Map<String, String> headers()
-    {
-        final List<String> texts = List.of("", "a", "b", "\0", "\u00e9", "\ud83d\ude00", "trace-id");
-        final Map<String, String> headers = new LinkedHashMap<>();
-        for (int left = random.nextInt(4); left > 0; left--)
-        {
-            headers.put(texts.get(random.nextInt(texts.size())), texts.get(random.nextInt(texts.size())));
-        }
-        return headers;
     }
 }

@@ -22,6 +22,7 @@ import io.synod.Start;
 import io.synod.protocol.ConfigException;
 import io.synod.store.Store;
 import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Header;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
@@ -36,7 +37,8 @@ import io.synod.topics.lag.PartitionEnd;
     description = {
         "Prints records with partition, sequence, key and value, until you press Ctrl-C.",
         "With --group, it shares the partitions with the group's other consumers, and commits what it has printed. " +
-            "A missing key is shown as -. Unprintable bytes are shown as \\xNN, and a backslash is doubled."
+            "A missing key is shown as -, and a null value as \\N. Unprintable bytes are shown as \\xNN, and a " +
+            "backslash is doubled."
     })
 final class ConsumeCommand extends TopicsTool
 {
@@ -68,8 +70,9 @@ final class ConsumeCommand extends TopicsTool
         "after this long without a record.")
     private long idleNs = Long.MAX_VALUE;
 
-    @Option(names = "--json", description = "Prints a JSON object for each record, with its time and headers. A key " +
-        "or value that is not UTF-8 is in keyBase64 or valueBase64.")
+    @Option(names = "--json", description = "Prints a JSON object for each record, with its time, timestamp and " +
+        "headers. A key or value that is not UTF-8 is in keyBase64 or valueBase64. If headers are repeated, null or " +
+        "binary, headerList has them all.")
     private boolean isJsonWanted;
 
     @Override
@@ -159,7 +162,8 @@ final class ConsumeCommand extends TopicsTool
         else
         {
             out.println(record.partition() + "  " + record.sequence() + "  " +
-                (key == null ? "-" : CommandText.escaped(key)) + "  " + CommandText.escaped(record.value()));
+                (key == null ? "-" : CommandText.escaped(key)) + "  " +
+                (record.value() == null ? "\\N" : CommandText.escaped(record.value())));
         }
         if (out.checkError())
         {
@@ -172,6 +176,10 @@ final class ConsumeCommand extends TopicsTool
         json.writeNumberField("partition", record.partition());
         json.writeNumberField("sequence", record.sequence());
         json.writeStringField("time", record.time().toString());
+        if (record.timestamp().isPresent())
+        {
+            json.writeStringField("timestamp", record.timestamp().get().toString());
+        }
         write("key", record.keyBytes(), json);
         json.writeObjectFieldStart("headers");
         for (final Map.Entry<String, String> header : record.headers().entrySet())
@@ -179,6 +187,20 @@ final class ConsumeCommand extends TopicsTool
             json.writeStringField(header.getKey(), header.getValue());
         }
         json.writeEndObject();
+        final List<Header> headers = record.headerList();
+        if (!headers.equals(
+            record.headers().entrySet().stream().map(each -> Header.of(each.getKey(), each.getValue())).toList()))
+        {
+            json.writeArrayFieldStart("headerList");
+            for (final Header header : headers)
+            {
+                json.writeStartObject();
+                json.writeStringField("name", header.name());
+                write("value", header.bytes(), json);
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+        }
         write("value", record.value(), json);
     }
 

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+import io.synod.topics.format.RecordFormat;
+
+/**
+ * A record to send with a {@link Producer}. It is immutable: each {@code with} method returns a changed copy.
+ * <pre>{@code
+ * producer.send(ProducerRecord.of("ann", order).withTimestamp(order.placedAt()).withHeader("source", "web"));
+ * }</pre>
+ * A consumer of release 0.1.0 stops at a record with a null value, a timestamp, a repeated header, or a header whose
+ * value is null or not UTF-8. It reads all other records.
+ *
+ * @param <T> the type of the value.
+ */
+public final class ProducerRecord<T>
+{
+    private final byte[] key;
+    private final T value;
+    private final List<RecordFormat.Field> headers;
+    private final OptionalLong timestampMs;
+    private final OptionalInt partition;
+
+    private ProducerRecord(
+        final byte[] key, final T value, final List<RecordFormat.Field> headers, final OptionalLong timestampMs,
+        final OptionalInt partition)
+    {
+        this.key = key;
+        this.value = value;
+        this.headers = headers;
+        this.timestampMs = timestampMs;
+        this.partition = partition;
+    }
+
+    /**
+     * Returns a record without headers and without a timestamp.
+     *
+     * @param key   selects the partition; null for none.
+     * @param value may be null. The codec is not called for null.
+     * @param <T>   the type of the value.
+     * @throws IllegalArgumentException if the key is not valid Unicode.
+     */
+    public static <T> ProducerRecord<T> of(final String key, final T value)
+    {
+        return wrap(key == null ? null : RecordFormat.utf8(key), value, Map.of());
+    }
+
+    /**
+     * Like {@link #of}, with a key that is not text. The key is copied.
+     *
+     * @param <T> the type of the value.
+     */
+    public static <T> ProducerRecord<T> ofBinary(final byte[] key, final T value)
+    {
+        return wrap(key == null ? null : key.clone(), value, Map.of());
+    }
+
+    /** Does not copy the key. */
+    static <T> ProducerRecord<T> wrap(final byte[] key, final T value, final Map<String, String> texts)
+    {
+        Objects.requireNonNull(texts, "headers must not be null");
+        final List<RecordFormat.Field> headers = texts.isEmpty() ? List.of() :
+            texts.entrySet().stream().map(each -> Header.of(each.getKey(), each.getValue()).field()).toList();
+        return new ProducerRecord<>(key, value, headers, OptionalLong.empty(), OptionalInt.empty());
+    }
+
+    /** Has the key, the headers and the timestamp of a stored record. */
+    static <T> ProducerRecord<T> like(final RecordFormat parts, final T value)
+    {
+        return new ProducerRecord<>(parts.key(), value, parts.headers(), parts.timestampMs(), OptionalInt.empty());
+    }
+
+    /** Adds a header with a text value, as {@link Header#of} does. Earlier headers of that name stay. */
+    public ProducerRecord<T> withHeader(final String name, final String text)
+    {
+        return withHeaders(List.of(Header.of(name, text)));
+    }
+
+    /** Adds headers, after those that the record already has. */
+    public ProducerRecord<T> withHeaders(final List<Header> added)
+    {
+        final List<RecordFormat.Field> all = new ArrayList<>(headers);
+        added.forEach(header -> all.add(header.field()));
+        return new ProducerRecord<>(key, value, all, timestampMs, partition);
+    }
+
+    /**
+     * Sets the time of the event, which consumers get from {@link TopicRecord#timestamp}. The cluster does not
+     * interpret it: retention and seeking by time use {@link TopicRecord#time}.
+     *
+     * @param timestamp rounded down to milliseconds.
+     * @throws ArithmeticException if its milliseconds do not fit in a {@code long}.
+     */
+    public ProducerRecord<T> withTimestamp(final Instant timestamp)
+    {
+        final long millis = Objects.requireNonNull(timestamp, "timestamp must not be null").toEpochMilli();
+        return new ProducerRecord<>(key, value, headers, OptionalLong.of(millis), partition);
+    }
+
+    /** Sends the record to this partition, whatever its key. The send fails if the topic has no such partition. */
+    public ProducerRecord<T> withPartition(final int number)
+    {
+        return new ProducerRecord<>(key, value, headers, timestampMs, OptionalInt.of(number));
+    }
+
+    /**
+     * Replaces the value, which may change its type.
+     *
+     * @param other may be null.
+     * @param <U>   the type of the new value.
+     */
+    public <U> ProducerRecord<U> withValue(final U other)
+    {
+        return new ProducerRecord<>(key, other, headers, timestampMs, partition);
+    }
+
+    byte[] key()
+    {
+        return key;
+    }
+
+    T value()
+    {
+        return value;
+    }
+
+    OptionalInt partition()
+    {
+        return partition;
+    }
+
+    byte[] command(final byte[] encodedValue)
+    {
+        return new RecordFormat(key, headers, timestampMs, encodedValue).encode();
+    }
+
+    @Override
+    public String toString()
+    {
+        return "ProducerRecord[key=" + (key == null ? null : new String(key, StandardCharsets.UTF_8)) + ", headers=" +
+            headers.stream().map(Header::new).toList() + ", value=" + value + "]";
+    }
+}
