@@ -136,6 +136,7 @@
         <junit.version>6.1.3</junit.version>
         <reactiveStreams.version>1.0.4</reactiveStreams.version>
         <testng.version>7.12.0</testng.version>
+        <spring.boot.version>4.2.0</spring.boot.version>
         <postgresql.version>42.7.15</postgresql.version>
         <mariadb.version>4.0.0</mariadb.version>
         <picocli.version>4.7.7</picocli.version>

@@ -20,7 +20,6 @@
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- Spring binds properties by parameter name. -->
         <maven.compiler.parameters>true</maven.compiler.parameters>
-        <spring.boot.version>4.2.0</spring.boot.version>
     </properties>
 
     <dependencyManagement>

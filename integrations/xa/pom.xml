@@ -20,7 +20,6 @@
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <narayana.version>7.3.4.Final</narayana.version>
         <micrometer.version>1.18.0</micrometer.version>
-        <spring.version>7.1.0</spring.version>
     </properties>
 
     <dependencies>
@@ -90,16 +89,17 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-context</artifactId>
-            <version>${spring.version}</version>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-data-jpa</artifactId>
+            <version>${spring.boot.version}</version>
             <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-jdbc</artifactId>
-            <version>${spring.version}</version>
-            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <!-- Narayana would log through it in all tests. -->
+                    <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-starter-logging</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>

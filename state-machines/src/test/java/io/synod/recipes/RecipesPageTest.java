@@ -42,7 +42,7 @@ class RecipesPageTest
     @ParameterizedTest
     @CsvSource({
         "recipes.md, io/synod/recipes", "store.md, io/synod/store", "log.md, examples/LogExamplesTest.java",
-        "messages.md, examples/MessagesExampleTest.java",
+        "start-positions.md, examples/StartPositionsExampleTest.java",
         "errors.md, examples/RetryExampleTest.java"})
     void theCodeOnThePageIsWhatIsCompiledAndRunHere(final String name, final String sources) throws IOException
     {

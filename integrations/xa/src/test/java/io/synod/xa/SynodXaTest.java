@@ -4,6 +4,10 @@ package io.synod.xa;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -20,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
+import javax.tools.ToolProvider;
 import javax.transaction.xa.XAException;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.jdbc.PgConnection;
@@ -64,8 +70,6 @@ import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
-import io.synod.xa.example.PlainExample;
-import io.synod.xa.example.SpringExample;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -699,13 +703,28 @@ class SynodXaTest
     }
 
     @Test
-    void runsTheExamples() throws Exception
+    void runsTheManualsExampleWithSpringBootAndJpa(@TempDir final Path classes) throws Exception
     {
+        final String page = Files.readString(Path.of("../../docs/programming/xa.md"));
+        final int start = page.indexOf("package jpabank;");
+        final Path source = Files.writeString(
+            classes.resolve("BankApplication.java"), page.substring(start, page.indexOf("```", start)));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()));
         xa.close();
-        final String[] args = {cluster.members(), bank.postgres.url(), bank.mariaDb.url(), Integer.toString(account)};
-        PlainExample.main(args);
+
+        final ClassLoader parent = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, parent))
+        {
+            Thread.currentThread().setContextClassLoader(loader);
+            loader.loadClass("jpabank.BankApplication").getMethod("main", String[].class).invoke(null,
+                (Object)new String[] {"--synod.members=" + cluster.members(), "--bank.account=" + account,
+                    "--bank.checking-url=" + bank.postgres.url(), "--bank.savings-url=" + bank.mariaDb.url()});
+        }
+        finally
+        {
+            Thread.currentThread().setContextClassLoader(parent);
+        }
         assertEquals(10, bank.transfers(account));
-        SpringExample.main(args);
-        assertEquals(20, bank.transfers(account));
     }
 }

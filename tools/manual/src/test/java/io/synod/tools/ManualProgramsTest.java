@@ -63,7 +63,7 @@ final class ManualProgramsTest
 
     private void run(final String statement, final String language, final String output) throws Exception
     {
-        final ManualPage page = new ManualPage("new.md", "```java\nclass New { public static void main(String[] a) {\n" +
+        final ManualPage page = new ManualPage("new.md", "```java\nclass New { public static void main(String[] a)\n{" +
             statement + "}}\n```\n```" + language + "\n" + output + "\n```\n");
         try (PagePrograms programs = new PagePrograms(List.of(page), classes))
         {

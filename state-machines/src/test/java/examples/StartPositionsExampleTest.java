@@ -28,9 +28,9 @@ import io.synod.processes.FreePorts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** The examples of {@code docs/programming/messages.md}. */
+/** The examples of {@code docs/programming/start-positions.md}. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class MessagesExampleTest
+class StartPositionsExampleTest
 {
     private final List<Object> seen = new ArrayList<>();
 
