@@ -713,6 +713,8 @@ class SynodXaTest
             .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()));
         xa.close();
 
+        // Boot would reset the logging of all later tests.
+        System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
         final ClassLoader parent = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, parent))
         {
