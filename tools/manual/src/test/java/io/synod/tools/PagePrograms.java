@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+
 import javax.tools.ToolProvider;
 
 import org.agrona.CloseHelper;

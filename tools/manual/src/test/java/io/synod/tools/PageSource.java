@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 
