@@ -2,6 +2,7 @@
 package io.synod;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -9,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
  * one with {@link OrderedLog#listen(Start, Codec, java.util.function.Consumer)}. The thread sleeps while there is
  * nothing to read. The handler may block; that delays only this listener.
  * <p>
- * <b>Failures.</b> A listener never skips a command. It stops, logs the cause and fails {@link #completion} if:
+ * <b>Failures.</b> By default, a listener never skips a command. It stops, logs the cause and fails {@link #completion}
+ * if:
  * <ul>
  * <li>the handler throws anything, including an {@link Error};</li>
  * <li>a command cannot be decoded ({@link DecodingException});</li>
@@ -17,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * <li>a fault stops the node, or the subscription fails as described for {@link Subscription#poll(int)}.</li>
  * </ul>
  * {@link #nextSequence} is then the command that was not handled, and a named listener resumes with it when it is
- * started again. A failover or an unreachable cluster is no failure: the listener waits.
+ * started again. A failover or an unreachable cluster is no failure: the listener waits. An {@link ErrorPolicy} changes
+ * what happens in the first two cases.
  * <p>
  * Any thread may call these methods.
  */
@@ -47,6 +50,14 @@ public interface Listener extends AutoCloseable
 
     /** Returns whether the listener is running and has a member to read from. */
     boolean isServed();
+
+    /** Returns the listener's health, and the counts of its {@link ErrorPolicy}. It does not block. */
+    default ListenerStatus status()
+    {
+        final boolean hasEnded = completion().isDone();
+        return new ErrorReports(System.Logger.Level.OFF)
+            .status(hasEnded, hasEnded ? completion().handle((done, ex) -> ex).join() : null, List.of());
+    }
 
     /**
      * Stops the listener after the current command, and saves the position of a named listener. Waits for a running

@@ -4,14 +4,17 @@ package io.synod;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 
 import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
 
 import io.synod.failure.Reason;
 
@@ -23,8 +26,12 @@ final class ListenerThread implements Listener
     private static final long SLOW_POLL_NS = 10_000_000L;
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
+    /** A close waits this long for a dead letter, so that a restart does not send it again. */
+    private static final long DEAD_LETTER_MS = 1000;
 
     private final CommandHandler handler;
+    private final ErrorReports reports = new ErrorReports(Level.ALL);
+    private final Attempts attempts;
     private final String description;
     private final Subscription subscription;
     private final Thread thread;
@@ -40,25 +47,41 @@ final class ListenerThread implements Listener
     private final AtomicLong passedThrough = new AtomicLong();
     /** The lowest sequence that a thread in {@link #awaitHandled} waits for. Written under the lock. */
     private volatile long awaited = Long.MAX_VALUE;
-    /** Stays true if the handler throws. */
+    /** Stays true if the handler's failure stops the listener. */
     private boolean isInHandler;
 
+    /** Ends a poll without passing its command, which the subscription then delivers again. */
+    private static final class NotYet extends RuntimeException
+    {
+        private static final long serialVersionUID = 1;
+
+        NotYet()
+        {
+            super(null, null, false, false);
+        }
+    }
+
     private ListenerThread(
-        final String name, final Function<CommandHandler, Subscription> subscribe, final CommandHandler handler)
+        final OrderedLog log, final String name, final Start start, final ErrorPolicy policy,
+        final CommandHandler handler)
     {
         this.handler = Objects.requireNonNull(handler, "handler");
+        attempts = new Attempts(
+            policy, new Attempts.Origin(log.logName(), OptionalInt.empty(), Optional.ofNullable(name)), reports);
         description = name == null ? "the listener" : "the listener '" + name + "'";
         thread = new Thread(this::run, name == null ? "synod-listener" : "synod-listener-" + name);
         thread.setDaemon(true);
-        subscription = subscribe.apply(this::onCommand);
+        subscription =
+            name == null ? log.subscribe(start, this::onCommand) : log.subscribe(name, start, this::onCommand);
         nextSequence = subscription.nextSequence();
     }
 
     /** Subscribes on the calling thread, and starts the listener's thread. The name is null if there is none. */
     static Listener start(
-        final String name, final Function<CommandHandler, Subscription> subscribe, final CommandHandler handler)
+        final OrderedLog log, final String name, final Start start, final ErrorPolicy policy,
+        final CommandHandler handler)
     {
-        final ListenerThread listener = new ListenerThread(name, subscribe, handler);
+        final ListenerThread listener = new ListenerThread(log, name, start, policy, handler);
         try
         {
             listener.thread.start();
@@ -80,13 +103,65 @@ final class ListenerThread implements Listener
         final int length)
     {
         isInHandler = true;
-        handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+        while (!attempts.isFailing() || isRetryDue())
+        {
+            try
+            {
+                handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+                if (attempts.isFailing())
+                {
+                    attempts.clear();
+                }
+                break;
+            }
+            catch (final Throwable ex)
+            {
+                final byte[] command = new byte[length];
+                buffer.getBytes(offset, command);
+                final boolean isUndecodable = ex instanceof DecodingException bad && bad.sequence() == sequence;
+                attempts.onFailure(
+                    new Attempts.Failed(sequence, timeNs, command, ex, isUndecodable), System.nanoTime());
+            }
+        }
         isInHandler = false;
         pass(sequence);
         if (isClosing)
         {
             // Ends this poll.
             subscription.close();
+        }
+    }
+
+    /** Returns false if the failed command is to be passed, and throws if the subscription must stay at it. */
+    private boolean isRetryDue()
+    {
+        // A handler may fail because the application is shutting down, which is no reason to skip its command.
+        Attempts.Step step = isClosing && !attempts.isStopped() && attempts.sending().isEmpty() ?
+            Attempts.Step.WAIT : attempts.next(System.nanoTime());
+        if (attempts.sending().isPresent())
+        {
+            attempts.sending().get().copy().completeOnTimeout(null, DEAD_LETTER_MS, TimeUnit.MILLISECONDS).join();
+            step = attempts.next(System.nanoTime());
+        }
+        if (step == Attempts.Step.STOP)
+        {
+            LangUtil.rethrowUnchecked(attempts.stopCause());
+        }
+        if (step == Attempts.Step.WAIT)
+        {
+            isInHandler = false;
+            throw new NotYet();
+        }
+        return step == Attempts.Step.DELIVER;
+    }
+
+    private void awaitRetry()
+    {
+        while (!isClosing && !subscription.isClosed() && attempts.waitNs(System.nanoTime()) > 0)
+        {
+            // An interrupt that a handler has left would end every sleep at once.
+            Thread.interrupted();
+            LockSupport.parkNanos(this, Math.min(RECHECK_NS, attempts.waitNs(System.nanoTime())));
         }
     }
 
@@ -119,6 +194,11 @@ final class ListenerThread implements Listener
             try
             {
                 handed = subscription.poll(limit, WAIT);
+            }
+            catch (final NotYet ex)
+            {
+                publish(true);
+                awaitRetry();
             }
             catch (final InterruptedException ex)
             {
@@ -257,6 +337,13 @@ final class ListenerThread implements Listener
     public boolean isServed()
     {
         return isServed;
+    }
+
+    @Override
+    public ListenerStatus status()
+    {
+        final boolean hasEnded = stopped.isDone();
+        return reports.status(hasEnded, hasEnded ? stopped.join() : null, attempts.failure().stream().toList());
     }
 
     @Override

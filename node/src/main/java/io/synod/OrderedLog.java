@@ -143,6 +143,12 @@ public interface OrderedLog extends AutoCloseable
         return 0;
     }
 
+    /** Returns the name of a named log, or {@code @default} for the main log. */
+    default String logName()
+    {
+        return "@default";
+    }
+
     /**
      * Asks the leader for the end of the log, without blocking. It needs the right {@code read}, and members of release
      * 0.1.0 or later. Timeouts and callbacks are as for {@link #append}, but completing the future ends the request.
@@ -237,10 +243,36 @@ public interface OrderedLog extends AutoCloseable
         return listen(name, start, codec.handler(onMessage));
     }
 
+    /**
+     * Like {@link #listen(Start, Codec, Consumer)}, but retries, skips or sets aside the commands that fail.
+     *
+     * @param policy what to do if the handler throws, or a command cannot be decoded.
+     * @param <T>    the type of the values.
+     */
+    default <T> Listener listen(
+        final Start start, final Codec<T> codec, final ErrorPolicy policy, final Consumer<Message<T>> onMessage)
+    {
+        return ListenerThread.start(this, null, start, policy, codec.handler(onMessage));
+    }
+
+    /**
+     * Like {@link #listen(String, Start, Codec, Consumer)}, but retries, skips or sets aside the commands that fail.
+     *
+     * @param policy what to do if the handler throws, or a command cannot be decoded.
+     * @param <T>    the type of the values.
+     */
+    default <T> Listener listen(
+        final String name, final Start start, final Codec<T> codec, final ErrorPolicy policy,
+        final Consumer<Message<T>> onMessage)
+    {
+        return ListenerThread.start(
+            this, Objects.requireNonNull(name, "name"), start, policy, codec.handler(onMessage));
+    }
+
     /** Like {@link #listen(Start, Codec, Consumer)}, but passes raw buffers and allocates nothing per command. */
     default Listener listen(final Start start, final CommandHandler handler)
     {
-        return ListenerThread.start(null, guarded -> subscribe(start, guarded), handler);
+        return ListenerThread.start(this, null, start, ErrorPolicy.stop(), handler);
     }
 
     /**
@@ -248,7 +280,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default Listener listen(final String name, final Start start, final CommandHandler handler)
     {
-        return ListenerThread.start(name, guarded -> subscribe(name, start, guarded), handler);
+        return ListenerThread.start(this, Objects.requireNonNull(name, "name"), start, ErrorPolicy.stop(), handler);
     }
 
     /**

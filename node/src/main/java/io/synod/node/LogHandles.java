@@ -1,18 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
 import io.synod.SynodException;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
 import io.synod.handle.CloseOnce;
 import io.synod.handle.Closing;
+import io.synod.handle.Dependent;
 import io.synod.handle.Handle;
 import io.synod.handle.OpenHandles;
 
 /** The appenders, queriers and subscriptions that were opened on a log, which closes them with itself. */
 final class LogHandles
 {
+    /** Less than {@link AtExit} allows. A handler may be waiting for a request that only the close itself ends. */
+    private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final String log;
+    private final List<Dependent> dependents = new CopyOnWriteArrayList<>();
     private final OpenHandles open = new OpenHandles();
     private final CloseOnce closing = new CloseOnce();
     private volatile boolean isClosed;
@@ -45,6 +55,20 @@ final class LogHandles
         open.remove(handle);
     }
 
+    /** Makes {@link #close} close this first. Returns the action that undoes that. */
+    Runnable closeFirst(final Dependent dependent)
+    {
+        dependents.add(dependent);
+        return () -> dependents.remove(dependent);
+    }
+
+    private void closeDependents(final long timeoutNs)
+    {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        dependents.forEach(Dependent::beginClose);
+        dependents.forEach(dependent -> dependent.finishClose(deadlineNs));
+    }
+
     void refuseIfClosed()
     {
         if (isClosed)
@@ -68,6 +92,10 @@ final class LogHandles
     void close(final LogFutures futures, final AutoCloseable rest)
     {
         final boolean isHandling = open.isHandling() || futures.isInCallback();
+        if (!isClosed)
+        {
+            closeDependents(HANDOVER_NS);
+        }
         closing.close(isHandling, () ->
         {
             isClosed = true;
@@ -77,6 +105,7 @@ final class LogHandles
         {
             // A handler must not wait here for itself: its own connection closes when it returns.
             open.awaitReleased();
+            closeDependents(HANDLERS_NS);
             futures.awaitCallbacks();
         }
     }

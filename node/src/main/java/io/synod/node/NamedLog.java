@@ -21,6 +21,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.futures.LogFutures;
+import io.synod.handle.Dependent;
 import io.synod.logs.LogPlan;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
@@ -65,6 +66,18 @@ public final class NamedLog extends FutureLog
     public int logId()
     {
         return route.id();
+    }
+
+    @Override
+    public String logName()
+    {
+        return route.name();
+    }
+
+    /** Makes the client or node close this before anything else. Returns the action that undoes that. */
+    public Runnable closeFirst(final Dependent dependent)
+    {
+        return handles.closeFirst(dependent);
     }
 
     @Override

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/**
+ * Applies an {@link ErrorPolicy} to one log or partition. Later records wait for a failed one, so there is at most one.
+ * It has no thread and no clock: the reader reports a failure, and then asks for the {@link #next} step until the
+ * record is passed. Only {@link #failure} is thread-safe.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public final class Attempts
+{
+    /** What the reader does with its next record. */
+    public enum Step
+    {
+        /** Calls the handler, and then {@link #clear} or {@link #onFailure}. */
+        DELIVER,
+        /** Asks again after {@link #waitNs}, or when {@link #sending} completes. */
+        WAIT,
+        /** Moves its position past the record, which was skipped. */
+        SKIP,
+        /** Moves its position past the record, whose dead letter was acknowledged. */
+        DEAD_LETTER,
+        /** Stays at the record; see {@link #stopCause}. */
+        STOP
+    }
+
+    /** Who reads what. The partition is empty for a log. */
+    public record Origin(String source, OptionalInt partition, Optional<String> group)
+    {
+        String describe(final long sequence)
+        {
+            return (partition.isPresent() ?
+                "record " + sequence + " of partition " + partition.getAsInt() + " of the topic '" + source + "'" :
+                "command " + sequence + " of the log '" + source + "'") +
+                group.map(name -> (partition.isPresent() ? " in the group '" : " in the listener '") + name + "'")
+                .orElse("");
+        }
+    }
+
+    /** One failed attempt. If the record is undecodable, the thrown exception has the codec's as its cause. */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Failed(long sequence, long timeNs, byte[] command, Throwable thrown, boolean isUndecodable)
+    {
+        Throwable cause()
+        {
+            return isUndecodable && thrown.getCause() != null ? thrown.getCause() : thrown;
+        }
+    }
+
+    private enum Phase
+    {
+        CLEAR, RETRYING, SKIPPING, SENDING, STOPPED
+    }
+
+    private final ErrorPolicy policy;
+    private final Origin origin;
+    private final ErrorReports reports;
+    private Phase phase = Phase.CLEAR;
+    private Failed failed;
+    private int attempts;
+    private int failedSends;
+    private long dueNs;
+    /** Completes with the target's failure, or null. Null unless a dead letter is in flight. */
+    private CompletableFuture<Throwable> sending;
+    private Throwable stopCause;
+    private volatile ListenerStatus.Failure failure;
+
+    /** Starts without a failure. */
+    public Attempts(final ErrorPolicy policy, final Origin origin, final ErrorReports reports)
+    {
+        this.policy = Objects.requireNonNull(policy, "policy must not be null");
+        this.origin = origin;
+        this.reports = reports;
+    }
+
+    /** Returns whether a failure stops the whole listener under every policy. */
+    public static boolean isFatal(final Throwable thrown)
+    {
+        return ErrorPolicy.isFatal(thrown);
+    }
+
+    /** Returns whether the next record has failed. */
+    public boolean isFailing()
+    {
+        return phase != Phase.CLEAR;
+    }
+
+    /** Returns whether the reader stays at its next record. */
+    public boolean isStopped()
+    {
+        return phase == Phase.STOPPED;
+    }
+
+    /** Returns the failure of the next record. Any thread may call this. */
+    public Optional<ListenerStatus.Failure> failure()
+    {
+        return Optional.ofNullable(failure);
+    }
+
+    /** The reader has handled its record, or has moved to another one. */
+    public void clear()
+    {
+        phase = Phase.CLEAR;
+        failed = null;
+        attempts = 0;
+        failedSends = 0;
+        sending = null;
+        stopCause = null;
+        failure = null;
+    }
+
+    /** The handler or the codec has thrown. */
+    public void onFailure(final Failed attempt, final long nowNs)
+    {
+        failed = attempt;
+        attempts = attempts == Integer.MAX_VALUE ? attempts : attempts + 1;
+        final Throwable thrown = attempt.thrown();
+        if (isFatal(thrown))
+        {
+            stop(attempt.sequence(), thrown, attempt.cause());
+        }
+        else if (policy.retries(attempts, thrown))
+        {
+            dueNs = nowNs + policy.backoffNs(attempts);
+            enter(Phase.RETRYING);
+            reports.log(attempts == 1 ? Level.WARNING : Level.DEBUG,
+                origin.describe(attempt.sequence()) + " has failed, and will be retried", attempt.cause());
+        }
+        else if (policy.skips() || policy.target().isPresent())
+        {
+            dueNs = nowNs;
+            enter(policy.skips() ? Phase.SKIPPING : Phase.SENDING);
+        }
+        else
+        {
+            stop(attempt.sequence(), thrown, attempt.cause());
+        }
+    }
+
+    /** The record with this sequence cannot be read, so there is nothing to retry or to send. */
+    public void onUnreadable(final long sequence, final Throwable thrown)
+    {
+        attempts = 1;
+        stop(sequence, thrown, thrown);
+    }
+
+    private void enter(final Phase next)
+    {
+        phase = next;
+        publish(failed.sequence(), failed.cause());
+    }
+
+    private void stop(final long sequence, final Throwable thrown, final Throwable cause)
+    {
+        phase = Phase.STOPPED;
+        stopCause = thrown;
+        publish(sequence, cause);
+        if (isConfined())
+        {
+            reports.log(Level.ERROR, "a partition has stopped at " + origin.describe(sequence) + ". Fix the cause " +
+                "and resume the partition, or reset the group", thrown);
+        }
+    }
+
+    private void publish(final long sequence, final Throwable cause)
+    {
+        failure = new ListenerStatus.Failure(
+            origin.partition().orElse(0), sequence, attempts, phase == Phase.STOPPED, cause.toString());
+    }
+
+    /** Returns what has stopped the reader. */
+    public Throwable stopCause()
+    {
+        return stopCause;
+    }
+
+    /** Returns whether the reader has stopped, and the rest of its listener continues. */
+    public boolean isConfined()
+    {
+        return phase == Phase.STOPPED && policy.isConfined() && origin.partition().isPresent() && !isFatal(stopCause);
+    }
+
+    /** Decides about the next record. It may send a dead letter. */
+    public Step next(final long nowNs)
+    {
+        return switch (phase)
+        {
+            case CLEAR -> Step.DELIVER;
+            case RETRYING -> nowNs - dueNs < 0 ? Step.WAIT : retry();
+            case SKIPPING -> skip();
+            case SENDING -> send(nowNs);
+            case STOPPED -> Step.STOP;
+        };
+    }
+
+    private Step retry()
+    {
+        reports.onRetry();
+        return Step.DELIVER;
+    }
+
+    private Step skip()
+    {
+        reports.onSkipped();
+        reports.log(Level.WARNING, origin.describe(failed.sequence()) + " has failed, and was skipped", failed.cause());
+        clear();
+        return Step.SKIP;
+    }
+
+    private Step send(final long nowNs)
+    {
+        if (sending == null && nowNs - dueNs >= 0)
+        {
+            final DeadLetter letter = new DeadLetter(origin, failed, attempts);
+            sending = CompletableFuture.completedFuture(letter)
+                .thenCompose(each -> policy.target().orElseThrow().sendDeadLetter(each)).handle((sent, ex) -> ex);
+        }
+        if (sending == null || !sending.isDone())
+        {
+            return Step.WAIT;
+        }
+        final Throwable rejection = sending.join();
+        sending = null;
+        if (rejection != null)
+        {
+            return onSendFailed(rejection.getCause() == null ? rejection : rejection.getCause(), nowNs);
+        }
+        reports.onDeadLetter();
+        reports.log(Level.WARNING,
+            origin.describe(failed.sequence()) + " has failed, and was sent as a dead letter", failed.cause());
+        clear();
+        return Step.DEAD_LETTER;
+    }
+
+    private Step onSendFailed(final Throwable rejection, final long nowNs)
+    {
+        final Reason reason = SynodException.failureOf(rejection).map(SynodFailure::reason).orElse(Reason.FAULTED);
+        final SynodException unsent = new SynodException(reason, "cannot send the dead letter of " +
+            origin.describe(failed.sequence()) + ": " + rejection + ". The record failed with " + failed.cause(),
+            rejection);
+        if (reason.isTransient())
+        {
+            failedSends++;
+            dueNs = nowNs + policy.backoffNs(failedSends);
+            publish(failed.sequence(), unsent);
+            reports.log(failedSends == 1 ? Level.WARNING : Level.DEBUG, unsent.getMessage(), rejection);
+            return Step.WAIT;
+        }
+        unsent.addSuppressed(failed.cause());
+        stop(failed.sequence(), unsent, unsent);
+        return Step.STOP;
+    }
+
+    /** Returns the dead letter that {@link #next} has sent and not yet evaluated. The future never fails. */
+    public Optional<CompletableFuture<?>> sending()
+    {
+        return Optional.ofNullable(sending);
+    }
+
+    /** Returns how long the reader can sleep after {@link Step#WAIT}, unless {@link #sending} completes. */
+    public long waitNs(final long nowNs)
+    {
+        return phase == Phase.STOPPED || (sending != null && !sending.isDone()) ? Long.MAX_VALUE :
+            sending != null ? 0 : Math.max(0, dueNs - nowNs);
+    }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.synod.annotation.Internal;
+
+/**
+ * Counts and logs what the {@link ErrorPolicy} of one listener does. Thread-safe.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public final class ErrorReports
+{
+    private final Level threshold;
+    private final AtomicLong retries = new AtomicLong();
+    private final AtomicLong skipped = new AtomicLong();
+    private final AtomicLong deadLetters = new AtomicLong();
+    private final AtomicLong overtaken = new AtomicLong();
+
+    /** Logs the messages that have at least this level. */
+    public ErrorReports(final Level threshold)
+    {
+        this.threshold = threshold;
+    }
+
+    /** Counts a delivery that follows a failure. */
+    public void onRetry()
+    {
+        retries.incrementAndGet();
+    }
+
+    void onSkipped()
+    {
+        skipped.incrementAndGet();
+    }
+
+    void onDeadLetter()
+    {
+        deadLetters.incrementAndGet();
+    }
+
+    /** Counts records that were passed because of retention. */
+    public void onOvertaken(final long records)
+    {
+        overtaken.addAndGet(records);
+    }
+
+    /** Logs a message. The cause may be null. */
+    public void log(final Level level, final String message, final Throwable cause)
+    {
+        if (level.getSeverity() >= threshold.getSeverity())
+        {
+            System.getLogger("io.synod").log(level, message, cause);
+        }
+    }
+
+    /** Returns the listener's status. The cause is null unless a failure has ended the listener. */
+    public ListenerStatus status(
+        final boolean isClosed, final Throwable cause, final List<ListenerStatus.Failure> failures)
+    {
+        final ListenerStatus.State state = cause != null ? ListenerStatus.State.FAILED :
+            isClosed ? ListenerStatus.State.CLOSED :
+            failures.stream().anyMatch(ListenerStatus.Failure::isStopped) ? ListenerStatus.State.PARTITION_STOPPED :
+            failures.isEmpty() ? ListenerStatus.State.RUNNING : ListenerStatus.State.RETRYING;
+        return new ListenerStatus(state, Optional.ofNullable(cause), failures, retries.get(), skipped.get(),
+            deadLetters.get(), overtaken.get());
+    }
+}
