@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.synod.ListenerStatus;
 import io.synod.LogPosition;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -16,6 +17,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.PartitionErrors;
 
 /**
  * A consumer's ownership of one partition. If the consumer loses the partition and gains it again, it gets a new
@@ -32,10 +34,19 @@ public final class Assignment
     /** At {@link GroupKeys#BEGINNING} until the oldest retained record is known. */
     private final AtomicReference<GroupOffset> offset;
     private volatile GroupOffset committedOffset;
+    /** Only the polling thread replaces it. */
+    private volatile Errors errors = new Errors(PartitionErrors.NONE, 0);
+    private volatile long storedVersion;
+    private final AtomicBoolean isResumeRequested = new AtomicBoolean();
     private volatile boolean isRevoked;
     /** Whether the partition's subscription has to be opened again at the offset. */
     private boolean isMoved = true;
     private boolean isSought;
+
+    /** The errors may return to an earlier value while a later one is being stored, so they have a version. */
+    record Errors(PartitionErrors value, long version)
+    {
+    }
 
     Assignment(
         final int partition, final int logId, final GroupOffset offset, final Offsets offsets, final HeldLease lease,
@@ -75,7 +86,8 @@ public final class Assignment
     }
 
     /**
-     * Returns the sequence of the next record to deliver. A record is passed when its handler has returned.
+     * Returns the sequence of the next record to deliver. A record is passed when its handler has returned, or the
+     * error policy has dealt with it.
      *
      * @return 0 if the consumer starts at the oldest retained record, and has not yet found it.
      */
@@ -124,7 +136,7 @@ public final class Assignment
      */
     public CompletableFuture<Void> commit(final long nextSequence)
     {
-        return group().commit(Map.of(this, offsetAt(nextSequence)));
+        return group().commit(this, offsetAt(nextSequence));
     }
 
     /**
@@ -170,6 +182,57 @@ public final class Assignment
     {
         final GroupOffset current = offset();
         return current.sequence() == sequence ? current : GroupOffset.of(logId, sequence);
+    }
+
+    int logId()
+    {
+        return logId;
+    }
+
+    /** Continues the counts of earlier owners. Their failure is withdrawn, because this owner tries again. */
+    void inherit(final PartitionErrors stored)
+    {
+        errors = new Errors(stored, 0);
+        noteFailure(Optional.empty());
+    }
+
+    void noteFailure(final Optional<ListenerStatus.Failure> failure)
+    {
+        if (!errors.value.failure().equals(failure))
+        {
+            errors = new Errors(errors.value.with(failure), errors.version + 1);
+        }
+    }
+
+    void countPassed(final long skipped, final long deadLetters, final long overtaken)
+    {
+        errors = new Errors(errors.value.plus(skipped, deadLetters, overtaken), errors.version + 1);
+    }
+
+    Optional<ListenerStatus.Failure> failure()
+    {
+        return errors.value.failure();
+    }
+
+    /** Empty if the cluster has the current errors. */
+    Optional<Errors> unstoredErrors()
+    {
+        return Optional.of(errors).filter(current -> current.version != storedVersion);
+    }
+
+    void onStored(final Errors stored)
+    {
+        storedVersion = stored.version;
+    }
+
+    void requestResume()
+    {
+        isResumeRequested.set(true);
+    }
+
+    boolean takeResume()
+    {
+        return isResumeRequested.get() && isResumeRequested.getAndSet(false);
     }
 
     GroupOffset offset()

@@ -59,7 +59,7 @@ public final class ConsumerGroup
     }
 
     /**
-     * Sets the offsets of all partitions, and creates the group if it is new.
+     * Sets the offsets of all partitions, and creates the group if it is new. It clears their failures and counts.
      *
      * @param start the next record to deliver in each partition. A time in the future means {@link Start#now}.
      * @throws InterruptedException if this thread is interrupted.
@@ -97,7 +97,8 @@ public final class ConsumerGroup
                 throw new IllegalArgumentException("the next record of partition " + partitions[index] + " will be " +
                     end.sequence() + ", so a reset to " + sequence + " would skip records that do not exist yet");
             }
-            steps[index] = keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence));
+            steps[index] = Txn.of(keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence)),
+                Op.delete(keys.errors(partitions[index])));
         }
         runIfIdle("reset", steps);
     }

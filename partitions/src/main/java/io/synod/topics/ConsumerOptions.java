@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import io.synod.ErrorPolicy;
 import io.synod.Start;
 import io.synod.topics.format.GroupKeys;
 
@@ -17,6 +18,8 @@ public final class ConsumerOptions
 {
     private static final Duration MIN_LEASE = Duration.ofSeconds(2);
     private static final Duration MAX_DURATION = Duration.ofDays(365);
+    private static final int MAX_THREADS = 64;
+    private static final int MAX_BATCH = 100_000;
     private static final AssignmentListener NO_LISTENER = new AssignmentListener()
     {
     };
@@ -28,6 +31,12 @@ public final class ConsumerOptions
     private Duration maxPollInterval = Duration.ofMinutes(5);
     private Duration commitInterval = Duration.ofSeconds(1);
     private AssignmentListener listener = NO_LISTENER;
+    private ErrorPolicy errorPolicy = ErrorPolicy.stop();
+    /** Null if the consumer fails instead. */
+    private Start startWhenOvertaken;
+    private int threads = 1;
+    private int maxBatch = 500;
+    private boolean hasShutdownHook = true;
 
     private ConsumerOptions(final String group)
     {
@@ -127,6 +136,62 @@ public final class ConsumerOptions
         return with(copy -> copy.listener = newListener);
     }
 
+    /** Sets what happens if the handler throws or a record cannot be decoded. The default is to stop. */
+    public ConsumerOptions withErrorPolicy(final ErrorPolicy policy)
+    {
+        Objects.requireNonNull(policy, "policy must not be null");
+        return with(copy -> copy.errorPolicy = policy);
+    }
+
+    /**
+     * Sets where the consumer continues if retention has deleted its next record. It logs and counts the records that
+     * it passes. By default it skips nothing, and fails with {@link PartitionException}.
+     *
+     * @param newStart {@link Start#beginning} for the oldest retained record, or {@link Start#now} for the end of the
+     *                 partition.
+     */
+    public ConsumerOptions withStartWhenOvertaken(final Start newStart)
+    {
+        final Start.Kind kind = Objects.requireNonNull(newStart, "start must not be null").kind();
+        if (kind != Start.Kind.BEGINNING && kind != Start.Kind.NOW)
+        {
+            throw new IllegalArgumentException(
+                "startWhenOvertaken=" + newStart + " must be Start.beginning() or Start.now()");
+        }
+        return with(copy -> copy.startWhenOvertaken = newStart);
+    }
+
+    /**
+     * Sets the number of a listener's threads. The default is 1. Each partition has one thread at a time, so its
+     * records stay in order, but the handler and the {@link AssignmentListener} must be thread-safe. Each thread counts
+     * as a consumer of the group.
+     *
+     * @param count from 1 to 64.
+     */
+    public ConsumerOptions withThreads(final int count)
+    {
+        return with(copy -> copy.threads = checked("threads", count, MAX_THREADS));
+    }
+
+    /**
+     * Sets the most records that {@link Topic#listenInBatches} passes to one call. The default is 500.
+     *
+     * @param records from 1 to 100,000.
+     */
+    public ConsumerOptions withMaxBatch(final int records)
+    {
+        return with(copy -> copy.maxBatch = checked("maxBatch", records, MAX_BATCH));
+    }
+
+    /**
+     * Keeps a listener running while the JVM exits. By default, a listener in a group closes itself then, so that it
+     * hands over on SIGTERM. Use this if your own shutdown hook or framework closes the listener at the right moment.
+     */
+    public ConsumerOptions withoutShutdownHook()
+    {
+        return with(copy -> copy.hasShutdownHook = false);
+    }
+
     /** Returns the name of the group; empty for {@link #noGroup}. */
     public Optional<String> group()
     {
@@ -163,6 +228,31 @@ public final class ConsumerOptions
         return listener;
     }
 
+    ErrorPolicy errorPolicy()
+    {
+        return errorPolicy;
+    }
+
+    Optional<Start> startWhenOvertaken()
+    {
+        return Optional.ofNullable(startWhenOvertaken);
+    }
+
+    int threads()
+    {
+        return threads;
+    }
+
+    int maxBatch()
+    {
+        return maxBatch;
+    }
+
+    boolean hasShutdownHook()
+    {
+        return hasShutdownHook && group != null;
+    }
+
     private ConsumerOptions with(final Consumer<ConsumerOptions> change)
     {
         final ConsumerOptions copy = new ConsumerOptions(group);
@@ -172,8 +262,22 @@ public final class ConsumerOptions
         copy.maxPollInterval = maxPollInterval;
         copy.commitInterval = commitInterval;
         copy.listener = listener;
+        copy.errorPolicy = errorPolicy;
+        copy.startWhenOvertaken = startWhenOvertaken;
+        copy.threads = threads;
+        copy.maxBatch = maxBatch;
+        copy.hasShutdownHook = hasShutdownHook;
         change.accept(copy);
         return copy;
+    }
+
+    private static int checked(final String option, final int value, final int most)
+    {
+        if (value < 1 || value > most)
+        {
+            throw new IllegalArgumentException(option + "=" + value + " must be from 1 to " + most);
+        }
+        return value;
     }
 
     private static Duration checked(final String option, final Duration value, final Duration least)

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.PartitionErrors;
 
 /**
  * A consumer's part in its group: it holds a lease, and claims and releases partitions. The polling thread calls
@@ -46,6 +48,7 @@ final class GroupMember
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long WATCHDOG_MS = 250;
+    private static final long REPORT_MS = 1000;
     private static final long LAST_COMMIT_S = 5;
 
     private final Topic topic;
@@ -67,6 +70,7 @@ final class GroupMember
 
     // These belong to the store's thread.
     private CompletableFuture<Void> periodicCommit = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> report = CompletableFuture.completedFuture(null);
     private long seenProgress;
     private long seenProgressNs;
 
@@ -87,6 +91,7 @@ final class GroupMember
             readers.wake();
         });
         repeat(this::checkProgress, WATCHDOG_MS);
+        repeat(this::reportErrors, REPORT_MS);
         options.commitInterval().ifPresent(interval -> repeat(this::commitPeriodically, interval.toMillis()));
     }
 
@@ -103,6 +108,15 @@ final class GroupMember
     CompletableFuture<Void> commit()
     {
         return offsets.commitPositions(readers.assignments());
+    }
+
+    /** Commits what is finished, without waiting, in case the running handler does not return in time. */
+    void commitEarly()
+    {
+        if (options.commitInterval().isPresent() && !store.isClosed())
+        {
+            final Future<?> unused = store.executor().submit(() -> offsets.commitPositions(uncommitted()));
+        }
     }
 
     void work()
@@ -198,7 +212,13 @@ final class GroupMember
         held.forEach(each -> owners[each.partition()] = self);
 
         final long[] targets = Shares.targets(consumers, owners);
-        final List<Assignment> excess = held.stream().filter(each -> targets[each.partition()] != self).toList();
+        final List<Assignment> excess =
+            new ArrayList<>(held.stream().filter(each -> targets[each.partition()] != self).toList());
+        final Set<Assignment> unsettled = readers.unsettled();
+        if (excess.removeIf(unsettled::contains))
+        {
+            isRebalanceDue = true;
+        }
         final List<Integer> free = IntStream.range(0, owners.length)
             .filter(partition -> targets[partition] == self && owners[partition] == Shares.NOBODY).boxed().toList();
         if (!excess.isEmpty())
@@ -226,7 +246,7 @@ final class GroupMember
     {
         return Txn.when(Condition.isMissing(keys.owner(partition)), Condition.isMissing(keys.hold(partition)))
             .then(Op.put(keys.owner(partition), name()).withLease(lease), Op.get(keys.offset(partition)),
-            Op.get(keys.position(partition)));
+            Op.get(keys.position(partition)), Op.get(keys.errors(partition)));
     }
 
     private void onClaimed(final List<Integer> partitions, final TxnResult result)
@@ -244,8 +264,11 @@ final class GroupMember
                         new SynodException(Reason.REJECTED, "the group was deleted: open a new consumer"));
                     final GroupOffset offset = GroupKeys.offsetOf(stored, claim.results().get(2).key().orElse(null));
                     final int partition = partitions.get(index);
-                    gained.add(new Assignment(
-                        partition, topic.partitionLog(partition).logId(), offset, offsets, lease, result.revision()));
+                    final Assignment assignment = new Assignment(
+                        partition, topic.partitionLog(partition).logId(), offset, offsets, lease, result.revision());
+                    claim.results().get(3).key()
+                        .ifPresent(errors -> assignment.inherit(PartitionErrors.decode(partition, errors.value())));
+                    gained.add(assignment);
                 }
             }
         }
@@ -275,9 +298,7 @@ final class GroupMember
             final List<Op> steps = new ArrayList<>();
             for (final Assignment each : assignments)
             {
-                final Op delete = Op.delete(keys.owner(each.partition()));
-                steps.add(isCommitDue ? Txn.when(each.fence()).then(each.offsetStep(each.offset()), delete) :
-                    Txn.when(each.fence()).then(delete));
+                steps.add(offsets.release(each, isCommitDue ? each.offset() : null));
             }
             send(store.commit(Txn.of(steps.toArray(Op[]::new))), result -> isRebalanceDue = true);
         }
@@ -288,8 +309,22 @@ final class GroupMember
     {
         if (periodicCommit.isDone())
         {
-            periodicCommit = offsets.commitPositions(
-                readers.assignments().stream().filter(each -> !each.isCommitted() && each.isHeld()).toList());
+            periodicCommit = offsets.commitPositions(uncommitted());
+        }
+    }
+
+    private List<Assignment> uncommitted()
+    {
+        return readers.assignments().stream().filter(each -> !each.isCommitted() && each.isHeld()).toList();
+    }
+
+    /** A commit includes the errors, but a partition that is failing has no new offset to commit. */
+    private void reportErrors()
+    {
+        if (report.isDone())
+        {
+            report = offsets.storeErrors(readers.assignments().stream()
+                .filter(each -> each.unstoredErrors().isPresent() && each.isHeld()).toList());
         }
     }
 
@@ -335,8 +370,12 @@ final class GroupMember
         timers.forEach(timer -> timer.cancel(false));
         final List<Assignment> held = readers.assignments();
         readers.revoke(held);
-        return offsets.commitPositions(
-            held.stream().filter(each -> options.commitInterval().isPresent() && !each.isCommitted()).toList());
+        final List<Assignment> moved =
+            held.stream().filter(each -> options.commitInterval().isPresent() && !each.isCommitted()).toList();
+        final List<Assignment> failed =
+            held.stream().filter(each -> each.unstoredErrors().isPresent() && !moved.contains(each)).toList();
+        return CompletableFuture.allOf(
+            offsets.commitPositions(moved), offsets.storeErrors(failed).exceptionally(lost -> null));
     }
 
     private void await(final CompletableFuture<Void> lastCommit)

@@ -67,6 +67,11 @@ final class KnownPartitions
         return logs.simulatedClock().orElse(SystemNanoClock.INSTANCE);
     }
 
+    NanoClock clock()
+    {
+        return clock;
+    }
+
     TopicInfo info()
     {
         return state.get().info;

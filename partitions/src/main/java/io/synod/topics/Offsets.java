@@ -2,9 +2,8 @@
 package io.synod.topics;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.SynodException;
@@ -15,9 +14,18 @@ import io.synod.store.Txn;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 
-/** Commits the offsets of one consumer, each on the condition that it still owns the partition. Thread-safe. */
+/** Stores the offsets and errors of one consumer, on the condition that it still owns the partition. Thread-safe. */
 record Offsets(Store store, GroupKeys keys)
 {
+    private record Update(Assignment assignment, Optional<GroupOffset> offset, Optional<Assignment.Errors> errors)
+    {
+        /** Reads the errors after the offset, so that they count every record that the offset has passed. */
+        static Update of(final Assignment assignment, final GroupOffset offset)
+        {
+            return new Update(assignment, Optional.ofNullable(offset), assignment.unstoredErrors());
+        }
+    }
+
     static SynodException noGroup()
     {
         return new SynodException(
@@ -27,29 +35,56 @@ record Offsets(Store store, GroupKeys keys)
     /** Synchronized, so that a commit with older positions cannot overtake one with newer ones. */
     synchronized CompletableFuture<Void> commitPositions(final List<Assignment> assignments)
     {
-        final Map<Assignment, GroupOffset> offsets = new LinkedHashMap<>();
-        assignments.forEach(assignment -> offsets.put(assignment, assignment.offset()));
-        return offsets.isEmpty() ? CompletableFuture.completedFuture(null) : commit(offsets);
+        return store(assignments.stream().map(each -> Update.of(each, each.offset())).toList());
     }
 
-    CompletableFuture<Void> commit(final Map<Assignment, GroupOffset> offsets)
+    synchronized CompletableFuture<Void> commit(final Assignment assignment, final GroupOffset offset)
     {
-        final List<Assignment> assignments = List.copyOf(offsets.keySet());
-        final Op[] steps = assignments.stream()
-            .map(each -> Txn.when(each.fence()).then(each.offsetStep(offsets.get(each)))).toArray(Op[]::new);
-        return store.commit(Txn.of(steps)).thenAccept(result ->
+        return store(List.of(Update.of(assignment, offset)));
+    }
+
+    /** Stores failures and counts, and leaves the offsets as they are. */
+    synchronized CompletableFuture<Void> storeErrors(final List<Assignment> assignments)
+    {
+        return store(assignments.stream().map(each -> Update.of(each, null)).toList());
+    }
+
+    /** The step that ends an assignment, and stores its errors. The offset is null if it is not to be committed. */
+    Op release(final Assignment assignment, final GroupOffset offset)
+    {
+        return stepOf(Update.of(assignment, offset), Op.delete(keys.owner(assignment.partition())));
+    }
+
+    private Op stepOf(final Update update, final Op... more)
+    {
+        final Assignment each = update.assignment;
+        final List<Op> steps = new ArrayList<>();
+        update.offset.ifPresent(offset -> steps.add(each.offsetStep(offset)));
+        update.errors.ifPresent(errors -> steps.add(Op.put(keys.errors(each.partition()), errors.value().encode())));
+        steps.addAll(List.of(more));
+        return Txn.when(each.fence()).then(steps.toArray(Op[]::new));
+    }
+
+    private CompletableFuture<Void> store(final List<Update> updates)
+    {
+        if (updates.isEmpty())
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        return store.commit(Txn.of(updates.stream().map(this::stepOf).toArray(Op[]::new))).thenAccept(result ->
         {
             final List<Integer> lost = new ArrayList<>();
-            for (int index = 0; index < assignments.size(); index++)
+            for (int index = 0; index < updates.size(); index++)
             {
-                final Assignment assignment = assignments.get(index);
+                final Update update = updates.get(index);
                 if (result.results().get(index).succeeded())
                 {
-                    assignment.onCommitted(offsets.get(assignment));
+                    update.offset.ifPresent(update.assignment::onCommitted);
+                    update.errors.ifPresent(update.assignment::onStored);
                 }
                 else
                 {
-                    lost.add(assignment.partition());
+                    lost.add(update.assignment.partition());
                 }
             }
             if (!lost.isEmpty())

@@ -4,42 +4,31 @@ package io.synod.topics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.agrona.DirectBuffer;
-
-import io.synod.Codec;
-import io.synod.CommandHandler;
-import io.synod.LogPosition;
-import io.synod.LogTruncatedException;
+import io.synod.ErrorReports;
 import io.synod.OrderedLog;
-import io.synod.PositionException;
 import io.synod.Subscription;
-import io.synod.SynodException;
 import io.synod.client.aeron.RemoteSubscription;
-import io.synod.failure.Reason;
-import io.synod.messaging.AtomicAppender;
-import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
-import io.synod.topics.format.RecordFormat;
 
 /** The partitions that a consumer reads, and the calls to its application. The polling thread drives it. */
-final class Readers<T>
+final class Readers<T> implements PartitionReader.Host
 {
-    /** No log gets this long, so a seek to such a sequence is meant to pause the partition. */
-    private static final long PAUSE = 1L << 56;
-
     private final Topic topic;
-    private final Codec<T> codec;
-    private final Consumer<TopicRecord<T>> onRecord;
+    private final ConsumerOptions options;
+    private final Delivery<T> delivery;
+    private final ErrorReports reports;
     private final AssignmentListener listener;
-    private final List<Reader> readers = new ArrayList<>();
+    private final List<PartitionReader<T>> readers = new ArrayList<>();
+    private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
     /** Gained, but {@link AssignmentListener#onAssigned} has not yet returned for them. */
     private final List<Assignment> unannounced = new ArrayList<>();
     private final AtomicLong progress = new AtomicLong();
@@ -50,16 +39,21 @@ final class Readers<T>
     /** Stays true until the next poll if the callback throws. */
     private boolean isInCallback;
     private int turn;
-    private int delivered;
+    /** Without a group: the lowest partition of this consumer's share that it does not read yet. */
+    private int nextPartition;
 
-    Readers(
-        final Topic topic, final Codec<T> codec, final Consumer<TopicRecord<T>> onRecord,
-        final AssignmentListener listener)
+    Readers(final Topic topic, final ConsumerOptions options, final Delivery<T> delivery, final ErrorReports reports)
     {
         this.topic = topic;
-        this.codec = codec;
-        this.onRecord = onRecord;
-        this.listener = listener;
+        this.options = options;
+        this.delivery = delivery;
+        this.reports = reports;
+        listener = options.listener();
+    }
+
+    ErrorReports reports()
+    {
+        return reports;
     }
 
     /** In the order of their partitions. Any thread may call this. */
@@ -81,15 +75,32 @@ final class Readers<T>
             .sorted(Comparator.comparingInt(Assignment::partition)).toList();
     }
 
+    /** For a consumer without a group: starts the partitions of one of the listener's threads at these offsets. */
+    void assignShare(final int thread, final List<GroupOffset> offsets)
+    {
+        nextPartition = thread;
+        assignBelow(offsets.size(), offsets::get);
+    }
+
     /** For a consumer without a group: starts the partitions that were added since it was opened. */
     void assignAdded()
     {
         final List<OrderedLog> logs = topic.known().logs();
-        if (logs.size() > assignments.size())
+        if (logs.size() > nextPartition)
         {
-            assign(IntStream.range(assignments.size(), logs.size()).mapToObj(each -> new Assignment(
-                each, logs.get(each).logId(), GroupOffset.first(logs.get(each).logId()), null, null, 0)).toList());
+            assignBelow(logs.size(), partition -> GroupOffset.first(logs.get(partition).logId()));
         }
+    }
+
+    private void assignBelow(final int limit, final IntFunction<GroupOffset> offsets)
+    {
+        final List<Assignment> gained = new ArrayList<>();
+        for (; nextPartition < limit; nextPartition += options.threads())
+        {
+            gained.add(new Assignment(
+                nextPartition, topic.partitionLog(nextPartition).logId(), offsets.apply(nextPartition), null, null, 0));
+        }
+        assign(gained);
     }
 
     void revoke(final List<Assignment> lost)
@@ -111,9 +122,10 @@ final class Readers<T>
             lost.forEach(Assignment::onRevoked);
             unannounced.removeAll(ending);
             assignments = assignments.stream().filter(each -> !ending.contains(each)).toList();
-            final List<Reader> ended = readers.stream().filter(reader -> ending.contains(reader.assignment)).toList();
+            final List<PartitionReader<T>> ended =
+                readers.stream().filter(reader -> ending.contains(reader.assignment())).toList();
             readers.removeAll(ended);
-            ended.forEach(Reader::unsubscribe);
+            ended.forEach(PartitionReader::close);
         }
     }
 
@@ -121,7 +133,7 @@ final class Readers<T>
     void onPoll()
     {
         isInCallback = false;
-        progress.setOpaque(progress.getPlain() + 1);
+        onProgress();
         if (isWoken)
         {
             isWoken = false;
@@ -136,14 +148,20 @@ final class Readers<T>
             isInCallback = true;
             listener.onAssigned(List.copyOf(unannounced));
             isInCallback = false;
-            unannounced.forEach(assignment -> readers.add(new Reader(assignment)));
+            unannounced.forEach(
+                each -> readers.add(new PartitionReader<>(topic, each, options, delivery, reports, this)));
             unannounced.clear();
         }
-        delivered = 0;
+        int delivered = 0;
         for (int left = readers.size(); left > 0 && delivered < limit && !isStopped; left--)
         {
             turn = (turn + 1) % readers.size();
-            readers.get(turn).poll(limit - delivered);
+            delivered += readers.get(turn).poll(limit - delivered);
+            if (delivered > 0 && delivery.maxBatch() > 1)
+            {
+                // The next partition gets a whole batch too.
+                break;
+            }
         }
         return delivered;
     }
@@ -152,14 +170,78 @@ final class Readers<T>
     List<Subscription> subscriptions()
     {
         final List<Subscription> open = new ArrayList<>(readers.size());
-        for (final Reader reader : readers)
+        for (final PartitionReader<T> reader : readers)
         {
-            if (reader.subscription != null)
+            final Subscription awaited = reader.awaited();
+            if (awaited != null)
             {
-                open.add(reader.subscription);
+                open.add(awaited);
             }
         }
         return open;
+    }
+
+    /** The time until a record that was already read is due. */
+    long waitNs()
+    {
+        long waitNs = Long.MAX_VALUE;
+        for (final PartitionReader<T> reader : readers)
+        {
+            waitNs = Math.min(waitNs, reader.waitNs());
+        }
+        return waitNs;
+    }
+
+    /** Passes the records whose dead letters have been acknowledged. */
+    void settle()
+    {
+        readers.forEach(PartitionReader::settle);
+    }
+
+    /** The assignments that have a dead letter in flight. Their next owner would send it again. */
+    Set<Assignment> unsettled()
+    {
+        return readers.stream().filter(reader -> reader.deadLetter().isPresent()).map(PartitionReader::assignment)
+            .collect(Collectors.toSet());
+    }
+
+    /** Completes when no dead letter is in flight. It never fails. */
+    CompletableFuture<Void> deadLetters()
+    {
+        return CompletableFuture.allOf(
+            readers.stream().flatMap(reader -> reader.deadLetter().stream()).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Any thread may call this. */
+    void pause(final int partition)
+    {
+        paused.add(partition);
+    }
+
+    /** Any thread may call this. */
+    void resume(final int partition)
+    {
+        paused.remove(partition);
+        assignments.stream().filter(each -> each.partition() == partition).forEach(Assignment::requestResume);
+        wake();
+    }
+
+    @Override
+    public boolean isDelivering(final int partition)
+    {
+        return !isStopped && (paused.isEmpty() || !paused.contains(partition));
+    }
+
+    @Override
+    public void onProgress()
+    {
+        progress.setOpaque(progress.getPlain() + 1);
+    }
+
+    @Override
+    public void onCallbackFailed()
+    {
+        isInCallback = true;
     }
 
     /** Sleeps until a subscription may have a record, or until {@link #wake}. It may return early. */
@@ -168,7 +250,7 @@ final class Readers<T>
         sleeper = Thread.currentThread();
         try
         {
-            if (!isWoken)
+            if (!isWoken && maxNs > 0)
             {
                 RemoteSubscription.awaitAny(subscriptions, maxNs);
             }
@@ -179,8 +261,8 @@ final class Readers<T>
         }
     }
 
-    /** Any thread may call this. */
-    void wake()
+    @Override
+    public void wake()
     {
         isWoken = true;
         LockSupport.unpark(sleeper);
@@ -202,149 +284,5 @@ final class Readers<T>
     boolean isStopped()
     {
         return isStopped;
-    }
-
-    private final class Reader implements CommandHandler
-    {
-        private final Assignment assignment;
-        private Subscription subscription;
-
-        Reader(final Assignment assignment)
-        {
-            this.assignment = assignment;
-        }
-
-        void poll(final int limit)
-        {
-            if (assignment.isMoved())
-            {
-                subscribe(assignment.offset());
-            }
-            try
-            {
-                if (subscription.poll(limit) == 0)
-                {
-                    onIdle();
-                }
-            }
-            catch (final LogTruncatedException ex)
-            {
-                if (isInCallback)
-                {
-                    throw ex;
-                }
-                onTruncated(ex);
-            }
-            catch (final PositionException ex)
-            {
-                if (isInCallback)
-                {
-                    throw ex;
-                }
-                onInvalid(ex);
-            }
-        }
-
-        private void onInvalid(final PositionException invalid)
-        {
-            final GroupOffset offset = assignment.offset();
-            if (!offset.mayBeAhead() || offset.isForeignTo(topic.partitionLog(assignment.partition()).logId()))
-            {
-                throw PartitionException.invalidOffset(topic, assignment, invalid);
-            }
-            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " waits for " +
-                "record " + offset.sequence() + " of partition " + assignment.partition() + ", which is beyond its " +
-                "end, and will skip the records before it");
-            subscribe(offset, false);
-        }
-
-        private void subscribe(final GroupOffset offset)
-        {
-            subscribe(offset, !offset.mayBeAhead() || offset.sequence() < PAUSE);
-        }
-
-        private void subscribe(final GroupOffset offset, final boolean isChecked)
-        {
-            unsubscribe();
-            final OrderedLog log = topic.partitionLog(assignment.partition());
-            final boolean isTarget = AtomicAppender.isTarget(topic.known().info().options());
-            final CommandHandler handler = isTarget ? AtomicAppender.unwrap(log, this) : this;
-            subscription =
-                isChecked ? log.subscribe(offset.position(), handler) : log.subscribe(offset.sequence(), handler);
-            assignment.onSubscribed();
-        }
-
-        void unsubscribe()
-        {
-            final Subscription ended = subscription;
-            subscription = null;
-            if (ended != null)
-            {
-                ended.close();
-            }
-        }
-
-        private void onIdle()
-        {
-            if (subscription.isClosed())
-            {
-                throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
-            }
-        }
-
-        private void onTruncated(final LogTruncatedException truncation)
-        {
-            if (assignment.nextSequence() != GroupKeys.BEGINNING)
-            {
-                throw PartitionException.truncated(topic, assignment.partition(), truncation);
-            }
-            subscribe(GroupOffset.of(LogPosition.UNKNOWN_LOG, truncation.firstSequence()));
-            wake();
-        }
-
-        @Override
-        public void onCommand(
-            final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
-            final int length)
-        {
-            // After any of these, the subscription is replaced or closed, so it does not matter that it moves on.
-            if (isStopped || assignment.isMoved() || !assignment.isHeld())
-            {
-                wake();
-                return;
-            }
-            assignment.advanceTo(sequence);
-            final TopicRecord<T> record = decode(sequence, timeNs, buffer, offset, length);
-            isInCallback = true;
-            onRecord.accept(record);
-            isInCallback = false;
-            if (!assignment.isMoved())
-            {
-                assignment.advancePast(sequence, timeNs);
-            }
-            delivered++;
-            progress.setOpaque(progress.getPlain() + 1);
-        }
-
-        private TopicRecord<T> decode(
-            final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
-        {
-            try
-            {
-                final RecordFormat parts = RecordFormat.decode(buffer, offset, length);
-                final T value = parts.value() == null ? null :
-                    Objects.requireNonNull(codec.decode(parts.value()), "the codec returned null");
-                final int logId = topic.partitionLog(assignment.partition()).logId();
-                return new TopicRecord<>(assignment.partition(), logId, sequence, timeNs, parts, value);
-            }
-            catch (final Exception ex)
-            {
-                if (ex instanceof InterruptedException)
-                {
-                    Thread.currentThread().interrupt();
-                }
-                throw PartitionException.undecodable(topic, new RecordId(assignment.partition(), sequence), ex);
-            }
-        }
     }
 }

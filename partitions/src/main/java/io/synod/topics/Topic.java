@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 
 import io.synod.Codec;
+import io.synod.DeadLetter;
+import io.synod.ErrorPolicy;
 import io.synod.LogPosition;
 import io.synod.OrderedLog;
 import io.synod.Start;
@@ -34,7 +36,7 @@ import io.synod.topics.lag.PartitionEnd;
  * available. If it was not used for that long, the next call that depends on their number waits up to a second for a
  * lookup.
  */
-public final class Topic
+public final class Topic implements DeadLetter.Target
 {
     private final KnownPartitions known;
     private final OrderedLog groups;
@@ -121,7 +123,35 @@ public final class Topic
         final ConsumerOptions options, final Codec<T> codec, final Consumer<TopicRecord<T>> onRecord)
         throws InterruptedException
     {
-        return TopicListener.start(consumer(options, codec, onRecord));
+        return TopicListener.start(this, options, Delivery.ofRecords(codec, onRecord));
+    }
+
+    /**
+     * Like {@link #listen(ConsumerOptions, Codec, Consumer)}, but passes several records to each call. It never waits
+     * for a batch to fill. If the handler throws, the records of that batch are delivered again in batches of one, and
+     * the {@link ErrorPolicy} applies to those that fail.
+     *
+     * @param onBatch receives from 1 to {@linkplain ConsumerOptions#withMaxBatch maxBatch} records of one partition, in
+     *                order. The list is unmodifiable, and may be kept.
+     * @param <T>     the type of the values.
+     * @throws InterruptedException if this thread is interrupted.
+     */
+    public <T> TopicListener listenInBatches(
+        final ConsumerOptions options, final Codec<T> codec, final Consumer<List<TopicRecord<T>>> onBatch)
+        throws InterruptedException
+    {
+        return TopicListener.start(this, options, Delivery.ofBatches(options, codec, onBatch));
+    }
+
+    /**
+     * Stores a dead letter in this topic; listeners call this for {@link ErrorPolicy#deadLetter}. The record keeps its
+     * key, value, timestamp and headers, and gains headers whose names start with {@code dead-letter.}. A command that
+     * is not a record becomes the value of a record without a key.
+     */
+    @Override
+    public CompletableFuture<RecordId> sendDeadLetter(final DeadLetter letter)
+    {
+        return DeadLetterRecords.send(this, letter);
     }
 
     /**
@@ -140,23 +170,7 @@ public final class Topic
         final ConsumerOptions options, final Codec<T> codec, final Consumer<TopicRecord<T>> onRecord)
         throws InterruptedException
     {
-        Objects.requireNonNull(options, "options must not be null");
-        Objects.requireNonNull(codec, "codec must not be null");
-        Objects.requireNonNull(onRecord, "onRecord must not be null");
-        final Readers<T> readers = new Readers<>(this, codec, onRecord, options.listener());
-        if (options.group().isEmpty())
-        {
-            // The beginning needs no lookup, so a partition without a leader can be read.
-            final List<GroupOffset> offsets = options.start().kind() == Start.Kind.BEGINNING ?
-                IntStream.range(0, partitions())
-                .mapToObj(each -> GroupOffset.of(partitionLog(each).logId(), GroupKeys.BEGINNING)).toList() :
-                offsetsOf(allPartitions(), options.start());
-            readers.assign(IntStream.range(0, offsets.size()).mapToObj(each ->
-                new Assignment(each, partitionLog(each).logId(), offsets.get(each), null, null, 0)).toList());
-            return new TopicConsumer(this, readers, null);
-        }
-        group(options.group().get()).createIfAbsent(options.start());
-        return new TopicConsumer(this, readers, new GroupMember(this, Store.on(groups), options, readers));
+        return Consumers.openOne(this, options, Delivery.ofRecords(codec, onRecord));
     }
 
     /**
@@ -168,8 +182,16 @@ public final class Topic
     public <T> TopicConsumer simulatedConsumer(
         final Store store, final ConsumerOptions options, final Codec<T> codec, final Consumer<TopicRecord<T>> onRecord)
     {
-        final Readers<T> readers = new Readers<>(this, codec, onRecord, options.listener());
-        return new TopicConsumer(this, readers, new GroupMember(this, store, options, readers));
+        return Consumers.simulated(this, store, options, Delivery.ofRecords(codec, onRecord));
+    }
+
+    /** Like {@link #simulatedConsumer}, with a handler as for {@link #listenInBatches}. */
+    @Internal
+    public <T> TopicConsumer simulatedBatchConsumer(
+        final Store store, final ConsumerOptions options, final Codec<T> codec,
+        final Consumer<List<TopicRecord<T>>> onBatch)
+    {
+        return Consumers.simulated(this, store, options, Delivery.ofBatches(options, codec, onBatch));
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -8,10 +9,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.synod.ErrorPolicy;
+import io.synod.ErrorReports;
+import io.synod.ListenerStatus;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
+import io.synod.handle.Dependent;
+import io.synod.node.NamedLog;
 
 /**
  * Delivers the records of a topic to a handler when it is polled. Open one with {@link Topic#consumer}. For a thread
@@ -38,6 +44,8 @@ public final class TopicConsumer implements AutoCloseable
 {
     /** Nothing wakes the polling thread when a rejected claim is due again. */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A close waits this long for dead letters, so that the next owner does not send them again. */
+    private static final long DEAD_LETTERS_MS = 1000;
 
     private final Topic topic;
     private final Readers<?> readers;
@@ -46,18 +54,45 @@ public final class TopicConsumer implements AutoCloseable
     /** Held while the consumer works, but not while it sleeps. */
     private final ReentrantLock lock = new ReentrantLock();
     private boolean isReleased;
+    /** Tells the client that it no longer has to close this consumer. */
+    private volatile Runnable detach = () -> {};
 
-    TopicConsumer(final Topic topic, final Readers<?> readers, final GroupMember member)
+    private TopicConsumer(final Topic topic, final Readers<?> readers, final GroupMember member)
     {
         this.topic = topic;
         this.readers = readers;
         this.member = member;
     }
 
+    /** The member is null without a group. */
+    static TopicConsumer open(final Topic topic, final Readers<?> readers, final GroupMember member)
+    {
+        final TopicConsumer consumer = new TopicConsumer(topic, readers, member);
+        if (topic.groupsLog() instanceof NamedLog log)
+        {
+            consumer.detach = log.closeFirst(new Dependent()
+            {
+                @Override
+                public void beginClose()
+                {
+                    consumer.beginClose();
+                }
+
+                @Override
+                public void finishClose(final long deadlineNs)
+                {
+                    consumer.finishClose(deadlineNs);
+                }
+            });
+        }
+        return consumer;
+    }
+
     /**
      * Delivers the next records, and sleeps until there is one. Partitions move only at the start of a poll, so choose
      * a limit that the handler finishes in a few seconds. If the handler throws, the exception reaches the caller, and
-     * a later poll delivers the same record again. A failover or an unreachable cluster is no failure.
+     * a later poll delivers the same record again. An {@link ErrorPolicy} can deal with that and the other
+     * failures of a record instead. A failover or an unreachable cluster is no failure.
      *
      * @param limit   the maximum number of records to deliver, at least 1.
      * @param timeout how long to wait for the first record; zero does not wait.
@@ -84,6 +119,7 @@ public final class TopicConsumer implements AutoCloseable
         while (true)
         {
             final long leftNs;
+            final long sleepNs;
             final List<Subscription> subscriptions;
             lock.lockInterruptibly();
             try
@@ -95,12 +131,13 @@ public final class TopicConsumer implements AutoCloseable
                     return delivered;
                 }
                 subscriptions = readers.subscriptions();
+                sleepNs = Math.min(readers.waitNs(), MAX_SLEEP_NS);
             }
             finally
             {
                 unlock();
             }
-            readers.await(subscriptions, Math.min(leftNs, MAX_SLEEP_NS));
+            readers.await(subscriptions, Math.min(leftNs, sleepNs));
         }
     }
 
@@ -115,6 +152,7 @@ public final class TopicConsumer implements AutoCloseable
         {
             topic.known().follow();
             topic.known().requireComplete();
+            readers.settle();
             if (member == null)
             {
                 readers.assignAdded();
@@ -139,19 +177,70 @@ public final class TopicConsumer implements AutoCloseable
             if (readers.isStopped() && !isReleased)
             {
                 isReleased = true;
-                if (member == null)
-                {
-                    readers.revoke(readers.assignments());
-                }
-                else
-                {
-                    member.close();
-                }
+                release();
             }
         }
         finally
         {
             lock.unlock();
+        }
+    }
+
+    private void release()
+    {
+        try
+        {
+            readers.deadLetters().completeOnTimeout(null, DEAD_LETTERS_MS, TimeUnit.MILLISECONDS).join();
+            readers.settle();
+            if (member == null)
+            {
+                readers.revoke(readers.assignments());
+            }
+            else
+            {
+                member.close();
+            }
+        }
+        finally
+        {
+            detach.run();
+        }
+    }
+
+    void beginClose()
+    {
+        if (!readers.isStopped())
+        {
+            readers.stop();
+            if (member != null)
+            {
+                member.commitEarly();
+            }
+        }
+    }
+
+    /** Like {@link #close}, but gives up on a handler at the deadline, and never throws. */
+    void finishClose(final long deadlineNs)
+    {
+        boolean isInterrupted = Thread.interrupted();
+        try
+        {
+            if (!lock.isHeldByCurrentThread() && lock.tryLock(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))
+            {
+                unlock();
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            isInterrupted = true;
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            reports().log(Level.ERROR, "a consumer of " + topic + " has failed while it was closed", ex);
+        }
+        if (isInterrupted)
+        {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -185,6 +274,48 @@ public final class TopicConsumer implements AutoCloseable
         return assignments().stream().filter(each -> each.partition() == partition).findFirst();
     }
 
+    /**
+     * Delivers no further record of a partition until {@link #resume}. A handler that is running finishes. The consumer
+     * keeps the partition, and stays in its group. The pause applies whenever this consumer has the partition, so it
+     * may precede the assignment; other consumers are not affected.
+     *
+     * @throws IllegalArgumentException if there is no such partition.
+     */
+    public void pause(final int partition)
+    {
+        readers.pause(topic.checked(partition));
+    }
+
+    /**
+     * Continues a partition that is paused, or that a {@linkplain ErrorPolicy#confinedToPartition failure} has stopped.
+     * The failed record is delivered again, with new retries.
+     *
+     * @throws IllegalArgumentException if there is no such partition.
+     */
+    public void resume(final int partition)
+    {
+        readers.resume(topic.checked(partition));
+    }
+
+    /**
+     * Returns the consumer's health, and the counts of its {@link ErrorPolicy}. The state is never {@code FAILED},
+     * because {@link #poll} throws instead. It does not block.
+     */
+    public ListenerStatus status()
+    {
+        return reports().status(isClosed(), null, failuresOf(assignments()));
+    }
+
+    static List<ListenerStatus.Failure> failuresOf(final List<Assignment> assignments)
+    {
+        return assignments.stream().flatMap(each -> each.failure().stream()).toList();
+    }
+
+    ErrorReports reports()
+    {
+        return readers.reports();
+    }
+
     /** Returns the topic. */
     public Topic topic()
     {
@@ -210,10 +341,10 @@ public final class TopicConsumer implements AutoCloseable
     {
         readers.stop();
         isReleased = true;
-        return member.closeAsync();
+        return readers.deadLetters().thenRun(readers::settle).thenCompose(settled -> member.closeAsync());
     }
 
-    /** Returns whether {@link #close} was called. */
+    /** Returns whether the consumer or its client was closed. */
     public boolean isClosed()
     {
         return readers.isStopped();
@@ -221,8 +352,9 @@ public final class TopicConsumer implements AutoCloseable
 
     /**
      * Stops after the current record, commits unless commits are manual, and hands the partitions to the other
-     * consumers. It waits for a running handler, and for at most 6 seconds for the cluster. If a callback calls it, the
-     * consumer closes at the end of that poll. Close the consumer before its client.
+     * consumers. It waits for a running handler, and for at most 7 seconds for the cluster. If a callback calls it, the
+     * consumer closes at the end of that poll. Closing the client closes its consumers first, but waits at most 4
+     * seconds for their handlers.
      */
     @Override
     public void close()

@@ -1,20 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
+import io.synod.ErrorPolicy;
+import io.synod.ListenerStatus;
 import io.synod.failure.Reason;
+import io.synod.node.AtExit;
 
 /**
- * A dedicated daemon thread that polls a {@link TopicConsumer}, with the same guarantees. Start one with
- * {@link Topic#listen(String, Codec, Consumer)}. The handler may block.
+ * Dedicated daemon threads, one by default, that each poll a {@link TopicConsumer}, with the same guarantees. Start one
+ * with {@link Topic#listen(String, Codec, Consumer)}. The handler may block.
  * <p>
- * <b>Failures.</b> A listener never skips a record. If the handler throws anything, or {@link TopicConsumer#poll}
- * fails, the listener logs the cause, leaves its group and fails {@link #completion}. The next owner of the partition
- * starts with the same record.
+ * <b>Failures.</b> By default, a listener never skips a record. If the handler throws anything, or
+ * {@link TopicConsumer#poll} fails, the listener logs the cause, leaves its group and fails {@link #completion}. The
+ * next owner of the partition starts with the same record, so one bad record stops the whole group. Choose another
+ * {@link ErrorPolicy} with {@link ConsumerOptions#withErrorPolicy}.
+ * <p>
+ * <b>Shutdown.</b> A listener in a group hands its partitions over when it or its client is closed, and when the JVM
+ * exits; see {@link ConsumerOptions#withoutShutdownHook}.
  * <p>
  * Any thread may call these methods.
  */
@@ -25,64 +37,102 @@ public final class TopicListener implements AutoCloseable
     private static final long SLOW_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final Duration WAIT = Duration.ofMillis(500);
 
-    private final TopicConsumer consumer;
-    private final Thread thread;
-    /** Completes with the failure, or null. Has no application callbacks. */
-    private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
-    private final CompletableFuture<Void> completion = new CompletableFuture<>();
-
-    private TopicListener(final TopicConsumer consumer)
+    /** What has stopped the listener, and the records that were failing then. */
+    private record Stop(Throwable cause, List<ListenerStatus.Failure> failures)
     {
-        this.consumer = consumer;
-        thread = new Thread(this::run, "synod-listener-" + consumer.topic().name());
-        thread.setDaemon(true);
     }
 
-    static TopicListener start(final TopicConsumer consumer)
+    private final List<TopicConsumer> consumers;
+    private final int maxBatch;
+    private final List<Thread> threads = new ArrayList<>();
+    private final AtomicInteger running;
+    private final AtomicReference<Stop> failure = new AtomicReference<>();
+    /** Completes when all consumers are closed. Has no application callbacks. */
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+    /** Null if there is none. */
+    private AtExit hook;
+
+    private TopicListener(final List<TopicConsumer> consumers, final int maxBatch)
     {
-        final TopicListener listener = new TopicListener(consumer);
+        this.consumers = consumers;
+        this.maxBatch = maxBatch;
+        running = new AtomicInteger(consumers.size());
+        for (final TopicConsumer consumer : consumers)
+        {
+            final Thread thread = new Thread(() -> run(consumer),
+                "synod-listener-" + consumer.topic().name() + (consumers.size() > 1 ? "-" + threads.size() : ""));
+            thread.setDaemon(true);
+            threads.add(thread);
+        }
+    }
+
+    static TopicListener start(final Topic topic, final ConsumerOptions options, final Delivery<?> delivery)
+        throws InterruptedException
+    {
+        final TopicListener listener = new TopicListener(Consumers.open(topic, options, delivery), delivery.maxBatch());
         try
         {
-            listener.thread.start();
+            if (options.hasShutdownHook())
+            {
+                listener.closeAtExit();
+            }
+            listener.threads.forEach(Thread::start);
         }
         catch (final OutOfMemoryError ex)
         {
-            consumer.close();
+            listener.cancelHook();
+            listener.consumers.forEach(TopicConsumer::close);
             throw ex;
         }
         return listener;
     }
 
-    private void run()
+    private void closeAtExit()
     {
-        Throwable failure = null;
-        try (consumer)
-        {
-            pollUntilClosed();
-        }
-        catch (final Throwable ex)
-        {
-            final boolean isClosed = !consumer.hasCallbackFailed() && Futures.reasonOf(ex) == Reason.CLOSED;
-            failure = isClosed ? null : ex;
-        }
         try
         {
-            if (failure != null)
-            {
-                System.getLogger("io.synod")
-                    .log(System.Logger.Level.ERROR, "a listener of " + consumer.topic() + " has stopped", failure);
-            }
+            hook = AtExit.close(() -> Consumers.closeAtExit(consumers));
         }
-        finally
+        catch (final IllegalStateException ex)
         {
-            stopped.complete(failure);
-            complete(failure);
+            // Another shutdown hook has started this listener, and has to close it.
+            hook = null;
         }
     }
 
-    private void pollUntilClosed() throws InterruptedException
+    private void cancelHook()
     {
-        int limit = 1;
+        if (hook != null)
+        {
+            hook.cancel();
+        }
+    }
+
+    private void run(final TopicConsumer consumer)
+    {
+        try (consumer)
+        {
+            pollUntilClosed(consumer);
+        }
+        catch (final Throwable ex)
+        {
+            onEnd(consumer, ex);
+        }
+        finally
+        {
+            if (running.decrementAndGet() == 0)
+            {
+                stopped.complete(null);
+                cancelHook();
+                complete();
+            }
+        }
+    }
+
+    private void pollUntilClosed(final TopicConsumer consumer)
+    {
+        int limit = maxBatch;
         while (!consumer.isClosed())
         {
             final long startNs = System.nanoTime();
@@ -90,28 +140,46 @@ public final class TopicListener implements AutoCloseable
             {
                 final int delivered = consumer.poll(limit, WAIT);
                 final boolean isSlow = System.nanoTime() - startNs > SLOW_POLL_NS;
-                limit = isSlow ? 1 : delivered == limit ? Math.min(2 * limit, MAX_LIMIT) : limit;
+                limit = maxBatch > 1 || isSlow ? maxBatch : delivered == limit ? Math.min(2 * limit, MAX_LIMIT) : limit;
             }
-            catch (final InterruptedException ex)
+            catch (final Throwable ex)
             {
                 // A handler may leave its thread interrupted, which does not stop the listener.
-                if (consumer.hasCallbackFailed())
+                if (!(ex instanceof InterruptedException) || consumer.hasCallbackFailed())
                 {
-                    throw ex;
+                    onEnd(consumer, ex);
                 }
             }
         }
     }
 
-    private void complete(final Throwable failure)
+    /** Stops all threads. The failing records are noted first, because a closed consumer has no partitions. */
+    private void onEnd(final TopicConsumer consumer, final Throwable thrown)
     {
-        if (failure == null)
+        final boolean isClosed = !consumer.hasCallbackFailed() && Futures.reasonOf(thrown) == Reason.CLOSED;
+        try
+        {
+            if (!isClosed)
+            {
+                failure.compareAndSet(null, new Stop(thrown, failures()));
+                consumer.reports().log(Level.ERROR, "a listener of " + consumer.topic() + " has stopped", thrown);
+            }
+        }
+        finally
+        {
+            consumers.forEach(TopicConsumer::stop);
+        }
+    }
+
+    private void complete()
+    {
+        if (failure.get() == null)
         {
             completion.complete(null);
         }
         else
         {
-            completion.completeExceptionally(failure);
+            completion.completeExceptionally(failure.get().cause);
         }
     }
 
@@ -127,17 +195,45 @@ public final class TopicListener implements AutoCloseable
     /** Returns the listener's partitions, in ascending order. */
     public List<Assignment> assignments()
     {
-        return consumer.assignments();
+        return consumers.stream().flatMap(consumer -> consumer.assignments().stream())
+            .sorted(Comparator.comparingInt(Assignment::partition)).toList();
+    }
+
+    /** Returns the listener's health, and the counts of its {@link ErrorPolicy}. It does not block. */
+    public ListenerStatus status()
+    {
+        final boolean isStopped = stopped.isDone();
+        final Stop stop = failure.get();
+        return consumers.get(0).reports()
+            .status(isStopped, stop == null ? null : stop.cause, stop == null ? failures() : stop.failures);
+    }
+
+    private List<ListenerStatus.Failure> failures()
+    {
+        return TopicConsumer.failuresOf(assignments());
+    }
+
+    /** Like {@link TopicConsumer#pause}. */
+    public void pause(final int partition)
+    {
+        consumers.forEach(consumer -> consumer.pause(partition));
+    }
+
+    /** Like {@link TopicConsumer#resume}. */
+    public void resume(final int partition)
+    {
+        consumers.forEach(consumer -> consumer.resume(partition));
     }
 
     /** Stops the listener like {@link TopicConsumer#close}. It does not interrupt a running handler. */
     @Override
     public void close()
     {
-        consumer.stop();
-        if (!Thread.currentThread().equals(thread))
+        consumers.forEach(TopicConsumer::stop);
+        if (!threads.contains(Thread.currentThread()))
         {
-            complete(stopped.join());
+            stopped.join();
+            complete();
         }
     }
 }

@@ -20,6 +20,7 @@ import io.synod.store.Txn;
  * <pre>
  * offsets/GROUP/PARTITION       the next sequence to process, in decimal; 0 for the oldest retained record
  * offsets/GROUP/PARTITION/at    the offset as a LogPosition, followed by "+" if it may be ahead of the partition
+ * offsets/GROUP/PARTITION/errors  the {@link PartitionErrors}, if there have been any
  * live/GROUP/consumers/LEASE+   a consumer's name; has its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
  * holds/GROUP/PARTITION         any value. While it exists, no consumer can claim the partition
@@ -67,6 +68,11 @@ public record GroupKeys(String group)
     public String position(final int partition)
     {
         return offset(partition) + "/at";
+    }
+
+    public String errors(final int partition)
+    {
+        return offset(partition) + "/errors";
     }
 
     /** The consumers and the owners. */

@@ -89,6 +89,15 @@ public final class StoredGroups
             .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::text).toList();
     }
 
+    /** The errors of a group in a partition. Release 0.1.0 moves an offset without withdrawing a failure. */
+    public PartitionErrors errors(final Entry entry)
+    {
+        final KeyValue key = stored.get(entry.keys.errors(entry.partition));
+        final PartitionErrors errors =
+            key == null ? PartitionErrors.NONE : PartitionErrors.decode(entry.partition, key.value());
+        return errors.with(errors.failure().filter(failure -> failure.sequence() >= entry.offset.sequence()));
+    }
+
     /** The name of the consumer that has a partition; empty if none has it. */
     public String owner(final GroupKeys keys, final int partition)
     {

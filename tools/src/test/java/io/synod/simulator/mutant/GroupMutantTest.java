@@ -21,31 +21,31 @@ class GroupMutantTest
     private static final String GROWTH = "topics/TopicGrowth.java";
     private static final String MEMBER = "topics/GroupMember.java";
     private static final String OFFSETS = "topics/Offsets.java";
-    private static final String READERS = "topics/Readers.java";
+    private static final String READER = "topics/PartitionReader.java";
 
     private static final List<Mutant> MUTANTS = List.of(
-        Mutant.of("A record counts as processed before its handler has returned", "G1", READERS,
-            "assignment.advanceTo(sequence);", "assignment.advancePast(sequence, timeNs);"),
+        Mutant.of("A record counts as processed before its handler has returned", "G1", READER,
+            "assignment.advanceTo(first.sequence());", "assignment.advancePast(first.sequence(), first.timeNs());"),
         Mutant.of("A commit is not fenced", "G3", OFFSETS,
             "Txn.when(each.fence()).then(", "Txn.of("),
         Mutant.of("Any owner passes the fence", "G3", "topics/Assignment.java",
             "Condition.Relation.EQUAL", "Condition.Relation.GREATER")
             .and("GREATER, fencingToken", "GREATER, 0"),
         Mutant.of("A rejected commit is reported as stored", "G3", OFFSETS,
-            "if (!lost.isEmpty())", "if (lost.size() > assignments.size())"),
+            "if (!lost.isEmpty())", "if (lost.size() > updates.size())"),
         Mutant.of("A claim takes a partition from its owner", "G3", MEMBER,
             "Condition.isMissing(keys.owner(partition)), ", "")
             .and(" && owners[partition] == Shares.NOBODY", " && held.stream().noneMatch(" +
                 "each -> each.partition() == partition)"),
         Mutant.of("A consumer continues after its lease has ended", "G3", MEMBER,
             "if (lease != null && !lease.isHeld())", "if (lease != null && lease.id() == 0)")
-            .and(READERS, " || !assignment.isHeld()", ""),
+            .and(READER, " && assignment.isHeld()", ""),
         Mutant.of("A release does not commit", "G4", MEMBER,
             "isCommitDue = options.commitInterval().isPresent();", ""),
         Mutant.of("A consumer closes without its last commit", "G4", MEMBER,
             "options.commitInterval().isPresent() && !each.isCommitted()", "each.partition() < 0"),
-        Mutant.of("A release keeps the owner's key", "progress", MEMBER,
-            "Op.delete(keys.owner(each.partition()))", "Op.get(keys.owner(each.partition()))"),
+        Mutant.of("A release keeps the owner's key", "progress", OFFSETS,
+            "Op.delete(keys.owner(assignment.partition()))", "Op.get(keys.owner(assignment.partition()))"),
         Mutant.of("A consumer does not notice that others come and go", "progress", MEMBER,
             "            isRebalanceDue = true;\n            readers.wake();\n", "            readers.wake();\n"),
         Mutant.of("A group starts an added partition after its first record", "G1", "topics/format/GroupOffset.java",

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import io.synod.ErrorReports;
+import io.synod.Start;
+import io.synod.store.Store;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+
+/**
+ * Opens the consumers of a listener, one for each thread. In a group, each is a member with its own lease, so a
+ * partition moves between threads exactly as it does between processes. Without a group, they take turns by number.
+ */
+final class Consumers
+{
+    /** {@link io.synod.node.AtExit} gives up at about the same time. */
+    private static final long EXIT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private Consumers()
+    {
+    }
+
+    static TopicConsumer openOne(final Topic topic, final ConsumerOptions options, final Delivery<?> delivery)
+        throws InterruptedException
+    {
+        if (Objects.requireNonNull(options, "options must not be null").threads() > 1)
+        {
+            throw new IllegalArgumentException("threads=" + options.threads() + " applies only to listeners: use " +
+                "Topic.listen, or open one consumer for each of your threads");
+        }
+        return open(topic, options, delivery).get(0);
+    }
+
+    static List<TopicConsumer> open(final Topic topic, final ConsumerOptions options, final Delivery<?> delivery)
+        throws InterruptedException
+    {
+        if (Objects.requireNonNull(options, "options must not be null").errorPolicy().target().orElse(null)
+            instanceof Topic target && target.name().equals(topic.name()) &&
+            target.known().info().id() == topic.known().info().id())
+        {
+            throw new IllegalArgumentException("the " + topic + " cannot take its own dead letters, because each " +
+                "would be consumed and fail again: create another topic for them");
+        }
+        final List<GroupOffset> offsets = options.group().isEmpty() ? offsetsOf(topic, options.start()) : List.of();
+        if (options.group().isPresent())
+        {
+            topic.group(options.group().get()).createIfAbsent(options.start());
+        }
+        final ErrorReports reports = new ErrorReports(Level.ALL);
+        final List<TopicConsumer> consumers = new ArrayList<>();
+        try
+        {
+            for (int thread = 0; thread < options.threads(); thread++)
+            {
+                final Readers<?> readers = new Readers<>(topic, options, delivery, reports);
+                if (options.group().isEmpty())
+                {
+                    readers.assignShare(thread, offsets);
+                }
+                consumers.add(TopicConsumer.open(topic, readers, options.group().isEmpty() ?
+                    null : new GroupMember(topic, Store.on(topic.groupsLog()), options, readers)));
+            }
+            return List.copyOf(consumers);
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            consumers.forEach(TopicConsumer::close);
+            throw ex;
+        }
+    }
+
+    /** The beginning needs no lookup, so a partition without a leader can be read. */
+    private static List<GroupOffset> offsetsOf(final Topic topic, final Start start) throws InterruptedException
+    {
+        return start.kind() != Start.Kind.BEGINNING ? topic.offsetsOf(topic.allPartitions(), start) :
+            IntStream.range(0, topic.partitions())
+            .mapToObj(each -> GroupOffset.of(topic.partitionLog(each).logId(), GroupKeys.BEGINNING)).toList();
+    }
+
+    /** A simulation has many failures, and logs none. */
+    static TopicConsumer simulated(
+        final Topic topic, final Store store, final ConsumerOptions options, final Delivery<?> delivery)
+    {
+        final Readers<?> readers = new Readers<>(topic, options, delivery, new ErrorReports(Level.OFF));
+        return TopicConsumer.open(topic, readers, new GroupMember(topic, store, options, readers));
+    }
+
+    /** Unlike a close, it commits what is finished even if a handler never returns. */
+    static void closeAtExit(final List<TopicConsumer> consumers)
+    {
+        final long deadlineNs = System.nanoTime() + EXIT_NS;
+        consumers.forEach(TopicConsumer::beginClose);
+        consumers.forEach(consumer -> consumer.finishClose(deadlineNs));
+    }
+}

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.CommandHandler;
+import io.synod.ErrorReports;
+import io.synod.LogPosition;
+import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
+import io.synod.PositionException;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+
+/** Reads the commands of one assignment from its offset on, and keeps them until they are passed. */
+final class PartitionFeed implements CommandHandler
+{
+    /** No log gets this long, so a seek to such a sequence is meant to pause the partition. */
+    private static final long PAUSE = 1L << 56;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Command(long sequence, long timeNs, byte[] bytes)
+    {
+    }
+
+    private final Topic topic;
+    private final Assignment assignment;
+    private final Optional<Start> whenOvertaken;
+    private final ErrorReports reports;
+    private final Runnable wake;
+    private final Queue<Command> commands = new ArrayDeque<>();
+    private Subscription subscription;
+    /** Null unless the consumer looks for the end of the partition, because retention has overtaken it. */
+    private CompletableFuture<Long> end;
+
+    PartitionFeed(
+        final Topic topic, final Assignment assignment, final Optional<Start> whenOvertaken,
+        final ErrorReports reports, final Runnable wake)
+    {
+        this.topic = topic;
+        this.assignment = assignment;
+        this.whenOvertaken = whenOvertaken;
+        this.reports = reports;
+        this.wake = wake;
+    }
+
+    /** Oldest first. The caller removes a command when the offset has passed it. */
+    Queue<Command> commands()
+    {
+        return commands;
+    }
+
+    /** The subscription to wait for; null if its commands would not be taken now. */
+    Subscription awaited()
+    {
+        return commands.isEmpty() && end == null ? subscription : null;
+    }
+
+    /** Starts again at the assignment's offset. */
+    void restart()
+    {
+        commands.clear();
+        end = null;
+        subscribe(assignment.offset());
+    }
+
+    /** Throws {@link PartitionException} if the next command cannot be read. */
+    void fetch(final int limit)
+    {
+        try
+        {
+            if (end != null)
+            {
+                skipToEnd();
+            }
+            else if (subscription.poll(limit) == 0 && subscription.isClosed())
+            {
+                throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
+            }
+        }
+        catch (final LogTruncatedException ex)
+        {
+            onTruncated(ex);
+        }
+        catch (final PositionException ex)
+        {
+            onInvalid(ex);
+        }
+    }
+
+    @Override
+    public void onCommand(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        commands.add(new Command(sequence, timeNs, bytes));
+    }
+
+    private void onInvalid(final PositionException invalid)
+    {
+        final GroupOffset offset = assignment.offset();
+        if (!offset.mayBeAhead() || offset.isForeignTo(log().logId()))
+        {
+            throw PartitionException.invalidOffset(topic, assignment, invalid);
+        }
+        reports.log(Level.WARNING, "a consumer of " + topic + " waits for record " + offset.sequence() + " of " +
+            "partition " + assignment.partition() + ", which is beyond its end, and will skip the records before it",
+            null);
+        subscribe(offset, false);
+    }
+
+    private void onTruncated(final LogTruncatedException truncation)
+    {
+        if (!commands.isEmpty())
+        {
+            // The next fetch reports it again, after these commands.
+            return;
+        }
+        if (assignment.nextSequence() == GroupKeys.BEGINNING)
+        {
+            subscribe(GroupOffset.of(LogPosition.UNKNOWN_LOG, truncation.firstSequence()));
+            wake.run();
+        }
+        else if (whenOvertaken.isEmpty())
+        {
+            throw PartitionException.truncated(topic, assignment.partition(), truncation);
+        }
+        else if (whenOvertaken.get().kind() == Start.Kind.NOW)
+        {
+            end = log().endSequence();
+            final Future<?> unused = end.whenComplete((sequence, ex) -> wake.run());
+        }
+        else
+        {
+            skipTo(truncation.firstSequence());
+        }
+    }
+
+    private void skipToEnd()
+    {
+        final CompletableFuture<Long> lookup = end;
+        if (!lookup.isDone())
+        {
+            return;
+        }
+        end = null;
+        try
+        {
+            skipTo(lookup.join());
+        }
+        catch (final CompletionException ex)
+        {
+            if (!Futures.reasonOf(ex).isTransient())
+            {
+                throw Futures.failure("find the end of partition " + assignment.partition() + " of " + topic, ex);
+            }
+        }
+    }
+
+    private void skipTo(final long sequence)
+    {
+        final long wanted = assignment.nextSequence();
+        reports.onOvertaken(sequence - wanted);
+        reports.log(Level.WARNING, "retention has overtaken a consumer of " + topic + ", which skips records " +
+            wanted + " to " + (sequence - 1) + " of partition " + assignment.partition(), null);
+        assignment.countPassed(0, 0, sequence - wanted);
+        assignment.advanceTo(sequence);
+        restart();
+        wake.run();
+    }
+
+    private void subscribe(final GroupOffset offset)
+    {
+        subscribe(offset, !offset.mayBeAhead() || offset.sequence() < PAUSE);
+    }
+
+    private void subscribe(final GroupOffset offset, final boolean isChecked)
+    {
+        close();
+        final OrderedLog log = log();
+        final boolean isTarget = AtomicAppender.isTarget(topic.known().info().options());
+        final CommandHandler handler = isTarget ? AtomicAppender.unwrap(log, this) : this;
+        subscription =
+            isChecked ? log.subscribe(offset.position(), handler) : log.subscribe(offset.sequence(), handler);
+        assignment.onSubscribed();
+    }
+
+    private OrderedLog log()
+    {
+        return topic.partitionLog(assignment.partition());
+    }
+
+    boolean isOpen()
+    {
+        return subscription != null;
+    }
+
+    void close()
+    {
+        final Subscription ended = subscription;
+        subscription = null;
+        if (ended != null)
+        {
+            ended.close();
+        }
+    }
+}

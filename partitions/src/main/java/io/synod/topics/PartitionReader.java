@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+import org.agrona.LangUtil;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Attempts;
+import io.synod.ErrorReports;
+import io.synod.Subscription;
+import io.synod.topics.PartitionFeed.Command;
+import io.synod.topics.format.RecordFormat;
+
+/**
+ * Delivers the records of one assignment in order, and applies the error policy. The offset passes a record only when
+ * its handler has returned, it was skipped, or its dead letter is acknowledged. It never blocks, except in the handler.
+ */
+final class PartitionReader<T>
+{
+    /** The rest of the consumer, as its partitions see it. */
+    interface Host
+    {
+        /** False while the consumer closes, or the partition is paused. */
+        boolean isDelivering(int partition);
+
+        void onProgress();
+
+        /** The exception that ends this poll does not come from the consumer's own requests. */
+        void onCallbackFailed();
+
+        /** Any thread may call this. */
+        void wake();
+    }
+
+    private final Topic topic;
+    private final Assignment assignment;
+    private final Delivery<T> delivery;
+    private final Host host;
+    private final NanoClock clock;
+    private final ErrorReports reports;
+    private final PartitionFeed feed;
+    private final Attempts attempts;
+    private final UnsafeBuffer buffer = new UnsafeBuffer();
+    /** The records up to this sequence were in a batch that failed, and are delivered one at a time. */
+    private long singlyThrough;
+    /** Whether the last poll has thrown the failure, so that the next one tries again. */
+    private boolean hasThrown;
+    private CompletableFuture<?> watchedDeadLetter;
+
+    PartitionReader(
+        final Topic topic, final Assignment assignment, final ConsumerOptions options, final Delivery<T> delivery,
+        final ErrorReports reports, final Host host)
+    {
+        this.topic = topic;
+        this.assignment = assignment;
+        this.delivery = delivery;
+        this.host = host;
+        this.reports = reports;
+        clock = topic.known().clock();
+        feed = new PartitionFeed(topic, assignment, options.startWhenOvertaken(), reports, host::wake);
+        attempts = new Attempts(options.errorPolicy(),
+            new Attempts.Origin(topic.name(), OptionalInt.of(assignment.partition()), options.group()), reports);
+    }
+
+    Assignment assignment()
+    {
+        return assignment;
+    }
+
+    /** Returns the number of records whose handler has returned. */
+    int poll(final int limit)
+    {
+        if (assignment.isMoved() || !feed.isOpen())
+        {
+            attempts.clear();
+            singlyThrough = 0;
+            feed.restart();
+        }
+        if ((assignment.takeResume() || hasThrown) && attempts.isStopped())
+        {
+            attempts.clear();
+        }
+        hasThrown = false;
+        try
+        {
+            return mayDeliver() && !attempts.isConfined() ? fetchAndDeliver(limit) : 0;
+        }
+        finally
+        {
+            assignment.noteFailure(attempts.failure());
+        }
+    }
+
+    private boolean mayDeliver()
+    {
+        return host.isDelivering(assignment.partition()) && !assignment.isMoved() && assignment.isHeld();
+    }
+
+    private int fetchAndDeliver(final int limit)
+    {
+        if (feed.commands().isEmpty())
+        {
+            fetch(limit);
+        }
+        int delivered = 0;
+        while (!feed.commands().isEmpty() && delivered < limit && mayDeliver())
+        {
+            final Attempts.Step step = attempts.isFailing() ? decide() : Attempts.Step.DELIVER;
+            if (step == Attempts.Step.WAIT || step == Attempts.Step.STOP)
+            {
+                break;
+            }
+            if (step == Attempts.Step.DELIVER)
+            {
+                delivered += deliver(attempts.isFailing() || feed.commands().peek().sequence() <= singlyThrough ?
+                    1 : Math.min(delivery.maxBatch(), limit - delivered));
+            }
+            host.onProgress();
+        }
+        if (attempts.isStopped() && !attempts.isConfined())
+        {
+            hasThrown = true;
+            host.onCallbackFailed();
+            LangUtil.rethrowUnchecked(attempts.stopCause());
+        }
+        return delivered;
+    }
+
+    private void fetch(final int limit)
+    {
+        try
+        {
+            feed.fetch(limit);
+        }
+        catch (final PartitionException ex)
+        {
+            attempts.onUnreadable(ex.sequence(), ex);
+        }
+    }
+
+    /** Takes the policy's next step for the failed record. */
+    private Attempts.Step decide()
+    {
+        final Attempts.Step step = attempts.next(clock.nanoTime());
+        if (step == Attempts.Step.SKIP || step == Attempts.Step.DEAD_LETTER)
+        {
+            // Counted first, so that no commit has the offset without the count.
+            assignment.countPassed(step == Attempts.Step.SKIP ? 1 : 0, step == Attempts.Step.SKIP ? 0 : 1, 0);
+            pass(1);
+        }
+        final CompletableFuture<?> sending = attempts.sending().orElse(null);
+        if (sending != null && !sending.equals(watchedDeadLetter))
+        {
+            watchedDeadLetter = sending;
+            final Future<?> unused = sending.thenRun(host::wake);
+        }
+        return step;
+    }
+
+    private void pass(final int count)
+    {
+        Command last = null;
+        for (int index = 0; index < count; index++)
+        {
+            last = feed.commands().remove();
+        }
+        if (!assignment.isMoved())
+        {
+            assignment.advancePast(last.sequence(), last.timeNs());
+        }
+    }
+
+    private int deliver(final int maxCount)
+    {
+        final Command first = feed.commands().peek();
+        assignment.advanceTo(first.sequence());
+        List<TopicRecord<T>> batch = List.of();
+        try
+        {
+            batch = maxCount == 1 ? List.of(decode(first)) : decodeUpTo(maxCount);
+            delivery.handler().accept(batch);
+        }
+        catch (final Throwable ex)
+        {
+            onFailure(first, batch, ex);
+            return 0;
+        }
+        if (attempts.isFailing())
+        {
+            attempts.clear();
+        }
+        pass(batch.size());
+        return batch.size();
+    }
+
+    /** The batch is empty if its first record could not be decoded. */
+    private void onFailure(final Command first, final List<TopicRecord<T>> batch, final Throwable thrown)
+    {
+        if (batch.size() > 1 && !Attempts.isFatal(thrown))
+        {
+            singlyThrough = batch.get(batch.size() - 1).sequence();
+            reports.onRetry();
+            reports.log(Level.WARNING, "the batch of records " + first.sequence() + " to " + singlyThrough + " of " +
+                "partition " + assignment.partition() + " of " + topic + " has failed, so they are delivered again, " +
+                "one at a time", thrown);
+        }
+        else
+        {
+            attempts.onFailure(new Attempts.Failed(
+                first.sequence(), first.timeNs(), first.bytes(), thrown, batch.isEmpty()), clock.nanoTime());
+        }
+    }
+
+    /** A record that cannot be decoded ends the batch, and is the first of the next one. */
+    private List<TopicRecord<T>> decodeUpTo(final int maxCount)
+    {
+        final List<TopicRecord<T>> batch = new ArrayList<>(Math.min(maxCount, feed.commands().size()));
+        try
+        {
+            feed.commands().stream().limit(maxCount).forEachOrdered(command -> batch.add(decode(command)));
+        }
+        catch (final PartitionException ex)
+        {
+            if (batch.isEmpty())
+            {
+                throw ex;
+            }
+        }
+        return Collections.unmodifiableList(batch);
+    }
+
+    private TopicRecord<T> decode(final Command command)
+    {
+        final int partition = assignment.partition();
+        try
+        {
+            buffer.wrap(command.bytes());
+            final RecordFormat parts = RecordFormat.decode(buffer, 0, command.bytes().length);
+            final T value = parts.value() == null ? null :
+                Objects.requireNonNull(delivery.codec().decode(parts.value()), "the codec returned null");
+            return new TopicRecord<>(partition, assignment.logId(), command.sequence(), command.timeNs(), parts, value);
+        }
+        catch (final Exception ex)
+        {
+            if (ex instanceof InterruptedException)
+            {
+                Thread.currentThread().interrupt();
+            }
+            throw PartitionException.undecodable(topic, new RecordId(partition, command.sequence()), ex);
+        }
+    }
+
+    /** The dead letter that is in flight. The future never fails. */
+    Optional<CompletableFuture<?>> deadLetter()
+    {
+        return attempts.sending();
+    }
+
+    /** Passes a record whose dead letter has been acknowledged, also while the consumer delivers nothing. */
+    void settle()
+    {
+        if (attempts.sending().filter(CompletableFuture::isDone).isPresent())
+        {
+            decide();
+            assignment.noteFailure(attempts.failure());
+        }
+    }
+
+    /** The subscription to wait for; null if its records would not be delivered now. */
+    Subscription awaited()
+    {
+        return mayDeliver() && !attempts.isStopped() ? feed.awaited() : null;
+    }
+
+    /** How long the consumer may sleep, unless it is woken or the subscription has a record. */
+    long waitNs()
+    {
+        if (assignment.isMoved())
+        {
+            return 0;
+        }
+        return feed.commands().isEmpty() || !mayDeliver() ? Long.MAX_VALUE :
+            attempts.isFailing() ? attempts.waitNs(clock.nanoTime()) : 0;
+    }
+
+    void close()
+    {
+        feed.close();
+    }
+}
