@@ -55,7 +55,6 @@ final class PartitionReader<T>
     private long singlyThrough;
     /** Whether the last poll has thrown the failure, so that the next one tries again. */
     private boolean hasThrown;
-    private CompletableFuture<?> watchedDeadLetter;
 
     PartitionReader(
         final Topic topic, final Assignment assignment, final ConsumerOptions options, final Delivery<T> delivery,
@@ -151,6 +150,7 @@ final class PartitionReader<T>
     /** Takes the policy's next step for the failed record. */
     private Attempts.Step decide()
     {
+        final boolean wasSending = attempts.sending().isPresent();
         final Attempts.Step step = attempts.next(clock.nanoTime());
         if (step == Attempts.Step.SKIP || step == Attempts.Step.DEAD_LETTER)
         {
@@ -158,11 +158,9 @@ final class PartitionReader<T>
             assignment.countPassed(step == Attempts.Step.SKIP ? 1 : 0, step == Attempts.Step.SKIP ? 0 : 1, 0);
             pass(1);
         }
-        final CompletableFuture<?> sending = attempts.sending().orElse(null);
-        if (sending != null && !sending.equals(watchedDeadLetter))
+        if (!wasSending && attempts.sending().isPresent())
         {
-            watchedDeadLetter = sending;
-            final Future<?> unused = sending.thenRun(host::wake);
+            final Future<?> unused = attempts.sending().get().thenRun(host::wake);
         }
         return step;
     }
