@@ -115,7 +115,10 @@ final class GroupMember
     {
         if (options.commitInterval().isPresent() && !store.isClosed())
         {
-            final Future<?> unused = store.executor().submit(() -> offsets.commitPositions(uncommitted()));
+            final Future<?> unused = store.executor().submit(() ->
+            {
+                periodicCommit = offsets.commitPositions(uncommitted());
+            });
         }
     }
 
