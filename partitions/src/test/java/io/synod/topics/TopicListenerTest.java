@@ -431,6 +431,7 @@ class TopicListenerTest
         return Stream.of(names).map(name -> letter.headers().get("dead-letter." + name)).toList();
     }
 
+    @SuppressWarnings("ThreadPriorityCheck")
     private static void await(final Callable<Boolean> isDone) throws Exception
     {
         final long startNs = System.nanoTime();
