@@ -179,6 +179,13 @@ public interface NamedLogs
             new SynodException(Reason.UNSUPPORTED, "only the logs of a real cluster can be described"));
     }
 
+    /** Finds out whether all members are known to run release 0.2.0 or later, wherever their replicas are. */
+    @Internal
+    default CompletableFuture<Boolean> isUpgraded()
+    {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Returns the virtual time if these are the logs of a simulation, where no call may block; otherwise empty. */
     @Internal
     default Optional<NanoClock> simulatedClock()

@@ -211,12 +211,18 @@ public final class CatalogClient
         return link.query(CatalogCodec.encode(query), Consistency.LINEARIZABLE).thenApply(CatalogCodec::decodeAnswer);
     }
 
+    /** Finds out whether all members are known to run release 0.2.0 or later. */
+    public CompletableFuture<Boolean> isUpgraded()
+    {
+        return ask(new Request.Upgraded()).thenApply(answer -> answer.status() == Status.OK);
+    }
+
     /** The client must check for the upgrade: a leader of 0.1.0 would append a command that only others apply. */
     CompletableFuture<Answer> submit(final Request command)
     {
-        return !command.needsUpgrade() ? send(command) : ask(new Request.Upgraded()).thenCompose(answer ->
+        return !command.needsUpgrade() ? send(command) : isUpgraded().thenCompose(isUpgraded ->
         {
-            if (answer.status() != Status.OK)
+            if (!isUpgraded)
             {
                 throw new SynodException(Reason.UNSUPPORTED, "this request needs release 0.2.0 or later on all " +
                     "members: upgrade them, and start or remove any member that has been down since");

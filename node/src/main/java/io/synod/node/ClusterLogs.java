@@ -121,6 +121,12 @@ final class ClusterLogs implements NamedLogs
     }
 
     @Override
+    public CompletableFuture<Boolean> isUpgraded()
+    {
+        return catalog.isUpgraded();
+    }
+
+    @Override
     public CompletableFuture<LogSurvivors> findSurvivors(final String name)
     {
         return catalog.recoveries().findSurvivors(name);

@@ -69,6 +69,7 @@ final class MessagingHost implements ReplicatedStateMachine
     public void onCommand(final Command command, final Reply reply)
     {
         outbox.beginStep(command.timeNs());
+        machine.onSequence(command.sequence());
         if (Envelope.isOne(command.buffer(), command.offset(), command.length()))
         {
             final FieldWriter out = apply(

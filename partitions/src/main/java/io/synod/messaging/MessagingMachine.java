@@ -2,6 +2,7 @@
 package io.synod.messaging;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.annotation.Internal;
 
 /**
  * A state machine that exchanges messages with the state machines of other named logs. It sends them through the
@@ -29,5 +30,18 @@ public interface MessagingMachine extends ReplicatedStateMachine
     default boolean isShortMessage(final byte[] message)
     {
         return false;
+    }
+
+    /**
+     * Called before each command of the log, including one that delivers messages.
+     *
+     * @param sequence the command's position in the log.
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default void onSequence(final long sequence)
+    {
+        // Few state machines need to know where in the log a message is.
     }
 }

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.synod.SynodException;
@@ -21,8 +17,8 @@ import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
-import io.synod.store.Store;
 import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Span;
@@ -31,23 +27,21 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /** One run of a transaction's function: it notes what the function reads, and buffers what it writes. */
-final class Attempt implements AsyncTransaction
+final class Attempt extends Reads implements AsyncTransaction
 {
     /** The attempt whose function this thread is running, if any. */
     private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
+    /** What a range delete takes in each further partition, besides the key at which it is divided. */
+    private static final int PIECE_LENGTH = 5 * Integer.BYTES;
 
     private final StoreClient client;
     private final long lostLogs;
     private final List<ReadMark> marks = new ArrayList<>();
-    private final NavigableMap<byte[], KeyWrite> writes = new TreeMap<>(Arrays::compareUnsigned);
-    private final Queue<CompletableFuture<?>> reading = new ArrayDeque<>(4);
-    private long length;
+    private final WriteBuffer buffer = new WriteBuffer();
+    private long marksLength;
     private long keysRead;
-    /** Set if a read has failed or a limit was exceeded. It decides the attempt even if the function catches it. */
-    private RuntimeException failure;
     /** A span that stayed locked for as long as a read may wait. */
     private Span blocked;
-    private volatile boolean isOver;
 
     Attempt(final StoreClient client)
     {
@@ -59,7 +53,7 @@ final class Attempt implements AsyncTransaction
     static boolean isInFunction()
     {
         final Attempt current = CURRENT.get();
-        return current != null && !current.isOver;
+        return current != null && !current.isOver();
     }
 
     /** Runs the function, or a step that continues it. */
@@ -83,16 +77,6 @@ final class Attempt implements AsyncTransaction
         return lostLogs != client.lostLogs();
     }
 
-    static byte[] checked(final byte[] key)
-    {
-        if (Objects.requireNonNull(key, "key must not be null").length == 0 || key.length > Store.MAX_KEY_LENGTH)
-        {
-            throw new IllegalArgumentException(
-                "a key has " + key.length + " bytes, but must have from 1 to " + Store.MAX_KEY_LENGTH);
-        }
-        return key.clone();
-    }
-
     @Override
     public void put(final byte[] key, final byte[] value)
     {
@@ -108,34 +92,46 @@ final class Attempt implements AsyncTransaction
     private synchronized void write(final KeyWrite write)
     {
         checkOpen();
-        final KeyWrite before = writes.put(write.key(), write);
-        grow(write.length() - (before == null ? 0 : before.length()), 0);
+        buffer.write(write);
+        checkLimits();
     }
 
-    private void checkOpen()
+    @Override
+    public synchronized void delete(final KeyRange range)
     {
-        if (failure != null)
+        final Span span = spanOf(range);
+        checkOpen();
+        if (span != null)
         {
-            throw failure;
-        }
-        if (isOver)
-        {
-            throw new SynodException(Reason.MISUSE, "the transaction has ended: use it only inside its function");
+            buffer.clear(span);
+            checkLimits();
         }
     }
 
-    private void grow(final int bytes, final int keys)
+    @Override
+    public synchronized void add(final byte[] key, final long delta)
     {
-        length += bytes;
-        keysRead += keys;
-        if (length > PartitionedStore.MAX_TRANSACTION_LENGTH || keysRead > PartitionedStore.MAX_KEYS_READ)
+        final KeyAdd add = new KeyAdd(checked(key), delta);
+        checkOpen();
+        buffer.add(add);
+        checkLimits();
+    }
+
+    private void checkLimits()
+    {
+        if (marksLength + buffer.length() > PartitionedStore.MAX_TRANSACTION_LENGTH ||
+            keysRead > PartitionedStore.MAX_KEYS_READ)
         {
-            failure = new TransactionAbortedException(Reason.TOO_LONG, (keysRead > PartitionedStore.MAX_KEYS_READ ?
-                "it reads more than MAX_KEYS_READ, " + PartitionedStore.MAX_KEYS_READ + " keys" :
-                "it exceeds MAX_TRANSACTION_LENGTH, " + PartitionedStore.MAX_TRANSACTION_LENGTH + " bytes") +
-                ": divide it into smaller transactions", null);
-            throw failure;
+            throw doom(tooLong());
         }
+    }
+
+    private TransactionAbortedException tooLong()
+    {
+        return new TransactionAbortedException(Reason.TOO_LONG, (keysRead > PartitionedStore.MAX_KEYS_READ ?
+            "it reads more than MAX_KEYS_READ, " + PartitionedStore.MAX_KEYS_READ + " keys" :
+            "it exceeds MAX_TRANSACTION_LENGTH, " + PartitionedStore.MAX_TRANSACTION_LENGTH + " bytes") +
+            ": divide it into smaller transactions" + (buffer.isEmpty() ? ", or use readSnapshot" : ""), null);
     }
 
     @Override
@@ -145,126 +141,52 @@ final class Attempt implements AsyncTransaction
         synchronized (this)
         {
             checkOpen();
-            final KeyWrite own = writes.get(key);
+            final KeyWrite own = buffer.known(key);
             if (own != null)
             {
-                return CompletableFuture.completedFuture(Optional.ofNullable(own.value()).map(value -> valueOf(own)));
+                return CompletableFuture.completedFuture(Optional.ofNullable(WriteBuffer.valueOf(own)));
             }
         }
-        return read(span, 1).thenApply(found -> found.isEmpty() ? Optional.empty() : Optional.of(found.get(0)));
-    }
-
-    private static KeyValue valueOf(final KeyWrite own)
-    {
-        return KeyValue.of(own.key().clone(), own.value().clone(), 0, 0, 0);
+        return list(span, 1, false).thenApply(found -> found.isEmpty() ? Optional.empty() : Optional.of(found.get(0)));
     }
 
     @Override
-    public CompletableFuture<List<KeyValue>> list(final KeyRange range, final int mostKeys)
+    CompletableFuture<List<KeyValue>> list(final Span span, final int mostKeys, final boolean isReverse)
     {
-        if (mostKeys < 1)
-        {
-            throw new IllegalArgumentException("mostKeys=" + mostKeys + " must be >= 1");
-        }
-        final Span span = new Span(range.fromKey().clone(), range.limitKey() == null ? null : range.limitKey().clone());
-        if (span.from().length > Store.MAX_KEY_LENGTH + 1 ||
-            span.length() - span.from().length > Store.MAX_KEY_LENGTH + 1)
-        {
-            throw new IllegalArgumentException("a bound of the range is longer than a key can be");
-        }
-        if (!Span.isBelow(span.from(), span.limit()))
-        {
-            return CompletableFuture.completedFuture(List.of());
-        }
-        final List<KeyWrite> own;
-        synchronized (this)
-        {
-            own = writes.tailMap(span.from()).values().stream().takeWhile(write -> span.has(write.key())).toList();
-        }
-        // Each of the transaction's own deletes may hide one stored key.
-        final long deletes = own.stream().filter(write -> write.value() == null).count();
-        return read(span, (int)Math.min(Integer.MAX_VALUE, mostKeys + deletes))
-            .thenApply(stored -> overlay(stored, own, mostKeys));
-    }
-
-    private static List<KeyValue> overlay(final List<KeyValue> stored, final List<KeyWrite> own, final int mostKeys)
-    {
-        if (own.isEmpty())
-        {
-            return Collections.unmodifiableList(stored);
-        }
-        final Map<byte[], KeyValue> merged = new TreeMap<>(Arrays::compareUnsigned);
-        stored.forEach(found -> merged.put(found.keyBytes(), found));
-        own.forEach(write -> merged.compute(write.key(), (key, old) -> write.value() == null ? null : valueOf(write)));
-        return merged.values().stream().limit(mostKeys).toList();
-    }
-
-    @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"})
-    private CompletableFuture<List<KeyValue>> read(final Span span, final int mostKeys)
-    {
-        final CompletableFuture<List<KeyValue>> result = new CompletableFuture<>();
+        final List<Span> stored;
+        final UnaryOperator<List<KeyValue>> overlay;
+        final int needed;
         synchronized (this)
         {
             checkOpen();
-            reading.add(result);
+            stored = buffer.uncleared(span);
+            overlay = buffer.overlay(span, mostKeys, isReverse);
+            needed = (int)Math.min(Integer.MAX_VALUE, mostKeys + buffer.deletesIn(span));
         }
-        StoreClient.repeat(new Scan(span, mostKeys)::next).whenComplete((found, thrown) ->
-        {
-            if (thrown != null)
-            {
-                fail(TransactionRun.aborted(thrown));
-                return;
-            }
-            synchronized (this)
-            {
-                reading.remove(result);
-            }
-            asFunction(() -> result.complete(found));
-        });
-        return result;
+        return stored.isEmpty() ? CompletableFuture.completedFuture(overlay.apply(List.of())) :
+            read(stored, needed, isReverse).thenApply(overlay);
     }
 
-    /** Reads a span page by page, and from partition to partition. */
-    private final class Scan
+    @Override
+    void deliver(final CompletableFuture<List<KeyValue>> read, final List<KeyValue> found)
     {
-        private final List<KeyValue> found = new ArrayList<>();
-        private final int mostKeys;
-        private Span rest;
-
-        private Scan(final Span span, final int mostKeys)
-        {
-            this.mostKeys = mostKeys;
-            rest = span;
-        }
-
-        private CompletableFuture<List<KeyValue>> next(final int tries)
-        {
-            synchronized (Attempt.this)
-            {
-                checkOpen();
-            }
-            final PartitionLink link = client.linkOf(rest.from());
-            final FieldWriter query = Wire.begin(Wire.READ);
-            rest.write(query);
-            return link.query(query.putInt(mostKeys - found.size()), () -> isOver).thenCompose(response ->
-                response.verdict() == Verdict.MOVED ?
-                client.onMoved(link, tries, () -> isOver).thenApply(learned -> null) :
-                CompletableFuture.completedFuture(onPage(response) ? found : null));
-        }
-
-        private boolean onPage(final PartitionLink.Response response)
-        {
-            final ReadMark mark = note(response, rest);
-            client.onServed(mark.span());
-            found.addAll(response.body().getAll(in ->
-                KeyValue.of(in.getBytes(), in.getBytes(), in.getLong(), in.getLong(), in.getLong())));
-            final byte[] end = mark.span().limit();
-            rest = new Span(end, rest.limit());
-            return end == null || !Span.isBelow(end, rest.limit()) || found.size() >= mostKeys;
-        }
+        asFunction(() -> read.complete(found));
     }
 
-    private synchronized ReadMark note(final PartitionLink.Response response, final Span span)
+    @Override
+    CompletableFuture<Page> readPage(final Span span, final int mostKeys, final boolean isReverse, final int tries)
+    {
+        final PartitionLink link = isReverse ? client.linkOfLast(span) : client.linkOf(span.from());
+        final FieldWriter query = Wire.begin(isReverse ? Wire.READ_BACK : Wire.READ);
+        span.write(query);
+        query.putInt(mostKeys);
+        return (isReverse ? link.queryUpgraded(query, this::isOver) : link.query(query, this::isOver))
+            .thenCompose(response -> response.verdict() == Verdict.MOVED ?
+                client.onMoved(link, tries, this::isOver).thenApply(learned -> null) :
+                CompletableFuture.completedFuture(note(response, span)));
+    }
+
+    private synchronized Page note(final PartitionLink.Response response, final Span span)
     {
         checkOpen();
         if (response.verdict() != Verdict.OK)
@@ -272,38 +194,28 @@ final class Attempt implements AsyncTransaction
             blocked = span;
             throw new SynodException(Reason.REJECTED, "another transaction holds a lock, so this one starts again");
         }
-        final ReadMark mark = ReadMark.read(response.body());
-        marks.add(mark);
-        grow(mark.length(), mark.count());
-        return mark;
-    }
-
-    /** Fails the reads in flight, and all later calls. */
-    void fail(final RuntimeException why)
-    {
-        final List<CompletableFuture<?>> waiting;
-        final RuntimeException first;
-        synchronized (this)
-        {
-            // What happens to a read that the function did not wait for has no bearing on the transaction.
-            failure = failure == null && !isOver ? why : failure;
-            first = failure == null ? why : failure;
-            isOver = true;
-            waiting = List.copyOf(reading);
-            reading.clear();
-        }
-        waiting.forEach(read -> read.completeExceptionally(first));
+        final Page page = Page.read(response.body());
+        marks.add(page.mark());
+        marksLength += page.mark().length();
+        keysRead += page.mark().count();
+        checkLimits();
+        client.onServed(page.mark().span());
+        return page;
     }
 
     /** Ends the attempt, and returns its failure or null. The reads and writes do not change afterwards. */
     synchronized RuntimeException end(final boolean keepsWrites)
     {
-        isOver = true;
         if (!keepsWrites)
         {
-            writes.clear();
+            buffer.discard();
         }
-        return failure;
+        return end();
+    }
+
+    synchronized boolean needsUpgrade()
+    {
+        return buffer.needsUpgrade();
     }
 
     synchronized boolean wasBlocked()
@@ -313,7 +225,7 @@ final class Attempt implements AsyncTransaction
 
     synchronized boolean isReadOnly()
     {
-        return writes.isEmpty();
+        return buffer.isEmpty();
     }
 
     synchronized int readCount()
@@ -324,7 +236,9 @@ final class Attempt implements AsyncTransaction
     synchronized Footprint footprint()
     {
         return new Footprint(Stream.concat(marks.stream().map(ReadMark::span), Stream.ofNullable(blocked)).toList(),
-            writes.keySet().stream().map(Span::of).toList());
+            Stream.concat(buffer.writes().stream().map(write -> Span.of(write.key())), buffer.clears().stream())
+                .toList(),
+            buffer.adds().stream().map(add -> Span.of(add.key())).toList());
     }
 
     /** Returns the parts in the order of their partitions; null if a split has divided a span since it was read. */
@@ -339,13 +253,26 @@ final class Attempt implements AsyncTransaction
             }
             partOf(mark.span().from(), parts).reads().add(mark);
         }
-        writes.values().forEach(write -> partOf(write.key(), parts).writes().add(write));
+        buffer.writes().forEach(write -> partOf(write.key(), parts).writes().add(write));
+        buffer.adds().forEach(add -> partOf(add.key(), parts).adds().add(add));
+        long length = marksLength + buffer.length();
+        for (final Span clear : buffer.clears())
+        {
+            final List<Span> pieces = client.divide(clear);
+            pieces.forEach(piece -> partOf(piece.from(), parts).clears().add(piece));
+            length += pieces.stream().skip(1).mapToLong(piece -> 2L * piece.from().length + PIECE_LENGTH).sum();
+        }
+        if (length > PartitionedStore.MAX_TRANSACTION_LENGTH)
+        {
+            throw tooLong();
+        }
         return new ArrayList<>(parts.values());
     }
 
     private TxnPart partOf(final byte[] key, final Map<Integer, TxnPart> parts)
     {
         return parts.computeIfAbsent(
-            client.linkOf(key).number, number -> new TxnPart(number, new ArrayList<>(), new ArrayList<>()));
+            client.linkOf(key).number, number ->
+            new TxnPart(number, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
     }
 }

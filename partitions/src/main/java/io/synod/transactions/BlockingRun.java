@@ -14,24 +14,30 @@ import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 
-/** Runs each attempt of a transaction on the caller's thread, and makes its reads block. */
+/** Runs the function of a transaction or a snapshot read on the caller's thread, and makes its reads block. */
 final class BlockingRun<T>
 {
-    private final Function<? super Transaction, T> function;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-    private TransactionRun<T> run;
+    private Run<T> run;
     private boolean wasInterrupted;
 
-    BlockingRun(final Function<? super Transaction, T> function)
+    T transact(final StoreClient client, final long timeoutNs, final Function<? super Transaction, T> function)
     {
-        this.function = function;
+        run = new TransactionRun<>(client, timeoutNs, Runnable::run, attempt -> CompletableFuture.supplyAsync(
+            () -> attempt.asFunction(() -> function.apply(new BlockingTransaction(attempt))), tasks::add));
+        return finish();
+    }
+
+    T readSnapshot(final StoreClient client, final long timeoutNs, final Function<? super TransactionReads, T> function)
+    {
+        run = new SnapshotRun<>(client, timeoutNs, Runnable::run,
+            reads -> CompletableFuture.supplyAsync(() -> function.apply(new BlockingReads(reads)), tasks::add));
+        return finish();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
-    T run(final StoreClient client, final long timeoutNs)
+    private T finish()
     {
-        run = new TransactionRun<>(client, timeoutNs, Runnable::run, attempt -> CompletableFuture.supplyAsync(
-            () -> attempt.asFunction(() -> function.apply(new Blocking(attempt))), tasks::add));
         final CompletableFuture<T> result = run.start();
         // Any task wakes the caller.
         result.whenComplete((value, thrown) -> tasks.add(result::isDone));
@@ -73,13 +79,13 @@ final class BlockingRun<T>
         return future.join();
     }
 
-    private final class Blocking implements Transaction
+    private class BlockingReads implements TransactionReads
     {
-        private final Attempt attempt;
+        private final AsyncTransactionReads reads;
 
-        private Blocking(final Attempt attempt)
+        private BlockingReads(final AsyncTransactionReads reads)
         {
-            this.attempt = attempt;
+            this.reads = reads;
         }
 
         private <V> V await(final CompletableFuture<V> read)
@@ -106,13 +112,30 @@ final class BlockingRun<T>
         @Override
         public Optional<KeyValue> get(final byte[] key)
         {
-            return await(attempt.get(key));
+            return await(reads.get(key));
         }
 
         @Override
         public List<KeyValue> list(final KeyRange range, final int mostKeys)
         {
-            return await(attempt.list(range, mostKeys));
+            return await(reads.list(range, mostKeys));
+        }
+
+        @Override
+        public List<KeyValue> listReverse(final KeyRange range, final int mostKeys)
+        {
+            return await(reads.listReverse(range, mostKeys));
+        }
+    }
+
+    private final class BlockingTransaction extends BlockingReads implements Transaction
+    {
+        private final Attempt attempt;
+
+        private BlockingTransaction(final Attempt attempt)
+        {
+            super(attempt);
+            this.attempt = attempt;
         }
 
         @Override
@@ -125,6 +148,18 @@ final class BlockingRun<T>
         public void delete(final byte[] key)
         {
             attempt.delete(key);
+        }
+
+        @Override
+        public void delete(final KeyRange range)
+        {
+            attempt.delete(range);
+        }
+
+        @Override
+        public void add(final byte[] key, final long delta)
+        {
+            attempt.add(key, delta);
         }
     }
 }

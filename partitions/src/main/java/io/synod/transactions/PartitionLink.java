@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -42,6 +43,7 @@ final class PartitionLink
     private final Queue<Stamp> seen = new ConcurrentLinkedQueue<>();
     private volatile OrderedLog log;
     private volatile long offsetNs;
+    private final AtomicInteger lostLogs = new AtomicInteger();
 
     PartitionLink(final StoreClient client, final int number)
     {
@@ -55,6 +57,12 @@ final class PartitionLink
     long timeNs()
     {
         return environment.clock().nanoTime() + offsetNs;
+    }
+
+    /** While this number stays the same, the link reaches the same log. */
+    int lostLogs()
+    {
+        return lostLogs.get();
     }
 
     /** Lets the partition forget an outcome, with the next commit. */
@@ -100,6 +108,21 @@ final class PartitionLink
     {
         final byte[] bytes = query.toBytes();
         return send(to -> to.queryAsync(bytes, Consistency.LINEARIZABLE), isAbandoned, 0).thenApply(this::decode);
+    }
+
+    /** Like {@link #query}, for a query that release 0.1.0 rejects as malformed. */
+    CompletableFuture<Response> queryUpgraded(final FieldWriter query, final BooleanSupplier isAbandoned)
+    {
+        final byte[] bytes = query.toBytes();
+        return send(to -> to.queryAsync(bytes, Consistency.LINEARIZABLE), isAbandoned, 0).thenApply(reply ->
+        {
+            if (Verdict.read(new FieldReader(reply)) == Verdict.MALFORMED)
+            {
+                throw new SynodException(Reason.UNSUPPORTED, "snapshot reads and reverse scans need release 0.2.0 " +
+                    "or later, which the leader of " + name + " does not run: upgrade all members");
+            }
+            return decode(reply);
+        });
     }
 
     /** Tries again as long as the request was certainly not sent, for a reason that may pass. */
@@ -161,6 +184,7 @@ final class PartitionLink
         if (lost != null && lost == log)
         {
             client.onLogLost();
+            lostLogs.incrementAndGet();
             log = null;
         }
     }

@@ -47,8 +47,9 @@ import io.synod.transactions.protocol.Wire;
  * are no leases.
  * <p>
  * Every member needs this artifact. Clients need the rights {@code append} and {@code read} for the logs whose names
- * start with the store's name and {@code /}, and {@code administer} to create, split and drop. Any thread may use a
- * store. It needs no closing, and works until its client or node is closed, also after a restore from a backup.
+ * start with the store's name and {@code /}, and {@code administer} to create, split and drop. {@link #readSnapshot}
+ * needs only {@code read}. Any thread may use a store. It needs no closing, and works until its client or node is
+ * closed, also after a restore from a backup.
  */
 public final class PartitionedStore
 {
@@ -60,6 +61,9 @@ public final class PartitionedStore
 
     /** The maximum number of keys that a transaction reads: 100,000. */
     public static final int MAX_KEYS_READ = 100_000;
+
+    /** The maximum number of keys that the range deletes of a transaction remove from one partition: 100,000. */
+    public static final int MAX_KEYS_DELETED = Wire.MAX_KEYS_CLEARED;
 
     /** How long a transaction may take, with all its retries, unless {@link #withTimeout} is used: 30 seconds. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -86,13 +90,26 @@ public final class PartitionedStore
     public static CompletableFuture<PartitionedStore> create(
         final NamedLogs logs, final String name, final LogOptions options, final String... splitKeys)
     {
-        final List<byte[]> keys = Stream.of(splitKeys).map(PartitionedStore::bytesOf).map(Attempt::checked).toList();
+        final List<byte[]> keys = Stream.of(splitKeys).map(PartitionedStore::bytesOf).map(Reads::checked).toList();
         final StoreClient client = new StoreClient(logs, name, ClientEnvironment.real());
         final PartitionedStore store = new PartitionedStore(client, DEFAULT_TIMEOUT.toNanos());
         return StoreAdmin.create(logs, name, options).thenCompose(created -> new StoreAdmin(client).discoverWhole())
             .thenCompose(whole -> keys.stream().reduce(CompletableFuture.<Void>completedFuture(null),
                 (before, key) -> before.thenCompose(done -> store.split(key)), (first, second) -> second)
                 .thenApply(done -> store));
+    }
+
+    /**
+     * Returns options for {@link #create} with another time for which partitions keep old values for
+     * {@linkplain #readSnapshot snapshot reads}. The default is one minute. It cannot be changed later.
+     *
+     * @param options the other options of each partition's log.
+     * @param history from zero to one day. Partitions keep less if heap is short. After a failover or a restart, they
+     *                may have only their last 4 MiB of changes.
+     */
+    public static LogOptions withHistory(final LogOptions options, final Duration history)
+    {
+        return PartitionKind.withHistory(options, history);
     }
 
     /**
@@ -152,7 +169,7 @@ public final class PartitionedStore
     }
 
     /**
-     * Returns the same store with another limit for the duration of transactions.
+     * Returns the same store with another limit for the duration of transactions and snapshot reads.
      *
      * @param timeout must be positive. It is checked about ten times a second.
      */
@@ -178,7 +195,8 @@ public final class PartitionedStore
      */
     public <T> T transact(final Function<? super Transaction, T> function)
     {
-        return new BlockingRun<T>(Objects.requireNonNull(function, "function must not be null")).run(client, timeoutNs);
+        Objects.requireNonNull(function, "function must not be null");
+        return new BlockingRun<T>().transact(client, timeoutNs, function);
     }
 
     /**
@@ -194,6 +212,44 @@ public final class PartitionedStore
     {
         Objects.requireNonNull(function, "function must not be null");
         return new TransactionRun<T>(client, timeoutNs, client.environment.callbacks(), function::apply).start();
+    }
+
+    /**
+     * Runs a function once, on the calling thread, on a consistent snapshot of the whole store. It may read any number
+     * of keys, takes no locks, and needs only the right {@code read}. It may have side effects, including transactions.
+     * <p>
+     * The snapshot has every transaction that was acknowledged before this call, has each transaction wholly or not at
+     * all, and with each one all that it has read from or overwritten. Of two unrelated transactions that commit during
+     * the round trip in which the snapshot opens, it may have only the later, and another reader only the earlier. Use
+     * {@link #transact} if that matters.
+     *
+     * @param function runs at most once. Its exception is rethrown.
+     * @param <T>      the type of its result.
+     * @return the function's result.
+     * @throws TransactionAbortedException with {@link Reason#TRUNCATED} if a partition no longer has the
+     *                                     {@linkplain #withHistory history} for a read, with
+     *                                     {@link Reason#CLUSTER_REPLACED} if one was restored or dropped meanwhile, and
+     *                                     with {@link Reason#TIMED_OUT} after the {@linkplain #withTimeout timeout}.
+     */
+    public <T> T readSnapshot(final Function<? super TransactionReads, T> function)
+    {
+        Objects.requireNonNull(function, "function must not be null");
+        return new BlockingRun<T>().readSnapshot(client, timeoutNs, function);
+    }
+
+    /**
+     * Like {@link #readSnapshot}, but never blocks. The function must not block either; the future's callbacks may.
+     * Cancelling the future fails the function's reads.
+     *
+     * @param function runs at most once, on any thread. The snapshot ends when the stage that it returns completes.
+     * @param <T>      the type of its result.
+     * @return a future that fails with the exceptions of {@link #readSnapshot}.
+     */
+    public <T> CompletableFuture<T> readSnapshotAsync(
+        final Function<? super AsyncTransactionReads, ? extends CompletionStage<T>> function)
+    {
+        Objects.requireNonNull(function, "function must not be null");
+        return new SnapshotRun<T>(client, timeoutNs, client.environment.callbacks(), function::apply).start();
     }
 
     /**
@@ -220,7 +276,7 @@ public final class PartitionedStore
      */
     public CompletableFuture<Void> split(final byte[] key)
     {
-        return new SplitRun(client, Attempt.checked(key)).start();
+        return new SplitRun(client, Reads.checked(key)).start();
     }
 
     /**

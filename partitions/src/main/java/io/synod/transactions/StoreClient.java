@@ -19,6 +19,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
@@ -41,8 +43,10 @@ final class StoreClient
     private final AtomicLong lostLogs = new AtomicLong();
     private final AtomicLong lastTicketNs = new AtomicLong(Long.MIN_VALUE);
     private final Map<Integer, PartitionLink> links = new ConcurrentHashMap<>();
-    private final Map<Long, TransactionRun<?>> running = new ConcurrentHashMap<>();
+    private final Map<Long, Run<?>> running = new ConcurrentHashMap<>();
     private final AtomicBoolean isSweeping = new AtomicBoolean();
+    /** The value of {@link #lostLogs} at which all members were upgraded. A restore may lead to other members. */
+    private volatile long upgradedAt = -1;
     /** Replaced, never changed. */
     private volatile NavigableMap<byte[], PartitionLink> starts = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -64,6 +68,20 @@ final class StoreClient
     PartitionLink linkOf(final byte[] key)
     {
         return starts.floorEntry(key).getValue();
+    }
+
+    /** Returns the partition of the span's last key. */
+    PartitionLink linkOfLast(final Span span)
+    {
+        return (span.limit() == null ? starts.lastEntry() : starts.lowerEntry(span.limit())).getValue();
+    }
+
+    /** Divides a span where known partitions start. */
+    List<Span> divide(final Span span)
+    {
+        final NavigableMap<byte[], PartitionLink> known = starts;
+        return known.tailMap(known.floorKey(span.from())).keySet().stream()
+            .map(start -> span.within(new Span(start, known.higherKey(start)))).takeWhile(Objects::nonNull).toList();
     }
 
     /** Returns whether no known partition starts inside the span. */
@@ -127,6 +145,37 @@ final class StoreClient
         return lostLogs.get();
     }
 
+    boolean isUpgraded()
+    {
+        return upgradedAt == lostLogs();
+    }
+
+    /**
+     * Fails unless all members understand range deletes and adds. The client must check that: a leader of 0.1.0 would
+     * append a command that only other replicas apply, and a coordinator does not know its participants' releases.
+     */
+    CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
+    {
+        final long asked = lostLogs();
+        return repeat(tries -> patiently(logs.isUpgraded(), tries, isAbandoned)).thenAccept(isUpgraded ->
+        {
+            if (!isUpgraded)
+            {
+                throw new SynodException(Reason.UNSUPPORTED, "range deletes and adds need release 0.2.0 or later on " +
+                    "all members: upgrade them, and start or remove any member that has been down since");
+            }
+            upgradedAt = asked;
+        });
+    }
+
+    /** For {@link #repeat}: turns a failure that may pass into a delay, and a result of null. */
+    <T> CompletableFuture<T> patiently(
+        final CompletableFuture<T> request, final int tries, final BooleanSupplier isAbandoned)
+    {
+        return request.exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) && !isAbandoned.getAsBoolean() ?
+            environment.backOff(tries).thenApply(due -> null) : CompletableFuture.failedFuture(thrown));
+    }
+
     CompletableFuture<Description> describe(final PartitionLink link, final BooleanSupplier isAbandoned)
     {
         return link.query(Wire.begin(Wire.DESCRIBE), isAbandoned).thenApply(response ->
@@ -169,7 +218,7 @@ final class StoreClient
     }
 
     /** One timer checks all deadlines, which is cheaper than a timer for each transaction. */
-    long watch(final TransactionRun<?> run)
+    long watch(final Run<?> run)
     {
         final long key = numbers.incrementAndGet();
         running.put(key, run);

@@ -28,12 +28,14 @@ import io.synod.transactions.protocol.Wire;
  * Only {@link #stop} comes from outside, so the lock guards just the question whether a commit is in doubt.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
-final class TransactionRun<T>
+final class TransactionRun<T> implements Run<T>
 {
     /** Leaves room for the header in a query. */
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
     /** An attempt that waits for a partition without a quorum must not keep its claims for long. */
     private static final int MAX_RENEWALS = 8;
+    /** About as long as claims last with all their renewals. */
+    private static final long MAX_CLAIMED_NS = 5_000_000_000L;
     private static final Ruling STALE = new Ruling(Verdict.STALE, Wire.NOBODY);
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -54,6 +56,9 @@ final class TransactionRun<T>
     /** The commit that was sent and whose outcome is not known; null if there is none. */
     private Commit inDoubt;
     private long watchKey;
+    private long attemptNs;
+    /** Whether the function last took longer than claims can protect it. */
+    private volatile boolean isSlow;
     private T value;
     private Throwable thrownByFunction;
 
@@ -70,7 +75,8 @@ final class TransactionRun<T>
         startNs = client.environment.clock().nanoTime();
     }
 
-    CompletableFuture<T> start()
+    @Override
+    public CompletableFuture<T> start()
     {
         watchKey = client.watch(this);
         runAttempt();
@@ -91,7 +97,8 @@ final class TransactionRun<T>
             return;
         }
         attempts.incrementAndGet();
-        if (turn != null)
+        attemptNs = client.environment.clock().nanoTime();
+        if (turn != null && !isSlow)
         {
             renewalsLeft.set(MAX_RENEWALS);
         }
@@ -105,8 +112,15 @@ final class TransactionRun<T>
     private Void onReturn(final T newValue, final Throwable thrown)
     {
         value = newValue;
+        isSlow = client.environment.clock().nanoTime() - attemptNs > MAX_CLAIMED_NS;
         thrownByFunction = StoreClient.causeOf(thrown);
         final RuntimeException failure = attempt.end(thrown == null);
+        return attempt.needsUpgrade() && !client.isUpgraded() ?
+            then(client.checkUpgraded(isAbandoned), checked -> onEnded(failure)) : onEnded(failure);
+    }
+
+    private Void onEnded(final RuntimeException failure)
+    {
         if (attempt.wasBlocked())
         {
             return retry(new Ruling(Verdict.CONFLICT, Wire.NOBODY));
@@ -162,7 +176,7 @@ final class TransactionRun<T>
     private Void commit(final List<TxnPart> parts)
     {
         int first = Math.floorMod(Long.hashCode(watchKey * 0x9e3779b97f4a7c15L), parts.size());
-        for (int i = 0; i < parts.size() && parts.get(first).writes().isEmpty(); i++)
+        for (int i = 0; i < parts.size() && parts.get(first).isReadOnly(); i++)
         {
             first = (first + 1) % parts.size();
         }
@@ -203,6 +217,11 @@ final class TransactionRun<T>
             isStopped = ruling.verdict() == Verdict.OK;
         }
         commit.onSeen();
+        if (ruling.verdict() == Verdict.NOT_A_NUMBER)
+        {
+            throw WriteBuffer.notANumber(parts.stream().filter(part -> part.partition() == ruling.partition())
+                .flatMap(part -> part.adds().stream()).toList());
+        }
         return ruling.verdict() == Verdict.OK ? succeed(parts) : retry(ruling);
     }
 
@@ -216,6 +235,9 @@ final class TransactionRun<T>
             case MOVED -> client.onMoved(client.link(ruling.partition()), attempts.get(), isAbandoned);
             case FULL -> throw new TransactionAbortedException(Reason.LIMIT_REACHED, "a member has no heap for more " +
                 "keys in " + client.prefix + ruling.partition() + ": delete keys, or raise the members' -Xmx", null);
+            case TOO_MANY_KEYS -> throw new TransactionAbortedException(Reason.TOO_LONG, "it deletes more than " +
+                "MAX_KEYS_DELETED, " + Wire.MAX_KEYS_CLEARED + " keys, from " + client.prefix + ruling.partition() +
+                ": delete smaller ranges in several transactions", null);
             default -> client.environment.backOff(attempts.get() - 1);
         };
         return then(mayStart, ready ->
@@ -225,8 +247,17 @@ final class TransactionRun<T>
         });
     }
 
+    /** The claims of a slow function would stall other transactions, and still expire before it commits. */
     private CompletableFuture<?> awaitTurn()
     {
+        if (isSlow)
+        {
+            if (turn != null)
+            {
+                turn.release(List.of());
+            }
+            return client.environment.backOff(attempts.get() - 1);
+        }
         final Footprint touched = attempt.footprint();
         if (turn == null)
         {
@@ -303,8 +334,8 @@ final class TransactionRun<T>
         return cause instanceof SynodFailure failure ? failure.reason() : Reason.FAULTED;
     }
 
-    /** Called about ten times a second, on the timer's thread. */
-    void renewClaims()
+    @Override
+    public void renewClaims()
     {
         if (renewalsLeft.get() > 0 && turn.isRenewalDue() && renewalsLeft.getAndDecrement() > 0)
         {
@@ -312,19 +343,23 @@ final class TransactionRun<T>
         }
     }
 
-    boolean isOverdue(final long nowNs)
+    @Override
+    public boolean isOverdue(final long nowNs)
     {
         return nowNs - startNs >= timeoutNs;
     }
 
-    void onTimeout()
+    @Override
+    public void onTimeout()
     {
         final Ruling last = lastRuling;
         final String where = last == null || last.partition() == Wire.NOBODY ? "" :
             " in " + client.prefix + last.partition();
         stop(Reason.TIMED_OUT, "it exceeded its timeout of " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms" +
             (last == null ? "" : ", after " + attempts + " attempts that last met " + obstacleOf(last) + where) +
-            " ('synod doctor' shows partitions without a quorum; withTimeout allows more time)", null);
+            (isSlow && last != null && last.verdict() == Verdict.CONFLICT ?
+                " (its function takes over 5 s: shorten it, or use readSnapshot if it only reads)" :
+                " ('synod doctor' shows partitions without a quorum; withTimeout allows more time)"), null);
     }
 
     private static String obstacleOf(final Ruling ruling)
@@ -339,7 +374,8 @@ final class TransactionRun<T>
     }
 
     /** Gives up: with an unknown outcome if a commit is in doubt, and otherwise as aborted. */
-    void stop(final Reason reason, final String why, final Throwable cause)
+    @Override
+    public void stop(final Reason reason, final String why, final Throwable cause)
     {
         end(commit ->
         {

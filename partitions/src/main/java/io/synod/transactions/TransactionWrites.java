@@ -3,6 +3,7 @@ package io.synod.transactions;
 
 import java.nio.charset.StandardCharsets;
 
+import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Store;
 
@@ -58,5 +59,42 @@ public interface TransactionWrites
     default void delete(final String key)
     {
         delete(key.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Deletes all keys that a range has when the transaction commits. It reads nothing, so a concurrent write to the
+     * range is either deleted too or comes later. It needs release 0.2.0 or later on all members.
+     *
+     * @param range may cover several partitions. More than {@link PartitionedStore#MAX_KEYS_DELETED} keys in one of
+     *              them abort the transaction.
+     */
+    default void delete(final KeyRange range)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement delete(KeyRange)");
+    }
+
+    /**
+     * Adds to a key when the transaction commits. Transactions that only add to a key do not conflict with each other.
+     * The value is a {@code long} in decimal text, a missing key counts as 0, and sums wrap around as in Java. Any
+     * other value aborts the transaction with {@link io.synod.failure.Reason#REJECTED}. This needs release 0.2.0 or
+     * later on all members.
+     *
+     * @param key   is copied.
+     * @param delta may be negative.
+     */
+    default void add(final byte[] key, final long delta)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement add");
+    }
+
+    /**
+     * Adds to a key, like {@link #add(byte[], long)}.
+     *
+     * @param key   is stored as UTF-8.
+     * @param delta may be negative.
+     */
+    default void add(final String key, final long delta)
+    {
+        add(key.getBytes(StandardCharsets.UTF_8), delta);
     }
 }

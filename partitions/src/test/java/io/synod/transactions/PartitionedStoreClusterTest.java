@@ -130,6 +130,8 @@ class PartitionedStoreClusterTest
             cluster.restart(0);
             await(bank.split("x"));
             awaitMore(moved);
+            assertEquals(1_000_000L, bank.<Long>readSnapshot(reads ->
+                reads.stream(KeyRange.all()).mapToLong(account -> Long.parseLong(account.text())).sum()));
             isOver.set(true);
             final long[] paid = {await(counts.get(0)), await(counts.get(1)), await(counts.get(2))};
             assertEquals(List.of(1_000_000 - LongStream.of(paid).sum(), paid[0], paid[1], paid[2]),
@@ -140,6 +142,38 @@ class PartitionedStoreClusterTest
         {
             threads.shutdownNow();
         }
+    }
+
+    @Test
+    void aSnapshotPagesThroughKeysThatItsOwnFunctionDeletes() throws Exception
+    {
+        final PartitionedStore store = create("paged", "k/1500");
+        store.transact(tx ->
+        {
+            IntStream.range(1_000, 2_300).forEach(i -> tx.add("k/" + i, i));
+            return null;
+        });
+        final TransactionReads leaked = store.readSnapshot(reads ->
+        {
+            assertEquals(List.of(), store.transact(tx ->
+            {
+                tx.delete(KeyRange.prefix("k/"));
+                return tx.listReverse(KeyRange.all(), 1);
+            }));
+            assertEquals(IntStream.range(1_000, 2_300).mapToObj(Integer::toString).toList(),
+                reads.stream(KeyRange.all()).map(found -> found.text()).toList());
+            assertEquals("k/1499", reads.listReverse(KeyRange.all().before("k/1500"), 1).get(0).key());
+            return reads;
+        });
+        assertEquals(Reason.MISUSE, assertThrows(SynodException.class, () -> leaked.get("k")).reason());
+        assertEquals(List.of(), store.readSnapshot(reads -> reads.list(KeyRange.all())));
+        assertEquals(Reason.INTERRUPTED, assertThrows(TransactionAbortedException.class, () ->
+            store.readSnapshot(reads ->
+            {
+                Thread.currentThread().interrupt();
+                return reads.get("k");
+            })).reason());
+        assertTrue(Thread.interrupted());
     }
 
     private static void awaitMore(final Semaphore moved) throws InterruptedException

@@ -167,6 +167,12 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     }
 
     @Override
+    public CompletableFuture<Boolean> isUpgraded()
+    {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
     public Optional<NanoClock> simulatedClock()
     {
         return Optional.of(world::nowNs);

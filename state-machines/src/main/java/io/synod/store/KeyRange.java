@@ -82,6 +82,40 @@ public final class KeyRange
         return ALL;
     }
 
+    /**
+     * The keys of this range that follow a key. Use it to read the next page.
+     *
+     * @param key the last key of the previous page.
+     */
+    public KeyRange after(final byte[] key)
+    {
+        final byte[] next = of(key).limit;
+        return Arrays.compareUnsigned(next, from) > 0 ? new KeyRange(next, limit) : this;
+    }
+
+    /** Like {@link #after(byte[])}, for a key that is text. */
+    public KeyRange after(final String key)
+    {
+        return after(Keys.bytes(key));
+    }
+
+    /**
+     * The keys of this range that precede a key. Use it to read the next page in descending order.
+     *
+     * @param key the last key of the previous page.
+     */
+    public KeyRange before(final byte[] key)
+    {
+        Objects.requireNonNull(key, "key must not be null");
+        return limit == null || Arrays.compareUnsigned(key, limit) < 0 ? new KeyRange(from, key.clone()) : this;
+    }
+
+    /** Like {@link #before(byte[])}, for a key that is text. */
+    public KeyRange before(final String key)
+    {
+        return before(Keys.bytes(key));
+    }
+
     /** The first key of the range. Do not change the array. */
     public byte[] fromKey()
     {

@@ -25,6 +25,7 @@ import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
+import io.synod.store.KeyRange;
 import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
@@ -32,6 +33,7 @@ import io.synod.topics.EncodedRecord;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
+import io.synod.transactions.PartitionedStore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -134,6 +136,27 @@ final class LeastRightsTest
         as("cluster", 0, "group show orders billing", "lag: 1");
         Processes.await("the status has the lag", () -> as("cluster", 0, "status").contains("group billing"));
         assertFalse(as("bill", 0, "status").contains("group billing"));
+    }
+
+    @Test
+    void aSnapshotReadNeedsOnlyTheRightToRead() throws Exception
+    {
+        await(PartitionedStore.create(administrator.logs(), "bank", LogOptions.defaults(), "m")).transact(tx ->
+        {
+            Stream.of("a", "z").forEach(key -> tx.add(key, 1));
+            return null;
+        });
+        issue("report", "read=bank/");
+        try (SynodClient client = connect("report"))
+        {
+            final PartitionedStore bank = await(PartitionedStore.open(client.logs(), "bank"));
+            assertEquals(2, bank.readSnapshot(reads -> reads.list(KeyRange.all())).size());
+            assertRefused("append", () -> bank.transact(tx ->
+            {
+                tx.delete(KeyRange.all());
+                return null;
+            }));
+        }
     }
 
     /** The leases outlast the test's patience, so each consumer must be able to end its own. */

@@ -141,6 +141,8 @@ final class ReleasedLogsTest
         final Map<String, String> found = new TreeMap<>();
         bank.transact(tx -> tx.list(KeyRange.all())).forEach(entry -> found.put(entry.key(), entry.text()));
         assertEquals(expected, found);
+        assertEquals(List.copyOf(expected.values()),
+            bank.readSnapshot(reads -> reads.stream(KeyRange.all()).map(entry -> entry.text()).toList()));
     }
 
     private static void checkAppender(final NamedLogs logs) throws Exception

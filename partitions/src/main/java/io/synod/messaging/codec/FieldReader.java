@@ -59,6 +59,14 @@ public final class FieldReader
         return buffer.getInt(take(Integer.BYTES), ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Reads the next number only if it is the given one, which marks optional fields. */
+    public boolean skipInt(final int marker)
+    {
+        final boolean isThere = getInt() == marker;
+        at -= isThere ? 0 : Integer.BYTES;
+        return isThere;
+    }
+
     public long getLong()
     {
         return buffer.getLong(take(Long.BYTES), ByteOrder.LITTLE_ENDIAN);

@@ -77,7 +77,7 @@ final class Coordinator
             }
         }
         final Prepared txn = new Prepared(request.id(), request.ticket(), siblings.self, timeNs, request.own());
-        locks.add(txn);
+        participant.lock(txn);
         for (final TxnPart part : request.others())
         {
             txn.participants.add(part.partition());

@@ -20,6 +20,7 @@ final class Participant
     private final ClaimTable claims;
     private final Splitter splitter;
     private final Siblings siblings;
+    private final CommitTrail trail;
     private long fullUntilNs;
 
     Participant(
@@ -27,8 +28,10 @@ final class Participant
         final LockTable locks,
         final ClaimTable claims,
         final Splitter splitter,
-        final Siblings siblings)
+        final Siblings siblings,
+        final CommitTrail trail)
     {
+        this.trail = trail;
         this.keys = keys;
         this.locks = locks;
         this.claims = claims;
@@ -52,11 +55,11 @@ final class Participant
         {
             return Verdict.BUSY;
         }
-        if (timeNs < fullUntilNs && part.writes().stream().anyMatch(write -> write.value() != null))
+        if (timeNs < fullUntilNs && part.mayGrow())
         {
             return Verdict.FULL;
         }
-        return isBlocked(ticket, part) || !keys.areUnchanged(part.reads()) ? Verdict.CONFLICT : Verdict.OK;
+        return isBlocked(ticket, part) || !keys.areUnchanged(part.reads()) ? Verdict.CONFLICT : keys.judgeChanges(part);
     }
 
     private boolean isBlocked(final Stamp ticket, final TxnPart part)
@@ -71,15 +74,23 @@ final class Participant
 
     void apply(final Stamp ticket, final TxnPart part)
     {
-        keys.apply(part.writes());
+        keys.apply(part);
         claims.remove(ticket);
+    }
+
+    void lock(final Prepared txn)
+    {
+        locks.add(txn);
+        trail.onPrepared(txn, keys.keyspace.revision());
     }
 
     void finish(final Prepared txn, final boolean isCommitted)
     {
         if (isCommitted)
         {
+            final long before = keys.keyspace.revision();
             apply(txn.ticket, txn.part);
+            trail.onCommitted(txn, keys.keyspace.revision() == before ? 0 : keys.keyspace.revision());
         }
         locks.remove(txn);
         splitter.onUnlocked();
@@ -90,7 +101,7 @@ final class Participant
         final Verdict vote = locks.get(txn.id) != null ? Verdict.CONFLICT : judge(txn.ticket, txn.part, txn.sinceNs);
         if (vote == Verdict.OK)
         {
-            locks.add(txn);
+            lock(txn);
         }
         final FieldWriter out = Wire.begin(Wire.VOTE, txn.id);
         vote.write(out);

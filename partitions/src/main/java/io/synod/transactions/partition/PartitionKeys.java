@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions.partition;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.engine.Keyspace;
+import io.synod.store.engine.Version;
+import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.TxnPart;
+import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /** The keys of a partition, and the span that it owns. */
@@ -68,6 +72,55 @@ final class PartitionKeys
             lastDeletion > mark.atRevision() && !(mark.count() == 1 && mark.span().isSingleKey());
     }
 
+    /** Returns why the range deletes or adds of a part cannot be applied. Locks keep the answer true until then. */
+    Verdict judgeChanges(final TxnPart part)
+    {
+        count = 0;
+        for (final Span clear : part.clears())
+        {
+            if (!keyspace.scan(clear.from(), clear.limit(), 0, version -> ++count <= Wire.MAX_KEYS_CLEARED))
+            {
+                return Verdict.TOO_MANY_KEYS;
+            }
+        }
+        for (final KeyAdd add : part.adds())
+        {
+            if (!KeyAdd.isNumber(valueOf(add.key())))
+            {
+                return Verdict.NOT_A_NUMBER;
+            }
+        }
+        return Verdict.OK;
+    }
+
+    private byte[] valueOf(final byte[] key)
+    {
+        final Version version = keyspace.get(key);
+        return version == null ? null : version.value();
+    }
+
+    /** Applies all changes at one revision. */
+    void apply(final TxnPart part)
+    {
+        for (final Span clear : part.clears())
+        {
+            final List<byte[]> found = new ArrayList<>();
+            keyspace.scan(clear.from(), clear.limit(), 0, version -> found.add(version.key()));
+            found.forEach(this::delete);
+        }
+        for (final KeyAdd add : part.adds())
+        {
+            keyspace.put(add.key(), add.addTo(valueOf(add.key())), 0);
+        }
+        apply(part.writes());
+    }
+
+    private void delete(final byte[] key)
+    {
+        keyspace.delete(key);
+        lastDeletion = keyspace.revision() + 1;
+    }
+
     /** Applies all writes at one revision. */
     void apply(final List<KeyWrite> writes)
     {
@@ -79,8 +132,7 @@ final class PartitionKeys
             }
             else if (keyspace.get(write.key()) != null)
             {
-                keyspace.delete(write.key());
-                lastDeletion = keyspace.revision() + 1;
+                delete(write.key());
             }
         }
         keyspace.commit();
@@ -97,6 +149,11 @@ final class PartitionKeys
     void onRestored()
     {
         restoredAt = keyspace.revision();
+    }
+
+    long restoredAt()
+    {
+        return restoredAt;
     }
 
     void write(final FieldWriter out)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions.partition;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -23,28 +24,44 @@ final class PartitionLimit extends ShareLimit
     static final long REPORT_INTERVAL_NS = 1_000_000_000L;
 
     private final Keyspace keyspace;
+    private final KeyHistory history;
+    private final CommitTrail trail;
     /** The names of all partitions of the store begin with it. */
     private final String prefix;
     private volatile String waiting;
     private boolean hasReported;
     private long reportedNs;
 
-    PartitionLimit(final Keyspace keyspace, final String prefix)
+    PartitionLimit(final Keyspace keyspace, final String prefix, final Duration keep, final CommitTrail trail)
     {
         this.prefix = prefix;
         this.keyspace = keyspace;
+        this.trail = trail;
+        history = new KeyHistory(keyspace, keep);
+    }
+
+    void onStep(final long timeNs)
+    {
+        onChanged();
+        history.onStep(timeNs, share());
+    }
+
+    void onSnapshotRead()
+    {
+        history.onRead(share());
     }
 
     /** Publishes the memory of the keys, and of the history that is compacted but not yet freed. */
     void onChanged()
     {
         share().onUsed(keyspace.heapBytes());
-        share().onHeld(keyspace.heldBytes());
+        share().onHeld(keyspace.heldBytes() + trail.heapBytes());
     }
 
     @Override
     public boolean reclaim()
     {
+        history.onIdle(share());
         final boolean hasFreed = keyspace.reclaim();
         if (hasFreed)
         {

@@ -3,6 +3,7 @@ package io.synod.transactions.partition;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,6 +18,8 @@ import io.synod.messaging.codec.PrefixedSnapshot;
 import io.synod.store.Store;
 import io.synod.store.StoreMachine;
 import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.Progress;
+import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
@@ -40,6 +43,7 @@ final class PartitionMachine implements MessagingMachine
     private final LockTable locks = new LockTable();
     private final ClaimTable claims = new ClaimTable();
     private final OutcomeTable outcomes = new OutcomeTable();
+    private final CommitTrail trail = new CommitTrail();
     private final PartitionLimit limit;
     private final FieldWriter out = new FieldWriter();
     private final Siblings siblings;
@@ -50,13 +54,13 @@ final class PartitionMachine implements MessagingMachine
     private final PartitionQueries queries;
     private Timers timers;
 
-    PartitionMachine(final Siblings siblings)
+    PartitionMachine(final Siblings siblings, final Duration history)
     {
         this.siblings = siblings;
         keys = new PartitionKeys(store.keyspace(), siblings.self == 0);
-        limit = new PartitionLimit(keys.keyspace, siblings.prefix);
+        limit = new PartitionLimit(keys.keyspace, siblings.prefix, history, trail);
         splitter = new Splitter(keys, locks, siblings);
-        participant = new Participant(keys, locks, claims, splitter, siblings);
+        participant = new Participant(keys, locks, claims, splitter, siblings, trail);
         coordinator = new Coordinator(locks, outcomes, participant, siblings);
         queries = new PartitionQueries(keys, locks, claims);
     }
@@ -85,6 +89,12 @@ final class PartitionMachine implements MessagingMachine
     public void onStart(final Timers newTimers)
     {
         timers = newTimers;
+    }
+
+    @Override
+    public void onSequence(final long sequence)
+    {
+        trail.onSequence(sequence);
     }
 
     private static boolean isOwn(final DirectBuffer buffer, final int offset, final int length)
@@ -222,7 +232,7 @@ final class PartitionMachine implements MessagingMachine
         {
             timers.schedule(SWEEP_TIMER, timeNs + 1);
         }
-        limit.onChanged();
+        limit.onStep(timeNs);
     }
 
     @Override
@@ -306,7 +316,7 @@ final class PartitionMachine implements MessagingMachine
         }
         try
         {
-            answer(new FieldReader(query.buffer(), query.offset(), query.length()), query.timeNs());
+            answer(new FieldReader(query.buffer(), query.offset(), query.length()), query.sequence(), query.timeNs());
         }
         catch (final MalformedException ex)
         {
@@ -318,15 +328,21 @@ final class PartitionMachine implements MessagingMachine
         }
     }
 
-    private void answer(final FieldReader in, final long timeNs)
+    private void answer(final FieldReader in, final long sequence, final long timeNs)
     {
         final int kind = in.getByte();
+        if (kind == Wire.PROGRESS || kind == Wire.READ_AT)
+        {
+            limit.onSnapshotRead();
+        }
         switch (kind)
         {
-            case Wire.READ ->
+            case Wire.READ, Wire.READ_BACK, Wire.READ_AT ->
             {
-                final PartitionQueries.Page page = new PartitionQueries.Page();
-                final Verdict verdict = queries.read(Span.read(in), in.getInt(), page);
+                final PartitionQueries.Page page = new PartitionQueries.Page(
+                    Span.read(in), in.getInt(), kind == Wire.READ_AT ? in.getBoolean() : kind == Wire.READ_BACK);
+                final Verdict verdict =
+                    kind == Wire.READ_AT ? queries.readAt(page, ReadPoint.read(in)) : queries.read(page);
                 begin(verdict, timeNs);
                 if (verdict == Verdict.OK)
                 {
@@ -337,7 +353,19 @@ final class PartitionMachine implements MessagingMachine
             case Wire.OUTCOME -> begin(coordinator.outcomeOf(Stamp.read(in)), timeNs);
             case Wire.TURN -> begin(queries.turn(Stamp.read(in), timeNs), timeNs);
             case Wire.DESCRIBE -> queries.describe(splitter, timeNs).write(begin(Verdict.OK, timeNs));
+            case Wire.PROGRESS -> writeProgress(in.getLong(), sequence, timeNs);
             default -> refuse(kind, in, timeNs);
+        }
+    }
+
+    private void writeProgress(final long since, final long sequence, final long timeNs)
+    {
+        final List<Progress.Trace> traces = since < 0 ? List.of() : trail.since(since, sequence, locks);
+        begin(traces == null ? Verdict.TRUNCATED : Verdict.OK, timeNs);
+        if (traces != null)
+        {
+            new Progress(keys.span, keys.next, keys.restoredAt(), sequence, keys.keyspace.revision(), traces)
+                .write(out);
         }
     }
 
@@ -381,6 +409,7 @@ final class PartitionMachine implements MessagingMachine
         splitter.read(own);
         participant.read(own);
         store.restore(in);
+        trail.clear();
         limit.onChanged();
         limit.onWaiting(null);
     }

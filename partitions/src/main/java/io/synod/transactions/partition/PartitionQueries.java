@@ -3,25 +3,30 @@ package io.synod.transactions.partition;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 import io.synod.messaging.codec.FieldWriter;
+import io.synod.store.KeyValue;
 import io.synod.store.engine.Version;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.ReadMark;
+import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 
 /**
- * Serves reads. They wait for prepared writes, because a client may hear that a transaction has committed before this
- * partition does.
+ * Serves reads. Those of the present state wait for prepared writes, because a client may hear that a transaction has
+ * committed before this partition does.
  */
 final class PartitionQueries
 {
     private static final int PAGE_LENGTH = 256 << 10;
     private static final int PAGE_KEYS = 4096;
+    /** Writers wait while a page is read, so a long scan takes smaller ones. */
+    private static final int SNAPSHOT_PAGE_KEYS = 512;
     private static final int MAX_DESCRIBED = 100;
     /** Far longer than a transaction holds its locks while all its partitions have leaders. */
     private static final long STUCK_NS = 1_000_000_000L;
@@ -30,20 +35,52 @@ final class PartitionQueries
     private final LockTable locks;
     private final ClaimTable claims;
 
-    /** The keys that one reply holds, and the first key that it leaves out. */
+    /** The keys that one reply holds, and the part of the wanted span that they cover. */
     static final class Page
     {
-        private final List<Version> found = new ArrayList<>();
+        private final List<KeyValue> found = new ArrayList<>();
+        private final int mostKeys;
+        private final boolean isReverse;
+        private Span covered;
         private ReadMark mark;
-        private byte[] limit;
+        private int visited;
         private int length;
         private long newest;
+
+        Page(final Span wanted, final int mostKeys, final boolean isReverse)
+        {
+            covered = wanted;
+            this.mostKeys = mostKeys;
+            this.isReverse = isReverse;
+        }
+
+        /** Takes a key's value, or null if it has none. Returns false once the page is full. */
+        private boolean add(final byte[] key, final KeyValue value, final int mostVisited)
+        {
+            if (value != null)
+            {
+                found.add(value);
+                length += key.length + value.value().length;
+                newest = Math.max(newest, value.revision());
+            }
+            final boolean isFull = found.size() >= mostKeys || ++visited >= mostVisited || length >= PAGE_LENGTH;
+            if (isFull)
+            {
+                covered = isReverse ? new Span(key, covered.limit()) : new Span(covered.from(), Span.after(key));
+            }
+            return !isFull;
+        }
+
+        private void end(final long revision)
+        {
+            mark = new ReadMark(covered, found.size(), newest, revision);
+        }
 
         void write(final FieldWriter out)
         {
             mark.write(out);
-            out.putAll(found, (version, to) -> to.putBytes(version.key()).putBytes(version.value())
-                .putLong(version.revision()).putLong(version.created()).putLong(version.number()));
+            out.putAll(found, (each, to) -> to.putBytes(each.keyBytes()).putBytes(each.value())
+                .putLong(each.revision()).putLong(each.created()).putLong(each.version()));
         }
     }
 
@@ -54,25 +91,45 @@ final class PartitionQueries
         this.claims = claims;
     }
 
-    Verdict read(final Span wanted, final int mostKeys, final Page page)
+    /** Reads from the end of the span at which the page starts, as far as this partition has the keys. */
+    Verdict read(final Page page)
     {
-        if (keys.span == null || !keys.span.has(wanted.from()))
+        final Span wanted = page.covered;
+        final Span own = keys.span == null ? null : wanted.within(keys.span);
+        if (own == null || (page.isReverse ? wanted.after(own) : wanted.before(own)) != null)
         {
             return Verdict.MOVED;
         }
-        page.limit = Span.lowerLimit(wanted.limit(), keys.span.limit());
-        keys.keyspace.scan(wanted.from(), page.limit, 0, version ->
+        page.covered = own;
+        final Predicate<Version> take = version -> page.add(version.key(), KeyHistory.keyValueOf(version), PAGE_KEYS);
+        if (page.isReverse)
         {
-            page.found.add(version);
-            page.length += version.key().length + version.value().length;
-            page.newest = Math.max(page.newest, version.revision());
-            final boolean isFull = page.found.size() >= Math.min(mostKeys, PAGE_KEYS) || page.length >= PAGE_LENGTH;
-            page.limit = isFull ? Span.after(version.key()) : page.limit;
-            return !isFull;
-        });
-        final Span covered = new Span(wanted.from(), page.limit);
-        page.mark = new ReadMark(covered, page.found.size(), page.newest, keys.keyspace.revision());
+            keys.keyspace.scanBack(own.from(), own.limit(), take);
+        }
+        else
+        {
+            keys.keyspace.scan(own.from(), own.limit(), 0, take);
+        }
+        page.end(keys.keyspace.revision());
+        final Span covered = page.covered;
         return locks.blockerOf(Footprint.reading(covered)) == null ? Verdict.OK : Verdict.PENDING;
+    }
+
+    /** The history also has the keys that a split has taken since, so the present span does not matter. */
+    Verdict readAt(final Page page, final ReadPoint point)
+    {
+        if (point.restoredAt() != keys.restoredAt() || point.revision() > keys.keyspace.revision())
+        {
+            return Verdict.RESTORED;
+        }
+        if (point.revision() < keys.keyspace.oldestRetained())
+        {
+            return Verdict.TRUNCATED;
+        }
+        keys.keyspace.scanHistory(page.covered.from(), page.covered.limit(), page.isReverse,
+            newest -> page.add(newest.key(), KeyHistory.at(newest, point), SNAPSHOT_PAGE_KEYS));
+        page.end(point.revision());
+        return Verdict.OK;
     }
 
     /**

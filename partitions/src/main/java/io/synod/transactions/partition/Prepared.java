@@ -25,6 +25,9 @@ final class Prepared
     final List<Integer> participants = new ArrayList<>();
     /** Those of them that have not voted yet. */
     final Set<Integer> awaited = new LinkedHashSet<>();
+    /** For the {@link CommitTrail}; not in snapshots. */
+    long preparedAt;
+    long revisionBefore;
 
     Prepared(final Stamp id, final Stamp ticket, final int coordinator, final long sinceNs, final TxnPart part)
     {

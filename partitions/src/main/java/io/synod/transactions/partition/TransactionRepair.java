@@ -9,12 +9,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.synod.messaging.MessageLink;
 import io.synod.messaging.MessageLinks;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.recovery.copy.Finding;
+import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.KeyWrite;
+import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
@@ -36,7 +39,7 @@ final class TransactionRepair
         private final Set<Integer> prepared = new TreeSet<>();
         private final Set<Integer> applied = new HashSet<>();
         /** The writes of the prepares that partitions have missed. */
-        private final Map<Integer, List<KeyWrite>> writes = new TreeMap<>();
+        private final Map<Integer, TxnPart> writes = new TreeMap<>();
 
         private Evidence(final int coordinator)
         {
@@ -89,7 +92,7 @@ final class TransactionRepair
             {
                 final Evidence evidence = evidenceOf(Stamp.read(in), sender);
                 Stamp.read(in);
-                evidence.writes.put(target, TxnPart.read(in).writes());
+                evidence.writes.put(target, TxnPart.read(in));
                 evidence.involved.add(target);
             }
             ifCommit(message, id ->
@@ -167,17 +170,21 @@ final class TransactionRepair
     }
 
     /** Returns an empty text if the partition only had reads, or keys that a later split has saved. */
-    private String describeLoss(final int number, final List<KeyWrite> writes)
+    private String describeLoss(final int number, final TxnPart part)
     {
-        if (writes == null)
+        if (part == null)
         {
             return " Partition " + number + " has lost its writes, whose keys are not known.";
         }
         final PartitionCopy partition = store.get(number);
-        final List<byte[]> keys = writes.stream().map(KeyWrite::key)
-            .filter(key -> partition == null || partition.span == null || partition.span.has(key)).toList();
+        final Span owned = partition == null || partition.span == null ? Span.ALL : partition.span;
+        final List<String> keys = Stream.concat(
+            Stream.concat(part.writes().stream().map(KeyWrite::key), part.adds().stream().map(KeyAdd::key))
+                .filter(owned::has).map(StoreRepair::quote),
+            part.clears().stream().filter(clear -> clear.within(owned) != null)
+                .map(clear -> "the range from " + StoreRepair.quote(clear.from()))).toList();
         return keys.isEmpty() ? "" : " Partition " + number + " has lost its writes to " +
-            keys.stream().limit(MAX_KEYS_SHOWN).map(StoreRepair::quote).collect(Collectors.joining(", ")) +
+            keys.stream().limit(MAX_KEYS_SHOWN).collect(Collectors.joining(", ")) +
             (keys.size() > MAX_KEYS_SHOWN ? " and " + (keys.size() - MAX_KEYS_SHOWN) + " more keys." : ".");
     }
 }

@@ -5,7 +5,7 @@
  * <pre>
  *   PartitionMachine --&gt; Coordinator --&gt; Participant --&gt; LockTable, ClaimTable, PartitionKeys
  *                    --&gt; Splitter        OutcomeTable
- *                    --&gt; PartitionQueries
+ *                    --&gt; PartitionQueries, PartitionLimit --&gt; KeyHistory, CommitTrail
  *   StoreRepair --&gt; SplitRepair, TransactionRepair --&gt; PartitionCopy, RecoveryOrder
  * </pre>
  *

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
-/** The keys that a transaction reads and writes. Each list is sorted, and its spans are disjoint. */
+/** The keys that a transaction reads, writes and adds to. Each list is sorted, and its spans are disjoint. */
 public final class Footprint
 {
     public static final Footprint NONE = new Footprint(List.of(), List.of());
@@ -19,14 +19,23 @@ public final class Footprint
 
     private final List<Span> reads;
     private final List<Span> writes;
+    private final List<Span> adds;
     /** A bit for each key's hash, or all bits for a range. Most comparisons need nothing else. */
     private final long readBits;
     private final long writeBits;
+    private final long addBits;
 
-    public Footprint(final List<Span> reads, final List<Span> writes)
+    private Footprint(final List<Span> reads, final List<Span> writes)
+    {
+        this(reads, writes, List.of());
+    }
+
+    public Footprint(final List<Span> reads, final List<Span> writes, final List<Span> adds)
     {
         this.reads = merged(reads);
         this.writes = merged(writes);
+        this.adds = merged(adds);
+        addBits = bitsOf(this.adds);
         readBits = bitsOf(this.reads);
         writeBits = bitsOf(this.writes);
     }
@@ -51,7 +60,8 @@ public final class Footprint
         return new Footprint(List.of(), List.of(span));
     }
 
-    private static List<Span> merged(final List<Span> spans)
+    /** Returns the same keys as disjoint spans in ascending order. */
+    public static List<Span> merged(final List<Span> spans)
     {
         if (spans.size() < 2)
         {
@@ -77,14 +87,24 @@ public final class Footprint
         return merged;
     }
 
-    /** Returns whether either one writes a key that the other reads or writes. */
+    /** Returns whether the two share a key, unless both only read it or both only add to it. */
     public boolean conflictsWith(final Footprint other)
     {
+        if (addsConflictWith(other) || other.addsConflictWith(this))
+        {
+            return true;
+        }
         if ((writeBits & (other.writeBits | other.readBits) | readBits & other.writeBits) == 0)
         {
             return false;
         }
         return overlap(writes, other.writes) || overlap(writes, other.reads) || overlap(reads, other.writes);
+    }
+
+    private boolean addsConflictWith(final Footprint other)
+    {
+        return (addBits & (other.writeBits | other.readBits)) != 0 &&
+            (overlap(adds, other.writes) || overlap(adds, other.reads));
     }
 
     private static boolean overlap(final List<Span> left, final List<Span> right)
@@ -112,7 +132,8 @@ public final class Footprint
     /** Returns a footprint that covers both. If a list would be longer than {@code mostBytes}, it becomes one span. */
     public Footprint with(final Footprint other, final int mostBytes)
     {
-        return new Footprint(union(reads, other.reads, mostBytes), union(writes, other.writes, mostBytes));
+        return new Footprint(union(reads, other.reads, mostBytes), union(writes, other.writes, mostBytes),
+            union(adds, other.adds, mostBytes));
     }
 
     private static List<Span> union(final List<Span> left, final List<Span> right, final int mostBytes)
@@ -124,16 +145,21 @@ public final class Footprint
 
     public Stream<Span> spans()
     {
-        return Stream.concat(reads.stream(), writes.stream());
+        return Stream.of(reads, writes, adds).flatMap(List::stream);
     }
 
     public void write(final FieldWriter out)
     {
+        if (!adds.isEmpty())
+        {
+            out.putInt(Wire.EXTENDED).putAll(adds, Span::write);
+        }
         out.putAll(reads, Span::write).putAll(writes, Span::write);
     }
 
     public static Footprint read(final FieldReader in)
     {
-        return new Footprint(in.getAll(Span::read), in.getAll(Span::read));
+        final List<Span> adds = in.skipInt(Wire.EXTENDED) ? in.getAll(Span::read) : List.of();
+        return new Footprint(in.getAll(Span::read), in.getAll(Span::read), adds);
     }
 }

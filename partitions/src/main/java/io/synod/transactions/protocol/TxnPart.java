@@ -7,10 +7,36 @@ import java.util.List;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
-/** What a transaction has read from one partition, and what it writes there. */
-public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes)
+/**
+ * What a transaction has read from one partition, and what it changes there. Without range deletes and adds, it has
+ * the format of release 0.1.0.
+ *
+ * @param clears the ranges to delete. They are applied first, then the adds, and then the writes.
+ */
+public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes, List<Span> clears, List<KeyAdd> adds)
 {
     private static final int MAX_SHORT_KEYS = 8;
+
+    public TxnPart(final int partition, final List<ReadMark> reads, final List<KeyWrite> writes)
+    {
+        this(partition, reads, writes, List.of(), List.of());
+    }
+
+    public boolean isReadOnly()
+    {
+        return writes.isEmpty() && !isExtended();
+    }
+
+    private boolean isExtended()
+    {
+        return !clears.isEmpty() || !adds.isEmpty();
+    }
+
+    /** Returns whether it may need more heap. */
+    public boolean mayGrow()
+    {
+        return !adds.isEmpty() || writes.stream().anyMatch(write -> write.value() != null);
+    }
 
     public Footprint footprint()
     {
@@ -18,13 +44,15 @@ public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes
         reads.forEach(mark -> read.add(mark.span()));
         final List<Span> written = new ArrayList<>(writes.size());
         writes.forEach(write -> written.add(Span.of(write.key())));
-        return new Footprint(read, written);
+        written.addAll(clears);
+        return new Footprint(
+            read, written, adds.isEmpty() ? List.of() : adds.stream().map(add -> Span.of(add.key())).toList());
     }
 
     /** Returns whether it touches only a few single keys. */
     public boolean isShort()
     {
-        return reads.size() + writes.size() <= MAX_SHORT_KEYS &&
+        return clears.isEmpty() && reads.size() + writes.size() + adds.size() <= MAX_SHORT_KEYS &&
             reads.stream().allMatch(mark -> mark.span().isSingleKey());
     }
 
@@ -44,16 +72,30 @@ public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes
                 return false;
             }
         }
-        return true;
+        return !isExtended() ||
+            clears.stream().allMatch(span::contains) && adds.stream().allMatch(add -> span.has(add.key()));
     }
 
     public void write(final FieldWriter out)
     {
-        out.putInt(partition).putAll(reads, ReadMark::write).putAll(writes, KeyWrite::write);
+        out.putInt(partition).putAll(reads, ReadMark::write);
+        if (isExtended())
+        {
+            out.putInt(Wire.EXTENDED).putAll(clears, Span::write).putAll(adds, KeyAdd::write);
+        }
+        out.putAll(writes, KeyWrite::write);
     }
 
     public static TxnPart read(final FieldReader in)
     {
-        return new TxnPart(Wire.readPartition(in), in.getAll(ReadMark::read), in.getAll(KeyWrite::read));
+        final int partition = Wire.readPartition(in);
+        final List<ReadMark> reads = in.getAll(ReadMark::read);
+        if (!in.skipInt(Wire.EXTENDED))
+        {
+            return new TxnPart(partition, reads, in.getAll(KeyWrite::read));
+        }
+        final List<Span> clears = in.getAll(Span::read);
+        final List<KeyAdd> adds = in.getAll(KeyAdd::read);
+        return new TxnPart(partition, reads, in.getAll(KeyWrite::read), clears, adds);
     }
 }

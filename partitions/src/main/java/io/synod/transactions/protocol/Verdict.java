@@ -36,7 +36,15 @@ public enum Verdict
     /** The request is malformed. A text follows. */
     MALFORMED,
     /** The client's credentials do not allow the request. A text follows. */
-    FORBIDDEN;
+    FORBIDDEN,
+    /** The transaction adds to a key whose value is not a number. */
+    NOT_A_NUMBER,
+    /** The transaction's range deletes cover too many keys. */
+    TOO_MANY_KEYS,
+    /** This replica no longer has the history that a snapshot read needs. */
+    TRUNCATED,
+    /** The partition was restored from a backup after the snapshot read began. */
+    RESTORED;
 
     private static final List<Verdict> ALL = List.of(values());
 

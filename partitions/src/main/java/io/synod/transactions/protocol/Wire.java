@@ -20,6 +20,10 @@ public final class Wire
     /** Of a command that is a transaction: the above, the headers of its parts, and the outcomes to forget. */
     public static final int MAX_COMMIT_LENGTH = MAX_TXN_LENGTH + (64 << 10);
     public static final int MAX_CLAIM_LENGTH = 32 << 10;
+    /** Of the keys that a transaction's range deletes remove from one partition, all in one command. */
+    public static final int MAX_KEYS_CLEARED = 100_000;
+    /** Stands in place of a list's length before fields that release 0.1.0 cannot read. */
+    public static final int EXTENDED = -1;
 
     /** Command: id, ticket, ids whose outcomes the client has seen, parts. The first part is the coordinator's. */
     public static final int COMMIT = 0x60;
@@ -45,6 +49,12 @@ public final class Wire
     public static final int TURN = 0x73;
     /** Query. Returns a {@link Description}. */
     public static final int DESCRIBE = 0x74;
+    /** Query: like {@link #READ}, in descending order. */
+    public static final int READ_BACK = 0x75;
+    /** Query: span, most keys, whether in descending order, {@link ReadPoint}. Never waits; returns as a read does. */
+    public static final int READ_AT = 0x76;
+    /** Query: the sequence after which to list commits, or -1 for no transactions. Returns a {@link Progress}. */
+    public static final int PROGRESS = 0x77;
 
     /** Message: id, ticket, part. */
     public static final int PREPARE = 1;

@@ -20,7 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class PartitionLimitTest
 {
-    private final PartitionLimit limit = new PartitionLimit(new Keyspace(), Wire.prefixOf("bank"));
+    private final PartitionLimit limit =
+        new PartitionLimit(new Keyspace(), Wire.prefixOf("bank"), PartitionKind.DEFAULT_HISTORY, new CommitTrail());
     private final List<String> audit = new ArrayList<>();
 
     private static FieldWriter commit(final int... partitions)

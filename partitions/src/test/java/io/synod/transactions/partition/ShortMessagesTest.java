@@ -40,7 +40,7 @@ class ShortMessagesTest
         final List<PartitionMachine> machines = new ArrayList<>();
         final MachineKind kind = Messaging.kind(Wire.MACHINE_KIND, (context, outbox) ->
         {
-            machines.add(new PartitionMachine(new Siblings(context.logName(), outbox)));
+            machines.add(new PartitionMachine(new Siblings(context.logName(), outbox), Duration.ZERO));
             return machines.get(machines.size() - 1);
         });
         final Stamp small = new Stamp(1, 1, 1);

@@ -219,6 +219,31 @@ public final class KeyTree<T extends KeyTree.Item>
         return true;
     }
 
+    /** Like {@link #scan}, in descending order. */
+    public boolean scanBack(final byte[] from, final byte[] limit, final Predicate<T> visitor)
+    {
+        return scanBack(root, from, limit, visitor);
+    }
+
+    private boolean scanBack(final TreeNode node, final byte[] from, final byte[] limit, final Predicate<T> visitor)
+    {
+        final int floor = limit == null ? node.count - 1 : node.floor(limit);
+        for (int i = limit != null && node.has(floor, limit) ? floor - 1 : floor; i >= 0; i--)
+        {
+            final boolean isBeforeRange = isBelow(node.keys[i], from);
+            if (node.isLeaf ? !isBeforeRange && !visitor.test(itemOf(node, i)) :
+                !scanBack(node.child(i), from, limit, visitor))
+            {
+                return false;
+            }
+            if (isBeforeRange)
+            {
+                break;
+            }
+        }
+        return true;
+    }
+
     private static boolean isBelow(final byte[] key, final byte[] limit)
     {
         return limit == null || Arrays.compareUnsigned(key, limit) < 0;

@@ -50,6 +50,12 @@ public final class Keyspace
     /** Since versions were forgotten last: at least as much is forgotten at once. */
     private long addedBytes;
     private long mostHistoryBytes = DEFAULT_HISTORY_BYTES;
+    /** Of all changes that are not forgotten yet. */
+    private long changesBytes;
+    /** The revision of the last change that was forgotten. */
+    private long forgottenThrough = FIRST_REVISION;
+    private long retainedAfter = Long.MAX_VALUE;
+    private long mostRetainedBytes;
     private long revision = FIRST_REVISION;
     private long oldest = FIRST_REVISION;
     /** Of the store when nothing had changed yet, or the cluster was restored from a backup. */
@@ -127,7 +133,8 @@ public final class Keyspace
     public long heapBytes()
     {
         final double kept = Math.min(historyBytes, mostHistoryBytes);
-        return liveHeap + (kept == 0 ? 0 : (long)(oldHeap * kept / (historyBytes + compactedBytes)));
+        final long all = mostRetainedBytes > 0 ? changesBytes : historyBytes + compactedBytes;
+        return liveHeap + (kept == 0 ? 0 : (long)(oldHeap * kept / all));
     }
 
     /** Like {@link #heapBytes}, but counts all old versions until they are freed: other states cannot use that heap. */
@@ -139,7 +146,7 @@ public final class Keyspace
     /** Frees some versions that can no longer be read. Returns false if there are none. Call it between commits. */
     public boolean reclaim()
     {
-        final boolean hasGarbage = told > 0 || unviewed > 0 || !viewed.isEmpty() && views.get() == 0;
+        final boolean hasGarbage = mayForget() || unviewed > 0 || !viewed.isEmpty() && views.get() == 0;
         if (hasGarbage)
         {
             forget(RECLAIMED_AT_ONCE);
@@ -220,6 +227,38 @@ public final class Keyspace
         });
     }
 
+    /** Visits the present keys in {@code [from, limit)} in descending order, like {@link #scan}. */
+    public boolean scanBack(final byte[] from, final byte[] limit, final Predicate<Version> visitor)
+    {
+        return live.scanBack(from, limit, visitor);
+    }
+
+    /**
+     * Visits the newest version of each key in {@code [from, limit)}, which may be a deletion. Its older versions reach
+     * back to {@link #oldestRetained}.
+     */
+    public boolean scanHistory(
+        final byte[] from, final byte[] limit, final boolean isReverse, final Predicate<Version> visitor)
+    {
+        return isReverse ? tree.scanBack(from, limit, visitor) : tree.scan(from, limit, visitor);
+    }
+
+    /**
+     * Keeps the changes after a revision in memory even if they are compacted, up to a size. That is not part of the
+     * replicated state: members may retain different amounts, and snapshots leave them out.
+     */
+    public void retain(final long afterRevision, final long mostBytes)
+    {
+        retainedAfter = afterRevision;
+        mostRetainedBytes = mostBytes;
+    }
+
+    /** The oldest revision that {@link #scanHistory} can show on this member. Commands must not depend on it. */
+    public long oldestRetained()
+    {
+        return forgottenThrough;
+    }
+
     /** What was valid at a revision; null if the key was not there yet. */
     static Version at(final Version newest, final long revision)
     {
@@ -275,6 +314,7 @@ public final class Keyspace
         final long added = sizeOf(next);
         changes.add(next, added);
         historyBytes += added;
+        changesBytes += added;
         addedBytes += added;
         oldHeap += next.heldHeap();
         count(older, -1);
@@ -401,6 +441,12 @@ public final class Keyspace
         compactedBytes = 0;
     }
 
+    private boolean mayForget()
+    {
+        return told > 0 && (changes.revision(0) <= retainedAfter ||
+            changesBytes - historyBytes - compactedBytes > mostRetainedBytes);
+    }
+
     /** Removes versions that can no longer be read. */
     private void forget(final int maxVersions)
     {
@@ -416,8 +462,10 @@ public final class Keyspace
         }
         long bytesToForget = addedBytes;
         addedBytes = 0;
-        for (int i = 0; told > 0 && (i < maxVersions || bytesToForget > 0); i++)
+        for (int i = 0; mayForget() && (i < maxVersions || bytesToForget > 0); i++)
         {
+            forgottenThrough = changes.revision(0);
+            changesBytes -= changes.bytes(0);
             bytesToForget -= changes.bytes(0);
             final Version version = changes.removeOldest();
             oldHeap -= version.heldHeap();
@@ -478,6 +526,8 @@ public final class Keyspace
         historyBytes = 0;
         told = 0;
         compactedBytes = 0;
+        changesBytes = 0;
+        forgottenThrough = head.revision();
         addedBytes = 0;
         parts = 0;
         keys = 0;
@@ -516,6 +566,7 @@ public final class Keyspace
 
     void restoreChange(final byte[] key, final byte[] value, final long atRevision, final int part, final long lease)
     {
+        forgottenThrough = Math.min(forgottenThrough, atRevision - 1);
         final Version older = tree.get(key);
         apply(older, Version.after(older, older == null ? key : older.key(), value, atRevision, part, lease));
     }

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.synod.transactions.protocol.Progress;
+import io.synod.transactions.protocol.ReadPoint;
+import io.synod.transactions.protocol.Stamp;
+
+/**
+ * Chooses the transactions that a snapshot read sees: all that any partition had applied when it was first asked, and
+ * all that those depend on. A transaction may depend on whatever a partition had applied when it took its locks there.
+ * So each transaction that is chosen was decided before the last partition was first asked.
+ */
+final class SnapshotCut
+{
+    /** What each partition has reported first. */
+    private final Map<Integer, Progress> first;
+    /** The traces of committed transactions, by transaction and partition. */
+    private final Map<Stamp, Map<Integer, Progress.Trace>> commits = new TreeMap<>();
+    private final Set<Stamp> chosen = new HashSet<>();
+    /** The snapshot has all that a partition has applied up to its position, which is at its revision. */
+    private final Map<Integer, Long> positions = new HashMap<>();
+    private final Map<Integer, Long> revisions = new HashMap<>();
+
+    /** The last reports must show each candidate at every partition that has committed it since the first report. */
+    SnapshotCut(final Map<Integer, Progress> first, final Map<Integer, Progress> last, final Set<Stamp> candidates)
+    {
+        this.first = first;
+        first.forEach((partition, progress) ->
+        {
+            positions.put(partition, Progress.positionAfter(progress.sequence()));
+            revisions.put(partition, progress.revision());
+        });
+        last.forEach((partition, progress) -> progress.traces().stream()
+            .filter(trace -> trace.isCommitted() && candidates.contains(trace.id()))
+            .forEach(trace -> commits.computeIfAbsent(trace.id(), id -> new TreeMap<>()).put(partition, trace)));
+        for (int before = -1; before != chosen.size(); )
+        {
+            before = chosen.size();
+            commits.forEach(this::consider);
+        }
+    }
+
+    private void consider(final Stamp id, final Map<Integer, Progress.Trace> traces)
+    {
+        if (!chosen.contains(id) && (wasAppliedEarlier(traces) || isWithinPositions(traces)))
+        {
+            chosen.add(id);
+            traces.forEach(this::advance);
+        }
+    }
+
+    /** A partition of a committed transaction has no trace of it only if it had applied it before its first report. */
+    private boolean wasAppliedEarlier(final Map<Integer, Progress.Trace> traces)
+    {
+        final List<Integer> involved = new ArrayList<>();
+        for (final Progress.Trace trace : traces.values())
+        {
+            involved.add(trace.coordinator());
+            involved.addAll(trace.participants());
+        }
+        // A split that has ended meanwhile may have added a partition, which was not asked.
+        return involved.stream().anyMatch(partition -> first.containsKey(partition) && !traces.containsKey(partition));
+    }
+
+    private boolean isWithinPositions(final Map<Integer, Progress.Trace> traces)
+    {
+        return traces.entrySet().stream().anyMatch(at -> at.getValue().committedAt() <= positions.get(at.getKey()));
+    }
+
+    private void advance(final int partition, final Progress.Trace trace)
+    {
+        if (trace.preparedAt() > positions.get(partition))
+        {
+            positions.put(partition, trace.preparedAt());
+            revisions.put(partition, trace.revisionBefore());
+        }
+    }
+
+    ReadPoint pointOf(final int partition)
+    {
+        final long revision = revisions.get(partition);
+        return new ReadPoint(first.get(partition).restoredAt(), revision, chosen.stream()
+            .map(id -> commits.get(id).get(partition)).filter(trace -> trace != null && trace.revision() > revision)
+            .map(Progress.Trace::revision).sorted().toList());
+    }
+}

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import io.synod.transactions.protocol.Progress;
+import io.synod.transactions.protocol.Span;
+import io.synod.transactions.protocol.Stamp;
+import io.synod.transactions.protocol.Verdict;
+import io.synod.transactions.protocol.Wire;
+
+/**
+ * One try at opening a snapshot read. It asks all partitions for their progress, in rounds, and sends no command. The
+ * first round fixes what the snapshot must include, and the second finds the transactions that may be half done there.
+ * Further rounds wait for their outcomes.
+ */
+final class SnapshotOpening
+{
+    private static final long NO_TRACES = -1;
+    /** Transactions normally finish within so many rounds, so these follow each other without a delay. */
+    private static final int QUICK_ROUNDS = 3;
+
+    private final StoreClient client;
+    private final BooleanSupplier isAbandoned;
+    /** Of the partitions that own keys, in the order of their keys. */
+    private final Map<Integer, Progress> first = new LinkedHashMap<>();
+    private final Map<Integer, Integer> lostLogs = new HashMap<>();
+    private Set<Stamp> candidates;
+    private Set<Stamp> committedBefore = Set.of();
+
+    private SnapshotOpening(final StoreClient client, final BooleanSupplier isAbandoned)
+    {
+        this.client = client;
+        this.isAbandoned = isAbandoned;
+    }
+
+    /** Starts again after a split, a restore or a failure that may pass, until it succeeds or is abandoned. */
+    static CompletableFuture<Optional<Snapshot>> open(final StoreClient client, final BooleanSupplier isAbandoned)
+    {
+        return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)
+            .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) || PartitionLink.isStale(thrown) ?
+                CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(thrown))
+            .thenCompose(opened -> opened.isPresent() || isAbandoned.getAsBoolean() ?
+                CompletableFuture.completedFuture(opened) : client.environment.backOff(tries).thenApply(due -> null)));
+    }
+
+    private CompletableFuture<Optional<Snapshot>> tryOpen(final int tries)
+    {
+        client.linksOf(Span.ALL).forEach(link -> lostLogs.put(link.number, link.lostLogs()));
+        return askAll(lostLogs.keySet()).thenCompose(reports ->
+        {
+            final int beforeGap = follow(reports);
+            return beforeGap == Wire.NOBODY ? StoreClient.repeat(this::nextRound) :
+                client.onMoved(client.link(beforeGap), tries, isAbandoned).thenApply(learned -> Optional.empty());
+        });
+    }
+
+    /** The report of a partition is null if it no longer has the traces. */
+    private CompletableFuture<Map<Integer, Progress>> askAll(final Collection<Integer> partitions)
+    {
+        final List<Integer> asked = List.copyOf(partitions);
+        return StoreClient.all(asked.stream().map(this::ask).toList()).thenApply(responses ->
+        {
+            final Map<Integer, Progress> reports = new HashMap<>();
+            for (int i = 0; i < asked.size(); i++)
+            {
+                final PartitionLink.Response response = responses.get(i);
+                reports.put(asked.get(i), response.verdict() == Verdict.OK ? Progress.read(response.body()) : null);
+            }
+            return reports;
+        });
+    }
+
+    private CompletableFuture<PartitionLink.Response> ask(final int partition)
+    {
+        final long since = first.isEmpty() ? NO_TRACES : first.get(partition).sequence();
+        return client.link(partition).queryUpgraded(Wire.begin(Wire.PROGRESS).putLong(since), isAbandoned);
+    }
+
+    /** Follows the partitions from the first key. Returns the one whose successor is not known or does not fit. */
+    private int follow(final Map<Integer, Progress> reports)
+    {
+        int partition = 0;
+        for (Progress report = reports.get(0); report.next() != Wire.NOBODY; report = reports.get(partition))
+        {
+            final Progress next = reports.get(report.next());
+            if (next == null || next.span() == null || !Arrays.equals(next.span().from(), report.span().limit()))
+            {
+                return partition;
+            }
+            first.put(partition, report);
+            partition = report.next();
+        }
+        first.put(partition, reports.get(partition));
+        return Wire.NOBODY;
+    }
+
+    /** The result is null if another round is needed, and empty if this try has failed. */
+    private CompletableFuture<Optional<Snapshot>> nextRound(final int round)
+    {
+        return askAll(first.keySet()).thenCompose(reports ->
+        {
+            if (isAbandoned.getAsBoolean() || !first.keySet().stream().allMatch(each -> continues(each, reports)))
+            {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            if (isSettled(reports))
+            {
+                return CompletableFuture.completedFuture(Optional.of(snapshotOf(reports)));
+            }
+            return round < QUICK_ROUNDS ? CompletableFuture.completedFuture(null) :
+                client.environment.backOff(round - QUICK_ROUNDS).thenApply(due -> null);
+        });
+    }
+
+    /** Traces do not show what depends on keys that a split has moved, and a restore reuses sequences. */
+    private boolean continues(final int partition, final Map<Integer, Progress> reports)
+    {
+        final Progress now = reports.get(partition);
+        final Progress before = first.get(partition);
+        return now != null && now.next() == before.next() && now.restoredAt() == before.restoredAt() &&
+            client.link(partition).lostLogs() == lostLogs.get(partition);
+    }
+
+    /**
+     * A transaction that an earlier round has shown as committed was prepared everywhere before this round began. So
+     * once no candidate is prepared, this round has all traces of such a transaction.
+     */
+    private boolean isSettled(final Map<Integer, Progress> reports)
+    {
+        candidates = candidates == null ? idsOf(reports, Objects::nonNull) : candidates;
+        final Set<Stamp> committed = idsOf(reports, trace -> trace.isCommitted() && candidates.contains(trace.id()));
+        final boolean isSettled = committedBefore.containsAll(committed) &&
+            idsOf(reports, trace -> !trace.isCommitted() && candidates.contains(trace.id())).isEmpty();
+        committedBefore = committed;
+        return isSettled;
+    }
+
+    private static Set<Stamp> idsOf(final Map<Integer, Progress> reports, final Predicate<Progress.Trace> filter)
+    {
+        return reports.values().stream().flatMap(report -> report.traces().stream()).filter(filter)
+            .map(Progress.Trace::id).collect(Collectors.toSet());
+    }
+
+    private Snapshot snapshotOf(final Map<Integer, Progress> last)
+    {
+        final SnapshotCut cut = new SnapshotCut(first, last, candidates);
+        return new Snapshot(client, first.entrySet().stream().map(each -> new Snapshot.Part(client.link(each.getKey()),
+            lostLogs.get(each.getKey()), each.getValue().span(), cut.pointOf(each.getKey()))).toList());
+    }
+}

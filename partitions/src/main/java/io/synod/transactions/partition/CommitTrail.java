@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.partition;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+
+import io.synod.transactions.protocol.Progress;
+
+/**
+ * The transactions across partitions that have committed here most recently. A snapshot read needs them only for the
+ * few round trips in which it opens. They are not part of the replicated state, and only queries use them.
+ */
+final class CommitTrail
+{
+    /** As a reply counts them. A replica holds about twice as much heap. */
+    private static final int MAX_LENGTH = 512 << 10;
+    /** Leaves room in a reply for the other fields. */
+    private static final int MAX_REPLY_LENGTH = 1_000_000;
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private final Deque<Progress.Trace> commits = new ArrayDeque<>();
+    private int length;
+    private long position;
+    /** The trail has all commits after this position. It is unknown between a snapshot and the next command. */
+    private long completeAfter = UNKNOWN;
+
+    void onSequence(final long sequence)
+    {
+        position = Progress.positionAfter(sequence - 1);
+        completeAfter = completeAfter == UNKNOWN ? position : completeAfter;
+    }
+
+    void onPrepared(final Prepared txn, final long revision)
+    {
+        txn.preparedAt = ++position;
+        txn.revisionBefore = revision;
+    }
+
+    /** The revision is 0 if the transaction has changed nothing here. */
+    void onCommitted(final Prepared txn, final long revision)
+    {
+        final Progress.Trace trace = traceOf(txn, ++position, revision);
+        commits.add(trace);
+        length += trace.length();
+        while (length > MAX_LENGTH)
+        {
+            completeAfter = commits.element().committedAt();
+            length -= commits.remove().length();
+        }
+    }
+
+    private static Progress.Trace traceOf(final Prepared txn, final long committedAt, final long revision)
+    {
+        return new Progress.Trace(txn.id, txn.coordinator, List.copyOf(txn.participants), txn.preparedAt,
+            txn.revisionBefore, committedAt, revision);
+    }
+
+    /** Returns the commits after a sequence, and the prepared transactions; null if it cannot list them all. */
+    List<Progress.Trace> since(final long sequence, final long lastSequence, final LockTable locks)
+    {
+        final long after = Progress.positionAfter(sequence);
+        if (sequence != lastSequence && after < completeAfter)
+        {
+            return null;
+        }
+        final List<Progress.Trace> traces = new ArrayList<>();
+        for (final Iterator<Progress.Trace> newest = commits.descendingIterator(); newest.hasNext(); )
+        {
+            final Progress.Trace trace = newest.next();
+            if (trace.committedAt() <= after)
+            {
+                break;
+            }
+            traces.add(trace);
+        }
+        locks.all().forEach(txn -> traces.add(traceOf(txn, 0, 0)));
+        return traces.stream().mapToLong(Progress.Trace::length).sum() <= MAX_REPLY_LENGTH ? traces : null;
+    }
+
+    long heapBytes()
+    {
+        return 2L * length;
+    }
+
+    /** The state was replaced by a snapshot. */
+    void clear()
+    {
+        commits.clear();
+        length = 0;
+        completeAfter = UNKNOWN;
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import java.nio.charset.StandardCharsets;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+import io.synod.store.Store;
+
+/** Adds to a key whose value is a decimal number. Sums wrap around, so adds can be applied in any order. */
+@SuppressWarnings("ArrayRecordComponent")
+public record KeyAdd(byte[] key, long delta)
+{
+    private static final int MAX_DIGITS = 20;
+
+    /** Returns whether one can add to a value. Null is a missing key, and counts as 0. */
+    public static boolean isNumber(final byte[] value)
+    {
+        if (value != null && value.length > MAX_DIGITS)
+        {
+            return false;
+        }
+        try
+        {
+            numberOf(value);
+            return true;
+        }
+        catch (final NumberFormatException ex)
+        {
+            return false;
+        }
+    }
+
+    public static long numberOf(final byte[] value)
+    {
+        return value == null ? 0 : Long.parseLong(new String(value, StandardCharsets.US_ASCII));
+    }
+
+    public static byte[] valueOf(final long number)
+    {
+        return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** The value must be {@linkplain #isNumber a number}. */
+    public byte[] addTo(final byte[] value)
+    {
+        return valueOf(numberOf(value) + delta);
+    }
+
+    public int length()
+    {
+        return Integer.BYTES + key.length + Long.BYTES;
+    }
+
+    public void write(final FieldWriter out)
+    {
+        out.putBytes(key).putLong(delta);
+    }
+
+    public static KeyAdd read(final FieldReader in)
+    {
+        final KeyAdd add = new KeyAdd(in.getBytes(), in.getLong());
+        FieldReader.require(add.key.length > 0 && add.key.length <= Store.MAX_KEY_LENGTH, "a key's length is bad");
+        return add;
+    }
+}

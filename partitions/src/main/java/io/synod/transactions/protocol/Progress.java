@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * How far a partition is, and what has happened there to transactions that span several partitions.
+ *
+ * @param span       its keys; null until a split has handed them over.
+ * @param next       the partition that starts at the span's limit, or {@link Wire#NOBODY}.
+ * @param restoredAt the revision of its last restore from a backup.
+ * @param sequence   of the last command that it has applied.
+ * @param traces     the transactions that have committed after the sequence in the query, and the prepared ones.
+ */
+public record Progress(Span span, int next, long restoredAt, long sequence, long revision, List<Trace> traces)
+{
+    /** A command may deliver many messages, which the low bits of a position count. */
+    private static final int STEP_BITS = 20;
+
+    /**
+     * What one partition knows of a transaction. Positions order the steps of a partition, and are the same on all its
+     * replicas.
+     *
+     * @param participants   the other partitions, if this one is the coordinator.
+     * @param preparedAt     the position at which it took its locks; 0 if that was before the replica's snapshot.
+     * @param revisionBefore the partition's revision at that position.
+     * @param committedAt    the position at which it was applied; 0 while it is prepared.
+     * @param revision       of its changes; 0 if there are none.
+     */
+    public record Trace(
+        Stamp id,
+        int coordinator,
+        List<Integer> participants,
+        long preparedAt,
+        long revisionBefore,
+        long committedAt,
+        long revision)
+    {
+        private static final int FIXED_LENGTH = 7 * Long.BYTES + 2 * Integer.BYTES;
+
+        public boolean isCommitted()
+        {
+            return committedAt != 0;
+        }
+
+        public int length()
+        {
+            return FIXED_LENGTH + participants.size() * Integer.BYTES;
+        }
+
+        private void write(final FieldWriter out)
+        {
+            id.write(out);
+            out.putInt(coordinator).putAll(participants, (partition, to) -> to.putInt(partition))
+                .putLong(preparedAt).putLong(revisionBefore).putLong(committedAt).putLong(revision);
+        }
+
+        private static Trace read(final FieldReader in)
+        {
+            return new Trace(Stamp.read(in), in.getInt(), in.getAll(FieldReader::getInt),
+                in.getLong(), in.getLong(), in.getLong(), in.getLong());
+        }
+    }
+
+    /** Returns the position that follows all steps of a command, and precedes those of the next. */
+    public static long positionAfter(final long sequence)
+    {
+        return (sequence + 1) << STEP_BITS;
+    }
+
+    public void write(final FieldWriter out)
+    {
+        out.putAll(Stream.ofNullable(span).toList(), Span::write)
+            .putInt(next).putLong(restoredAt).putLong(sequence).putLong(revision).putAll(traces, Trace::write);
+    }
+
+    public static Progress read(final FieldReader in)
+    {
+        return new Progress(in.getAll(Span::read).stream().findFirst().orElse(null),
+            in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getAll(Trace::read));
+    }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transactions.protocol;
+
+import java.util.List;
+
+import io.synod.messaging.codec.FieldReader;
+import io.synod.messaging.codec.FieldWriter;
+
+/**
+ * The state of one partition that a snapshot read sees.
+ *
+ * @param restoredAt the revision of the partition's last restore from a backup.
+ * @param revision   all changes up to this revision are visible.
+ * @param later      further visible revisions, in ascending order. Their transactions held their locks at that one.
+ */
+public record ReadPoint(long restoredAt, long revision, List<Long> later)
+{
+    /** Distances keep the query short, even with a revision for each lock. */
+    public void write(final FieldWriter out)
+    {
+        out.putLong(restoredAt).putLong(revision)
+            .putAll(later, (each, to) -> to.putInt(Math.toIntExact(each - revision)));
+    }
+
+    public static ReadPoint read(final FieldReader in)
+    {
+        final long restoredAt = in.getLong();
+        final long revision = in.getLong();
+        return new ReadPoint(restoredAt, revision, in.getAll(from -> revision + from.getInt()));
+    }
+}
